@@ -127,6 +127,7 @@ area('hooks', () => {
   scenario('LM-74: a hook may change and refuse edits', async (world) => {
     const { devices: [tom, jerry], rooms: [toms] } = await world.chat(['tom', 'jerry']);
     const sent = await toms.send(text(tom, 'tea'));
+    await jerry.next(Event.MESSAGE, says('tea')); // of a message and its edit in one read, the SDK handles the edit first
     await toms.update(sent, text(tom, 'more tea'));
     const [edited] = await jerry.next(Event.MESSAGE_UPDATE);
     assert.equal(edited.text, 'more tea!');
