@@ -8,14 +8,15 @@ COPY . .
 # With cgo the stores keep their caches outside of Go's heap.
 RUN go build -trimpath -tags netgo,osusergo -ldflags '-linkmode external -extldflags -static' \
       -o /out/usr/local/bin/quorate ./cmd/quorate \
- && mkdir -p /out/etc/quorate /out/var/lib/quorate \
+ && mkdir -p /out/etc/quorate /out/tmp /out/var/lib/quorate \
  && chmod 700 /out/var/lib/quorate
 
 FROM scratch
 COPY --from=build --chown=10001:10001 /out/ /
+COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 USER 10001:10001
 ENV HOME=/var/lib/quorate
 VOLUME /var/lib/quorate
 EXPOSE 7400/tcp 7400/udp 7401/tcp 7402/tcp 7402/udp
 ENTRYPOINT ["quorate"]
-CMD ["serve", "--config", "/etc/quorate/quorate.toml"]
+CMD ["serve"]

@@ -12,7 +12,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint unit race e2e leanmessage leanmessage-kill leanmessage-java move sim mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint unit race e2e life upgrade leanmessage leanmessage-kill leanmessage-java move sim mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -63,6 +63,16 @@ race: # vet is in lint; the compiler is faster with more memory, which tests mus
 # Real processes on loopback.
 e2e: build
 	$(GO) test -vet=off -count=1 -tags=e2e -timeout=30m ./e2e
+
+# How long sends take while a cluster grows, shrinks and is restarted.
+life: build
+	$(GO) test -vet=off -count=1 -tags=e2e -v -run TestLife ./e2e
+
+# A rolling upgrade under load, from the program of an earlier commit.
+FROM ?= 88eceed
+upgrade: build
+	src=$$(mktemp -d) && git archive $(FROM) | tar -x -C $$src && $(GO) build -C $$src -o $(abspath $(BIN))/quorate-$(FROM) ./cmd/quorate && rm -r $$src
+	QUORATE_RELEASED=$(abspath $(BIN))/quorate-$(FROM) $(GO) test -vet=off -count=1 -tags=e2e -v -run TestRollingUpgrade ./e2e
 
 # The published LeanMessage SDKs for JavaScript against a cluster, in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is left out). ARGS=rooms runs files of that name

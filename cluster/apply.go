@@ -25,17 +25,22 @@ func (t *Table) apply(index uint64, c Command) (*Table, Result) {
 	case PutApp:
 		res = next.putApp(c.App)
 	case SetAppSettings:
-		res = next.setAppSettings(c)
+		res = setAppSettings(next, c)
 	case RenewAppKey:
 		res = next.renewAppKey(c)
 	case WithdrawAppKey:
 		res = next.withdrawAppKey(c)
 	case PutSetting:
-		res = next.putSetting(c)
+		res = putSetting(next, c)
 	case ClaimStore:
 		res = next.claimStore(c.Store)
 	case LoseStore:
 		res = next.loseStore(c)
+	case lifeCommand:
+		res = notReady()
+		if t.Ready() {
+			res = c.apply(next)
+		}
 	default:
 		// A newer leader wrote this. Guessing would fork the replicas, so stop.
 		panic(fmt.Sprintf("cluster: entry %d: unknown command %T", index, c))
@@ -95,6 +100,9 @@ func (t *Table) setPlacement(c SetPlacement) Result {
 		return refuse(RefusedConflict, "the placement of shard %d has version %d, want the next to have %d, not %d",
 			c.Shard, have, have+1, c.Placement.Version)
 	}
+	if t.rec.Reshape.Ends(c.Shard) {
+		return refuse(RefusedConflict, "shard %d is being split or merged", c.Shard)
+	}
 	if err := c.Placement.check(t.rec.Nodes); err != nil {
 		return refuse(RefusedInvalid, "shard %d: %v", c.Shard, err)
 	}
@@ -127,7 +135,7 @@ func (t *Table) putApp(a App) Result {
 	return Result{}
 }
 
-func (t *Table) setAppSettings(c SetAppSettings) Result {
+func setAppSettings(t *Table, c SetAppSettings) Result {
 	return t.changeApp(c.App, func(a *App) Result {
 		settings := make(map[string]string, len(a.Settings)+len(c.Settings))
 		maps.Copy(settings, a.Settings)
@@ -165,7 +173,7 @@ func (t *Table) changeApp(id wire.AppID, change func(*App) Result) Result {
 	return Result{}
 }
 
-func (t *Table) putSetting(c PutSetting) Result {
+func putSetting(t *Table, c PutSetting) Result {
 	if !t.Ready() {
 		return notReady()
 	}
@@ -202,4 +210,10 @@ func put[E any](s []E, i int, instead bool, v E) []E {
 		return s
 	}
 	return slices.Insert(slices.Clip(slices.Clone(s)), i, v)
+}
+
+// Try returns what a table would answer to a command, and changes nothing.
+func Try(t *Table, c Command) Result {
+	_, res := t.apply(t.Index(), c)
+	return res
 }

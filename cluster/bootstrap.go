@@ -23,7 +23,7 @@ type Bootstrap struct {
 	// Nodes are the initial nodes. State and format levels may be left empty.
 	Nodes []Node
 
-	// Shards is how many shards the slots are cut into. Default 16.
+	// Shards is how many shards the slots are cut into. Default: one for each node.
 	Shards int
 
 	// Replicas is how many nodes hold each shard, if there are so many.
@@ -41,11 +41,8 @@ type Bootstrap struct {
 	Settings map[string]string
 }
 
-// Defaults of a Bootstrap.
-const (
-	DefaultShards   = 16
-	DefaultReplicas = 3
-)
+// DefaultReplicas is how many nodes hold a shard, where there are so many.
+const DefaultReplicas = 3
 
 // empty tells whether there is nothing to set up.
 func (b *Bootstrap) empty() bool { return b.ClusterID == "" && len(b.Nodes) == 0 }
@@ -54,7 +51,7 @@ func (b *Bootstrap) empty() bool { return b.ClusterID == "" && len(b.Nodes) == 0
 func (b *Bootstrap) withDefaults() Bootstrap {
 	out := *b
 	if out.Shards == 0 {
-		out.Shards = DefaultShards
+		out.Shards = max(len(b.Nodes), 1)
 	}
 	if out.Replicas == 0 {
 		out.Replicas = DefaultReplicas

@@ -31,7 +31,7 @@ func (n *Node) check() error {
 		return fmt.Errorf("node id %q %w", n.ID, err)
 	}
 	switch n.State {
-	case NodeJoined, NodeDraining, NodeRemoved:
+	case NodeJoining, NodeJoined, NodeDraining, NodeLost, NodeRemoved:
 	default:
 		return fmt.Errorf("node %q is %q, which is no state", n.ID, n.State)
 	}

@@ -139,6 +139,32 @@ func decodeBody(kind string, body []byte) (Command, error) {
 	case LoseStore{}.kind():
 		return decodeAs[LoseStore](body)
 	default:
+		return decodeLife(kind, body)
+	}
+}
+
+// A lifeCommand changes which nodes or shards there are. It is proposed only while [KnowsLife].
+type lifeCommand interface {
+	Command
+	// apply changes a table that nobody else has yet. Slices in it are shared: it replaces them.
+	apply(t *Table) Result
+}
+
+func decodeLife(kind string, body []byte) (Command, error) {
+	switch kind {
+	case Invite{}.kind():
+		return decodeAs[Invite](body)
+	case Join{}.kind():
+		return decodeAs[Join](body)
+	case Announce{}.kind():
+		return decodeAs[Announce](body)
+	case SetNodeState{}.kind():
+		return decodeAs[SetNodeState](body)
+	case Reshape{}.kind():
+		return decodeAs[Reshape](body)
+	case Succeed{}.kind():
+		return decodeAs[Succeed](body)
+	default:
 		return nil, errUnknownCommand
 	}
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -27,6 +28,9 @@ func (f *fsm) Apply(l *raft.Log) any {
 	if err != nil {
 		// Skipping the entry would fork this node from the others.
 		err = fmt.Errorf("apply entry %d of the meta group: %w", l.Index, err)
+		if !json.Valid(l.Data) { // no version writes that
+			err = fmt.Errorf("%w: %w", ErrDamaged, err)
+		}
 		f.fatal(err)
 		panic(err)
 	}

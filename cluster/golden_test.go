@@ -41,6 +41,13 @@ func sampleCommands() []Command {
 		WithdrawAppKey{App: b.Apps[0].ID, Key: Secret("key").ID()},
 		ClaimStore{Store{Node: "n2", ID: "01fe", Generation: 1}},
 		LoseStore{Node: "n1", Generation: 1},
+		Invite{Ticket: Ticket{Hash: "0a0b", Until: 2000}, Now: 1000},
+		Join{Hash: "0a0b", Now: 1500, Node: Node{Addresses: Addresses{Peer: "n4:7401"}, FormatMin: 1, FormatMax: 6}, Store: "02fd"},
+		Announce{Node: "n4", Addresses: Addresses{Peer: "10.0.0.4:7401"}, Zone: "west", FormatMax: 6},
+		SetNodeState{Node: "n3", From: NodeJoined, To: NodeDraining, Heir: "n4"},
+		Reshape{Epoch: 1, Parents: []wire.ShardID{1}, At: 100},
+		Succeed{Epoch: 1, Sealed: map[wire.NodeID]uint32{"n2": 1, "n3": 1}},
+		Reshape{Epoch: 2, Parents: []wire.ShardID{1}, At: 50},
 	}
 }
 
@@ -71,7 +78,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

@@ -20,6 +20,9 @@ type Gossip interface {
 	Changed() <-chan struct{}
 	// Announce replaces the facts that this node spreads about itself.
 	Announce(ctx context.Context, facts []byte) error
+	// UseKey replaces the keys. All nodes get a new one from the meta group within a moment,
+	// which is shorter than it takes to be missed.
+	UseKey(key Secret) error
 	// Close leaves and stops.
 	Close() error
 }

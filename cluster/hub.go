@@ -104,6 +104,8 @@ func (n *hubNode) Announce(_ context.Context, facts []byte) error {
 	return nil
 }
 
+func (*hubNode) UseKey(Secret) error { return nil } // nothing is encrypted in memory
+
 func (n *hubNode) Close() error {
 	n.hub.mu.Lock()
 	defer n.hub.mu.Unlock()

@@ -56,6 +56,7 @@ func (o GossipOptions) withDefaults(self Presence) GossipOptions {
 // Memberlist is gossip over UDP and TCP, encrypted, by hashicorp/memberlist.
 type Memberlist struct {
 	list   *memberlist.Memberlist
+	keys   *memberlist.Keyring
 	roster *roster
 	self   atomic.Pointer[Presence]
 	heard  sync.Map // wire.NodeID to the host:port at which its gossip is reached
@@ -84,7 +85,7 @@ func OpenMemberlist(self Presence, secret GossipSecret, seeds func() []string, o
 	if err != nil {
 		return nil, fmt.Errorf("open gossip: %w", err)
 	}
-	m := &Memberlist{roster: newRoster(), seeds: seeds, opts: opts}
+	m := &Memberlist{keys: conf.Keyring, roster: newRoster(), seeds: seeds, opts: opts}
 	m.self.Store(&self)
 	conf.Delegate, conf.Events = gossipDelegate{m}, gossipDelegate{m}
 	if m.list, err = memberlist.Create(conf); err != nil {
@@ -285,4 +286,14 @@ func (l gossipLog) Write(line []byte) (int, error) {
 		l.logger.Debug("gossip says", "text", text)
 	}
 	return len(line), nil
+}
+
+// UseKey implements Gossip.
+func (m *Memberlist) UseKey(key Secret) error {
+	next := []byte(string(key))
+	err := errors.Join(m.keys.AddKey(next), m.keys.UseKey(next))
+	for _, old := range slices.Clone(m.keys.GetKeys()[1:]) {
+		err = errors.Join(err, m.keys.RemoveKey(old))
+	}
+	return err
 }

@@ -23,6 +23,8 @@ var (
 	// ErrOverloaded is returned when too many calls wait already.
 	ErrOverloaded = errors.New("cluster: too many calls wait for the meta group")
 
+	// ErrDamaged is the cause when the files of this node's copy are not what was written.
+	ErrDamaged = errors.New("its data are damaged")
 	// ErrClosed is returned once the Meta is closed.
 	ErrClosed = errors.New("cluster: closed")
 
@@ -126,6 +128,7 @@ func raftConfig(self wire.NodeID, opts Options) *raft.Config {
 	c.CommitTimeout = 500 * time.Millisecond
 	c.TrailingLogs = opts.TrailingLogs
 	c.NoLegacyTelemetry = true
+	c.ShutdownOnRemove = false // whoever waits for raft gets an answer; the node ends by itself
 	c.Logger = raftnet.Logger(opts.Logger)
 	// BatchApplyCh stays false: a command waiting in its buffer when raft is
 	// shut down is never answered.
@@ -221,6 +224,11 @@ func (m *Meta) Wait(ctx context.Context, index uint64) error {
 // WaitReady returns once the cluster is set up, or ctx is done.
 func (m *Meta) WaitReady(ctx context.Context) error {
 	return m.board.wait(ctx, m.closed, (*Table).Ready)
+}
+
+// WaitFor returns once something is true of the table, or ctx is done.
+func (m *Meta) WaitFor(ctx context.Context, ok func(*Table) bool) error {
+	return m.board.wait(ctx, m.closed, ok)
 }
 
 // IsLeader tells whether this node leads the meta group, as far as it knows.

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/wire"
 )
@@ -10,15 +11,36 @@ import (
 type World struct {
 	Table  *Table
 	Shards map[wire.ShardID]ShardView
+	Nodes  map[wire.NodeID]NodeView
+	// MetaVoters are the nodes that vote in the meta group now.
+	MetaVoters []wire.NodeID
+}
+
+// NodeView is what is known of a node now.
+type NodeView struct {
+	Up         bool
+	Down       time.Duration // for how long it has not been, as far as the leader of the meta group has seen
+	Full       bool          // its disk
+	LacksFiles bool          // of the shards that it has got
 }
 
 // ShardView is what is known of a shard's replicas now.
 type ShardView struct {
 	Leader wire.NodeID   // empty while there is none
 	Ready  []wire.NodeID // voters that are alive and have nearly all of the leader's log
+
+	// Follows is the version of the placement that the leader has carried out: no node beside
+	// its voters has a vote, or is about to get one.
+	Follows  uint64
+	CaughtUp []wire.NodeID // as Ready, with or without a vote
+	Wrong    []wire.NodeID // whose replicas differ from most others
+
+	Bytes    uint64  // on the leader's disk
+	Commands float64 // a second, in the last minute
+	Busy     float64 // the part of that time which apply took
 }
 
-// A Step is something the leader of the meta group should do next. The set is
+// A Step is something that the leader of a shard should do next. The set is
 // closed: [TransferLeader].
 type Step interface {
 	step()
@@ -38,7 +60,7 @@ func (TransferLeader) step() {}
 // few at a time.
 const maxTransfers = 4
 
-// Plan says what to do next. It is a pure function: the same world gives the
+// Plan says which leaderships to hand over; [Arrange] plans all else. It is a pure function: the same world gives the
 // same steps, in the order of the shards' ids, and a world that is as it
 // should be gives none.
 //

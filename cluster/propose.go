@@ -51,6 +51,9 @@ func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
 	if t := m.Table(); t.Ready() && aboutKeys(c) && !t.KnowsStores("") {
 		return refuse(RefusedConflict, "a node runs an earlier version, which does not know of other keys: upgrade it first"), nil
 	}
+	if _, ok := c.(lifeCommand); ok && !KnowsLife(m.Table()) {
+		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
+	}
 	data, err := encodeCommand(c)
 	if err != nil {
 		return Result{}, err
@@ -200,6 +203,9 @@ func (m *Meta) runProposer(ctx context.Context) {
 			default:
 				res, err := m.commit(p.data)
 				p.done <- outcome{res, err}
+				if err == nil {
+					m.publish()
+				}
 			}
 		}
 	}
@@ -223,5 +229,13 @@ func (m *Meta) commit(data []byte) (Result, error) {
 		return Result{}, ErrOverloaded // raft did not take it
 	default:
 		return Result{}, fmt.Errorf("%w: %w", ErrUncertain, err)
+	}
+}
+
+// publish has the other nodes apply what is committed. They hear of a commit with the next
+// entry, or after half a second; the commands of a shard that is split wait for that.
+func (m *Meta) publish() {
+	if m.Table().rec.hasLived() {
+		_ = m.raft.Barrier(enqueueTimeout).Error() // then they hear of it later
 	}
 }

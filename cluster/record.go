@@ -13,7 +13,7 @@ import (
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 5
+const FormatLevel = 6
 
 // Limits of the record: beyond them a command is refused. They bound what
 // every node keeps in memory and what a snapshot may hold.
@@ -34,7 +34,8 @@ const (
 	recordFirst   = 1
 	recordKeys    = 2 // apps have several keys, and say since when
 	recordStores  = 3 // nodes have stores with an identity
-	recordVersion = recordStores
+	recordLife    = 4 // nodes join, replicas move, shards are split and merged
+	recordVersion = recordLife
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -50,6 +51,11 @@ type record struct {
 	Apps        []App             `json:"apps,omitempty"` // by id
 	Settings    map[string]string `json:"settings,omitempty"`
 	Stores      []Store           `json:"stores,omitempty"` // by node
+
+	Tickets    []Ticket     `json:"tickets,omitempty"`     // oldest first
+	Reshape    *Reshape     `json:"reshape,omitempty"`     // the split or merge that is under way
+	LastShard  wire.ShardID `json:"last_shard,omitempty"`  // the highest id so far, once shards were reshaped
+	WantShards int          `json:"want_shards,omitempty"` // how many there are to be at least, since a node has joined
 }
 
 // NodeState is where a node is in its life.
@@ -57,8 +63,10 @@ type NodeState string
 
 // The states of a node.
 const (
+	NodeJoining  NodeState = "joining"  // was let in, and has not served yet
 	NodeJoined   NodeState = "joined"   // takes replicas
 	NodeDraining NodeState = "draining" // gives its replicas away
+	NodeLost     NodeState = "lost"     // was down for so long that others take its replicas
 	NodeRemoved  NodeState = "removed"  // for ever: its id is not used again
 )
 
@@ -70,6 +78,7 @@ type Node struct {
 	Zone      string      `json:"zone,omitempty"` // what fails together; empty when nobody said
 	FormatMin uint32      `json:"format_min"`     // the oldest level of stored forms it reads
 	FormatMax uint32      `json:"format_max"`     // and the newest
+	Heir      wire.NodeID `json:"heir,omitempty"` // of one that drains: who takes its replicas
 }
 
 // Addresses says where a node is reached, each as host:port; empty where it
@@ -88,22 +97,17 @@ type Shard struct {
 	Last      wire.Slot     `json:"last"`      // of its slots, included
 	Bootstrap []wire.NodeID `json:"bootstrap"` // the voters its raft group began with; never changes
 	Placement Placement     `json:"placement"`
+	Origin    *Origin       `json:"origin,omitempty"` // nil: the cluster began with it
 }
 
 // Slots returns the interval of slots that the shard owns.
 func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, Last: s.Last} }
 
-// Placement says which nodes should hold a shard. What raft's configuration
-// says is the truth; a placement is where it should go.
-type Placement struct {
-	Version   uint64        `json:"version"`
-	Voters    []wire.NodeID `json:"voters"`
-	Nonvoters []wire.NodeID `json:"nonvoters,omitempty"` // catching up, or leaving
-	Preferred wire.NodeID   `json:"preferred,omitempty"` // the voter that should lead while all is well
-}
-
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if r.hasLived() {
+		return recordLife
+	}
 	if len(r.Stores) > 0 {
 		return recordStores
 	}
@@ -111,6 +115,13 @@ func (r *record) form() int {
 		return recordKeys
 	}
 	return recordFirst
+}
+
+// hasLived tells whether the record uses what only [recordLife] has room for.
+func (r *record) hasLived() bool {
+	return len(r.Tickets) > 0 || r.Reshape != nil || r.LastShard > 0 || r.WantShards > 0 ||
+		slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Heir != "" || n.State == NodeJoining || n.State == NodeLost }) ||
+		slices.ContainsFunc(r.Shards, func(s Shard) bool { return s.Placement.hasMoved() })
 }
 
 // encodeRecord writes the record as it stands in a snapshot.
@@ -158,7 +169,7 @@ func (r *record) check() error {
 	if err := checkShards(r.Shards, r.Nodes); err != nil {
 		return err
 	}
-	if err := checkStores(r.Stores, r.Nodes); err != nil {
+	if err := errors.Join(checkStores(r.Stores, r.Nodes), r.Reshape.check(r.Shards)); err != nil {
 		return err
 	}
 	return checkApps(r.Apps)

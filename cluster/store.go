@@ -48,12 +48,13 @@ func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
-// messages users had not read elsewhere.
+// messages users had not read elsewhere; and with nodes and shards that come and go.
 const (
 	storesLevel    = 2
 	importsLevel   = 3
 	documentsLevel = 4
 	outletsLevel   = 5
+	lifeLevel      = 6
 )
 
 // Store returns what is known of a node's store; false for a node that ran
@@ -86,15 +87,25 @@ func KnowsOutlets(t *Table) bool { return allKnow(t, outletsLevel, "") }
 // elsewhere: one that does not would refuse what the others take.
 func KnowsUnread(t *Table) bool { return allKnow(t, outletsLevel, "") }
 
+// KnowsLife tells whether every node understands joins, moves, splits, restores and erasures.
+func KnowsLife(t *Table) bool { return allKnow(t, lifeLevel, "") }
+
+// ErrOldNodes is the answer while not.
+var ErrOldNodes = errors.New("a node runs an earlier version, which cannot do this: upgrade all nodes first")
+
 func allKnow(t *Table, level uint32, but wire.NodeID) bool {
 	return t.Ready() && !slices.ContainsFunc(t.rec.Nodes, func(n Node) bool {
 		return n.ID != but && n.State != NodeRemoved && n.FormatMax < level
 	})
 }
 
-// MetaVoters returns the nodes that vote in the meta group while all is well.
+// MetaVoters returns the nodes that vote in the meta group while all is well. A lost node
+// keeps its vote only while there is no other to take it.
 func (t *Table) MetaVoters() []wire.NodeID {
-	return metaVoters(slices.DeleteFunc(slices.Clone(t.rec.Nodes), func(n Node) bool { return n.State == NodeRemoved }))
+	joined, lost := t.rec.nodesIn(NodeJoined), t.rec.nodesIn(NodeLost)
+	count := len(metaVoters(slices.Concat(joined, lost)))
+	voters := choose(joined, count, nil)
+	return append(voters, choose(lost, count-len(voters), nil)...)
 }
 
 func (t *Table) claimStore(s Store) Result {

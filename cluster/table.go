@@ -31,6 +31,10 @@ type Route struct {
 	Epoch     uint64        // of the slot map this comes from
 	Voters    []wire.NodeID // shared, not to be changed
 	Preferred wire.NodeID   // a first guess of who leads
+	Since     uint64        // the first epoch in which the shard has had its present slots
+	// Part is the same for slots that may be named in one request: they are of one shard, also
+	// after the split that is under way.
+	Part wire.Slot
 }
 
 // Ready tells whether the cluster has been set up: before, there are no slots.
@@ -60,7 +64,11 @@ func (t *Table) Route(slot wire.Slot) (Route, bool) {
 		i--
 	}
 	s := &t.rec.Shards[i]
-	return Route{Shard: s.ID, Epoch: t.rec.Epoch, Voters: s.Placement.Voters, Preferred: s.Placement.Preferred}, true
+	r := Route{Shard: s.ID, Epoch: t.rec.Epoch, Voters: s.Placement.Voters, Preferred: s.Placement.Preferred, Since: s.Life().Since, Part: s.First}
+	if split := t.rec.Reshape; split != nil && slot >= split.At {
+		r.Part = max(r.Part, split.At)
+	}
+	return r, true
 }
 
 // Shard returns a shard by its id.

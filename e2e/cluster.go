@@ -164,13 +164,19 @@ func (c *Cluster) Kill(i int) {
 func (c *Cluster) Restart(i int, more ...string) {
 	c.t.Helper()
 	c.awaitEnd(i)
+	c.serve(i, append([]string{"--config", filepath.Join(c.Nodes[i].Dir, "quorate.toml")}, more...)...)
+}
+
+// serve runs a node.
+func (c *Cluster) serve(i int, flags ...string) {
+	c.t.Helper()
 	n := &c.Nodes[i]
 	log, err := os.OpenFile(c.log(i), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		c.t.Fatal(err)
 	}
 	defer func() { _ = log.Close() }()
-	args := append([]string{"serve", "--config", filepath.Join(n.Dir, "quorate.toml")}, more...)
+	args := append([]string{"serve"}, flags...)
 	p := exec.Command(c.binary, args...) //nolint:noctx // it is told to stop, in order
 	p.Stderr = log
 	if err := p.Start(); err != nil {

@@ -23,7 +23,11 @@ const (
 	CheckAtEdgeOnly       Mutant = 12 // the edge asks whether the sender is a member, apply does not
 	RecallLeavesMessage   Mutant = 13 // a recall is told, but the copy that pages are read from is not replaced
 	DropWithoutResync     Mutant = 14 // what a slow session has no room for is dropped, and nobody is told
+	UnsealedParent        Mutant = 15 // a shard goes on taking commands after the entry at which its heirs begin
+	TwoVotersAtOnce       Mutant = 16 // the planner swaps voters in one step, without waiting for the group
+	StaleRoute            Mutant = 17 // a shard answers reads that were routed by an old slot map
 	TruncateBeforeFlush   Mutant = 18 // raft's log is cut before the state that replaces it is on the disk
+	OldSeat               Mutant = 20 // a replica that is made anew is the server that it was
 	CommitUnmatched       Mutant = 21 // a follower commits entries that the append did not compare
 	StaleCaches           Mutant = 22 // an install leaves apply's caches as they were
 	LateInterest          Mutant = 23 // a hub asks the state first and registers the interest then
@@ -64,7 +68,11 @@ var catalog = []struct {
 	{CheckAtEdgeOnly, "CheckAtEdgeOnly", "membership is checked at the edge only"},
 	{RecallLeavesMessage, "RecallLeavesMessage", "a recall does not replace the message's row"},
 	{DropWithoutResync, "DropWithoutResync", "a slow session's pushes are dropped unnoticed"},
+	{UnsealedParent, "UnsealedParent", "a shard that is split goes on taking commands"},
+	{TwoVotersAtOnce, "TwoVotersAtOnce", "two voters change at once"},
+	{StaleRoute, "StaleRoute", "reads that an old slot map routed are answered"},
 	{TruncateBeforeFlush, "TruncateBeforeFlush", "raft's log is cut before the state is flushed"},
+	{OldSeat, "OldSeat", "a replica that is made anew has its old id"},
 	{CommitUnmatched, "CommitUnmatched", "a follower commits what the append did not compare"},
 	{StaleCaches, "StaleCaches", "an install leaves apply's caches"},
 	{LateInterest, "LateInterest", "an interest is registered after the state was asked"},

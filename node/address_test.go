@@ -83,7 +83,7 @@ func TestWrongPortsOfOthersAreDoubted(t *testing.T) {
 // configuration both are tried, in whatever rhythm somebody asks.
 func TestBothAddressesAreTried(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
-		p := peers{table: c.nodes[0].node.table, first: map[wire.NodeID]string{"n2": "moved:1", "n3": "n3:1"}}
+		p := peers{nodes: company{c.nodes[0].node}.nodes, first: map[wire.NodeID]string{"n2": "moved:1", "n3": "n3:1"}}
 		for every := 1; every <= 4; every++ {
 			got := map[string]bool{}
 			for i := range 400 {

@@ -5,15 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"golang.org/x/time/rate"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -42,6 +44,11 @@ type early struct {
 	unseen   time.Time              // since when no other process is this node, as the cluster sees it; of admit
 	outlived bool                   // its data are an old copy; of admit
 	marks    marks
+
+	company    atomic.Pointer[identity.Company]
+	turnedAway rate.Sometimes
+	backups    atomic.Pointer[BackupStatus] // nil: it has not tried yet, or makes none
+	stores     atomic.Pointer[raftlog.Stores]
 }
 
 // admission is the part of a node that sees to it that the node has the data
@@ -237,15 +244,7 @@ func (n admission) claim(ctx context.Context, view *identity.View, v identity.Ve
 // theyWait is in the answer of a node that waits.
 const theyWait = " waits: "
 
-func (n admission) others() []wire.NodeID {
-	var others []wire.NodeID
-	for _, b := range n.cfg.Bootstrap.Nodes {
-		if b.ID != n.cfg.Node {
-			others = append(others, b.ID)
-		}
-	}
-	return others
-}
+func (n admission) others() []wire.NodeID { return company(n).others() }
 
 func (n admission) visitMeta(ctx context.Context, to wire.NodeID, body []byte) ([]byte, error) {
 	return n.mux.Visit(ctx, to, route.MethodMeta, body)
@@ -306,10 +305,7 @@ func (n admission) watch(ctx context.Context) error {
 		view.Answers[n.cfg.Node], view.Told = n.tell(n.cfg.Node, hears), n.early.marks.allTold()
 		verdict := view.Decide()
 		if verdict.Do == identity.Refuse {
-			select {
-			case n.parts.failed <- errors.New(verdict.Why):
-			default:
-			}
+			n.parts.fail(errors.New(verdict.Why))
 			<-ctx.Done()
 			return nil
 		}
@@ -336,33 +332,4 @@ func (n admission) claimOld(ctx context.Context, own identity.Identity) {
 	defer cancel()
 	c := cluster.ClaimStore{Store: cluster.Store{Node: own.Node, ID: own.Store, Generation: own.Generation}}
 	_, _ = n.early.Load().Propose(ctx, c) // the table will have it, or another one, or it is tried again
-}
-
-// announce tells the meta group where this node is, when its
-// configuration says another place than the meta group knows, and which forms its
-// program reads.
-func (n admission) announce(ctx context.Context) error {
-	i := slices.IndexFunc(n.cfg.bootstrap().Nodes, func(o cluster.Node) bool { return o.ID == n.cfg.Node })
-	want := n.cfg.bootstrap().Nodes[i].Addresses
-	for {
-		own, ok := n.meta.Table().Node(n.cfg.Node)
-		if ok && own.Addresses == want && own.FormatMax == cluster.FormatLevel {
-			break
-		}
-		own.Addresses, own.FormatMax = want, cluster.FormatLevel
-		one, cancel := context.WithTimeout(ctx, choreTimeout)
-		result, err := n.meta.Propose(one, cluster.PutNode{Node: own})
-		cancel()
-		if err = errors.Join(err, result.Err()); err == nil {
-			n.env.Logger.Info("this node has told where it is", "peer", want.Peer, "http", want.HTTP)
-			break
-		}
-		select {
-		case <-time.After(chorePause):
-		case <-ctx.Done():
-			return nil
-		}
-	}
-	<-ctx.Done()
-	return nil
 }

@@ -148,13 +148,7 @@ func (w *web) keep(ctx context.Context, wanted *NewApp, a *cluster.App) (status 
 func (w *web) propose(rw http.ResponseWriter, r *http.Request, c cluster.Command) bool {
 	ctx, cancel := context.WithTimeout(r.Context(), appTimeout)
 	defer cancel()
-	result, err := w.n.meta.Propose(ctx, c)
-	if err == nil {
-		err = result.Err()
-	}
-	if err == nil {
-		err = w.n.meta.Wait(ctx, result.Index)
-	}
+	err := decide(ctx, w.n.meta, c)
 	if err == nil {
 		return true
 	}

@@ -26,15 +26,16 @@ const certificatesEvery = 10 * time.Second
 // they have changed, for the connections that are made from then on. What cannot
 // be used is told, and replaces nothing.
 type Certificates struct {
-	cfg     Config
-	wall    clock.Wall
-	logger  *slog.Logger
-	nodes   *transport.Credentials
-	clients atomic.Pointer[transport.KeyPair]
-	own     atomic.Pointer[[]Certificate] // for who asks for the status
-	endings endings
-	asked   chan struct{}     // Reload was called
-	read    [sha256.Size]byte // sum of what was read last; of run
+	cfg       Config
+	wall      clock.Wall
+	logger    *slog.Logger
+	authority *transport.CA // nil: the node has not its key
+	nodes     *transport.Credentials
+	clients   atomic.Pointer[transport.KeyPair]
+	own       atomic.Pointer[[]Certificate] // for who asks for the status
+	endings   endings
+	asked     chan struct{}     // Reload was called
+	read      [sha256.Size]byte // sum of what was read last; of run
 }
 
 // SetupError says that a node cannot run as it is configured: to start it again
@@ -59,6 +60,9 @@ func openCertificates(cfg Config, wall clock.Wall, logger *slog.Logger) (*Certif
 	c := &Certificates{
 		cfg: cfg, wall: wall, logger: logger.With("node", cfg.Node), asked: make(chan struct{}, 1),
 		endings: endings{logger: logger.With("node", cfg.Node)},
+	}
+	if err := c.openAuthority(); err != nil {
+		return nil, err
 	}
 	f, credentials, err := c.load()
 	if err = errors.Join(cfg.TLS.validate(), err); err != nil {
@@ -210,6 +214,9 @@ func (c *Certificates) run(ctx context.Context) error {
 		}
 		select {
 		case <-ticks.C:
+			if err := c.issue(); err != nil {
+				c.logger.Error("a certificate was not renewed", "error", err)
+			}
 			if sum := c.sum(); sum != c.read {
 				c.renew(sum)
 			}

@@ -53,10 +53,16 @@ type chores struct {
 }
 
 // runOutbox delivers outbox rows while the replica leads.
-func (c *chores) runOutbox(ctx context.Context) error {
+func (c *chores) runOutbox(ctx context.Context) {
 	resting := map[wire.ShardID]time.Time{} // shards that did not take their rows, and until when they are left alone
-	return c.loop(ctx, c.h.outbox, outboxEvery, func(ctx context.Context) (bool, error) {
+	c.loop(ctx, c.h.outbox, outboxEvery, func(ctx context.Context) (bool, error) {
 		if c.h.held.Load() {
+			return false, nil
+		}
+		select {
+		case c.h.delivers <- struct{}{}:
+			defer func() { <-c.h.delivers }()
+		case <-ctx.Done():
 			return false, nil
 		}
 		now := time.Now()
@@ -147,8 +153,8 @@ func (c *chores) deliver(ctx context.Context, rows []kernel.OutboxRow) error {
 }
 
 // runTimers sweeps what is due while the replica leads.
-func (c *chores) runTimers(ctx context.Context) error {
-	return c.loop(ctx, c.h.timers, chorePause, func(ctx context.Context) (bool, error) {
+func (c *chores) runTimers(ctx context.Context) {
+	c.loop(ctx, c.h.timers, chorePause, func(ctx context.Context) (bool, error) {
 		due, err := c.h.state.DueTimers(c.wall(), timerRows)
 		if err != nil || len(due) == 0 {
 			return false, err
@@ -183,7 +189,7 @@ func proposeAs(ctx context.Context, router *route.Router, h kernel.Header, work 
 // loop works when it is told to, and from time to time, for as long as the
 // replica leads; again at once when work says that there may be more. A follower
 // sleeps until it is told that it leads: there are many of them.
-func (c *chores) loop(ctx context.Context, told <-chan struct{}, every time.Duration, work func(context.Context) (more bool, err error)) error {
+func (c *chores) loop(ctx context.Context, told <-chan struct{}, every time.Duration, work func(context.Context) (more bool, err error)) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
@@ -191,7 +197,7 @@ func (c *chores) loop(ctx context.Context, told <-chan struct{}, every time.Dura
 		case <-told:
 		case <-timer.C:
 		case <-ctx.Done():
-			return nil
+			return
 		}
 		pause := every
 		for more := true; more && c.h.leads.Load() && ctx.Err() == nil; {

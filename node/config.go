@@ -40,6 +40,7 @@ type Config struct {
 	Gossip    Gossip    `toml:"gossip"`
 	Storage   Storage   `toml:"storage"`
 	Files     Files     `toml:"files,omitempty"`
+	Backup    Backup    `toml:"backup,omitempty"`
 	Bootstrap Bootstrap `toml:"bootstrap"`
 
 	// Start is what the operator says of this one start. It is in no file.
@@ -84,6 +85,9 @@ type TLS struct {
 	// the certificates.
 	NodeKey   string `toml:"node_key,omitempty"`
 	ClientKey string `toml:"client_key,omitempty"`
+	// Authority is the certificate and key of the cluster's authority. With it a node lets
+	// others join, and renews its own certificates. Empty: it does neither.
+	Authority string `toml:"authority,omitempty"`
 	// PlainClients serves HTTP and WebSocket without TLS: behind a proxy that
 	// has it, or on loopback.
 	PlainClients bool `toml:"plain_clients"`
@@ -106,7 +110,7 @@ type Storage struct {
 // Bootstrap is what a new cluster begins with. It is the same on each of its
 // first nodes, and is not read any more once the cluster stands.
 type Bootstrap struct {
-	Shards int             `toml:"shards"` // 0: 16, or as many as the cluster has
+	Shards int             `toml:"shards"` // 0: one for each of the first nodes
 	Nodes  []BootstrapNode `toml:"nodes"`
 	Apps   []BootstrapApp  `toml:"apps"`
 }
@@ -121,6 +125,10 @@ type BootstrapNode struct {
 	HTTP string `toml:"http"`
 	QUIC string `toml:"quic"` // host:port for clients; empty: none
 	Zone string `toml:"zone"`
+}
+
+func (n *BootstrapNode) node() cluster.Node {
+	return cluster.Node{ID: n.ID, Zone: n.Zone, Addresses: cluster.Addresses{Peer: n.Peer, HTTP: n.HTTP, QUIC: n.QUIC, Gossip: n.Gossip}}
 }
 
 // BootstrapApp is one of the first apps.
@@ -179,7 +187,7 @@ func (c Config) Validate() error {
 	check(c.Listen.PerAddress >= 0, "listen.per_address is %d, want 1 or more", c.Listen.PerAddress)
 	check(c.Storage.ReservePercent >= 0 && c.Storage.ReservePercent <= 50, "storage.reserve_percent is %d, want 1 to 50", c.Storage.ReservePercent)
 	check(c.Storage.ReserveBytes >= 0, "storage.reserve_bytes is %d, want 0 or more", c.Storage.ReserveBytes)
-	return errors.Join(append(errs, c.Files.validate(), c.Bootstrap.validate(c.Node))...)
+	return errors.Join(append(errs, c.Files.validate(), c.Backup.validate(), c.Bootstrap.validate(c.Node))...)
 }
 
 func (l Listen) validate() []error {
@@ -263,9 +271,7 @@ func (c Config) bootstrap() cluster.Bootstrap {
 		b.Settings = map[string]string{settingOperator: string(first)}
 	}
 	for _, n := range c.Bootstrap.Nodes {
-		b.Nodes = append(b.Nodes, cluster.Node{
-			ID: n.ID, Zone: n.Zone, Addresses: cluster.Addresses{Peer: n.Peer, HTTP: n.HTTP, QUIC: n.QUIC, Gossip: n.Gossip},
-		})
+		b.Nodes = append(b.Nodes, n.node())
 	}
 	for _, a := range c.Bootstrap.Apps {
 		b.Apps = append(b.Apps, cluster.App{ID: a.ID, Name: a.Name, Key: cluster.Secret(a.Key), MasterKey: cluster.Secret(a.MasterKey), Settings: a.Settings})

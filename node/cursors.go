@@ -64,6 +64,12 @@ func (c *cursors) add(app wire.AppID, m state.CursorMove) error {
 	return nil
 }
 
+func (c *cursors) len() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.waiting)
+}
+
 // run sends what was gathered, until ctx is done, and then once more.
 func (c *cursors) run(ctx context.Context) error {
 	ticks := time.NewTicker(gatherFor)
@@ -81,8 +87,8 @@ func (c *cursors) run(ctx context.Context) error {
 
 // packed is the moves of one app in one shard.
 type packed struct {
-	app   wire.AppID
-	shard wire.ShardID
+	app  wire.AppID
+	part wire.Slot // see cluster.Route
 }
 
 func (c *cursors) flush() {
@@ -97,7 +103,7 @@ func (c *cursors) flush() {
 		if !ok {
 			continue
 		}
-		p := packed{k.app, owner.Shard}
+		p := packed{k.app, owner.Part}
 		byShard[p] = append(byShard[p], m)
 	}
 	for p, moves := range byShard {

@@ -20,7 +20,7 @@ func difference(own *ReplicaStatus, nodes []ProcessStatus) *shard.Difference {
 	var d shard.Difference
 	for i := range nodes {
 		for _, r := range nodes[i].Replicas {
-			if r.Shard != own.Shard || r.Node == own.Node || r.OutOfService && (own.Trusted || r.Differs == nil || !r.Differs.Tie) {
+			if r.life() != own.life() || r.Node == own.Node || r.OutOfService && (own.Trusted || r.Differs == nil || !r.Differs.Tie) {
 				continue
 			}
 			switch a := shard.Compare(own.Checkpoints, r.Checkpoints); {
@@ -54,9 +54,7 @@ var errOutOfService = errors.New("the replica is out of service")
 // for nobody, leads nothing and answers nobody. What it holds stays as it is.
 func (s *shards) retire(h *hosted, d *shard.Difference) error {
 	h.differs.Store(d)
-	h.lead(false)
-	err := errors.Join(h.net.Close(), h.replica.Close())
-	if err != nil {
+	if err := h.leave(); err != nil {
 		return fmt.Errorf("take the replica of shard %d out of service: %w", h.id, err)
 	}
 	s.logger.Error("a replica is out of service: it holds other rows than others of its shard",
@@ -86,18 +84,29 @@ func (n stewardship) compare(ctx context.Context) error {
 		if h.differs.Load() != nil {
 			continue
 		}
-		own := ReplicaStatus{Shard: h.id, Node: n.cfg.Node, Checkpoints: h.replica.Checkpoints(), Trusted: h.trusted}
+		own := ReplicaStatus{Shard: h.id, Since: h.life.Since, Node: n.cfg.Node, Checkpoints: h.replica.Checkpoints(), Trusted: h.trusted}
 		d := difference(&own, nodes)
 		if d == nil {
 			continue
 		}
-		group, err := n.stores.Group(uint32(h.id))
-		if err == nil {
-			err = shard.SetDifference(group, d)
-		}
-		if err = errors.Join(err, n.shards.retire(h, d)); err != nil {
+		if err := n.shards.quarantine(h, d); err != nil {
 			return err
 		}
 	}
-	return nil
+	return healing(n).compareMeta(nodes)
+}
+
+// quarantine notes why a replica is out of service, and takes it out. The planner has it made
+// anew, unless nobody can tell who is right.
+func (s *shards) quarantine(h *hosted, d *shard.Difference) error {
+	s.changing <- struct{}{}
+	defer func() { <-s.changing }()
+	if h.life.ended.Load() || h.differs.Load() != nil {
+		return nil
+	}
+	group, err := s.stores.Group(uint32(h.id))
+	if err == nil {
+		err = shard.SetDifference(group, d)
+	}
+	return errors.Join(err, s.retire(h, d))
 }

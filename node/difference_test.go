@@ -1,14 +1,14 @@
 package node
 
 import (
-	"slices"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
@@ -81,54 +81,32 @@ func (c *testCluster) bend(n *testNode, sh wire.ShardID, slots wire.SlotRange) {
 	}
 }
 
-// TestReplicaThatDiffers: it goes out of service, and the node goes on with its
-// others; also after a restart.
+// TestReplicaThatDiffers: it goes out of service, the status says so, and it is made anew while its node goes on.
 func TestReplicaThatDiffers(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
-		tom := c.dial("tom", c.nodes[0], nil)
-		defer c.shut(tom)
-		v := mustCreate(t, tom, "jerry")
-		say := func(text string) {
-			t.Helper()
-			if _, err := v.Send(t.Context(), client.Draft{Body: []byte(text)}); err != nil {
-				t.Fatal(err)
-			}
-		}
-		say("one")
-		time.Sleep(5 * time.Second)
-		route, _ := c.nodes[0].node.table().Route(wire.SlotOf(testApp, string(v.ID())))
+		c.teaAndCake()
+		c.say("tom", "one", "tea")
+		route, _ := c.nodes[0].node.table().Route(wire.SlotOf(testApp, "tea"))
 		sh, _ := c.nodes[0].node.table().Shard(route.Shard)
 		odd := c.nodes[2]
 		c.stop(odd)
 		c.bend(odd, sh.ID, sh.Slots())
-		for life := range 2 {
-			c.start(odd)
-			c.awaitServing(odd)
-			time.Sleep(3 * compareEvery)
-			say("more")
-			if out := odd.node.shards.outOfService(); odd.node.shards.get(sh.ID) != nil || !slices.Equal(out, []wire.ShardID{sh.ID}) {
-				t.Fatalf("life %d: the replicas of %v are out of service, want that of shard %d", life, out, sh.ID)
-			}
-			status := c.nodes[0].node.clusterStatus(t.Context())
-			s := status.Shards[slices.IndexFunc(status.Shards, func(s ShardStatus) bool { return s.ID == sh.ID })]
-			if status.Healthy || s.Leader == "" || s.Leader == odd.id || s.Chains != "forked" {
-				t.Errorf("life %d: healthy %v, leader %q, chains %s", life, status.Healthy, s.Leader, s.Chains)
-			}
-			for _, r := range s.Replicas {
-				if (r.Differs != nil) != (r.Node == odd.id) || r.OutOfService != (r.Node == odd.id) {
-					t.Errorf("life %d: the status says of %s: %v, out of service %v", life, r.Node, r.Differs, r.OutOfService)
-				}
-			}
-			if len(status.Warnings) != 1 || !strings.Contains(status.Warnings[0], "node n3 holds other rows than n1 and n2") {
-				t.Errorf("life %d: warnings %q", life, status.Warnings)
-			}
-			jerry := c.dial("jerry", odd, nil) // through the node with the odd replica
-			page, err := jerry.Conversation(v.ID()).History(t.Context(), client.Range{Limit: 10})
-			if err != nil || len(page.Messages) != 2+life {
-				t.Errorf("life %d: read through %s: %d messages, %v", life, odd.id, len(page.Messages), err)
-			}
-			c.shut(jerry)
-			c.stop(odd)
+		c.start(odd)
+		c.awaitServing(odd)
+		for began := time.Now(); len(odd.node.shards.outOfService()) == 0 && time.Since(began) < 3*compareEvery; {
+			time.Sleep(time.Millisecond) // of the bubble's clock
 		}
+		status := odd.node.clusterStatus(t.Context())
+		if status.Healthy || !strings.Contains(fmt.Sprint(status.Warnings), "node n3 holds other rows than n1 and n2") {
+			t.Errorf("healthy %v, warnings %q", status.Healthy, status.Warnings)
+		}
+		c.eventually("it is made anew", func() bool { return odd.node.clusterStatus(t.Context()).Healthy })
+		c.wish(cluster.Wish{Do: cluster.Move, To: odd.id}, sh.ID)
+		time.Sleep(2 * compareEvery) // of the bubble's clock
+		if got, want := odd.node.shards.get(sh.ID).state.Record().Chain, c.nodes[0].node.shards.get(sh.ID).state.Record().Chain; got != want {
+			t.Errorf("its chain is %x, want %x", got, want)
+		}
+		c.say("tom", "two", "tea")
+		expect(t, "read from it", c.texts("tea"), "1:one 2:two")
 	})
 }

@@ -171,14 +171,14 @@ func (d doorHost) askSlot(ctx context.Context, q route.Query, r *ask.Request) (*
 // Divide implements door.Log.
 func (d doorHost) Divide(app wire.AppID, roots []string) [][]string {
 	table := d.meta.Table()
-	place := map[wire.ShardID]int{}
+	place := map[wire.Slot]int{}
 	var parts [][]string
 	for _, root := range roots {
 		r, _ := table.Route(wire.SlotOf(app, root)) // without a map, all are in one part that finds no shard
-		i, ok := place[r.Shard]
+		i, ok := place[r.Part]
 		if !ok {
 			i = len(parts)
-			place[r.Shard], parts = i, append(parts, nil)
+			place[r.Part], parts = i, append(parts, nil)
 		}
 		parts[i] = append(parts[i], root)
 	}
@@ -196,13 +196,27 @@ func (d doorHost) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, 
 		return nil, err
 	}
 	defer places.give(by)
-	shards := d.meta.Table().Shards()
+	return inOneEpoch(d.meta.Table, func(t *cluster.Table) ([]*ask.Answer, error) { return askEach(ctx, d, t.Shards(), by, r) })
+}
+
+// inOneEpoch asks all shards again if some were split or merged meanwhile: slots would be left
+// out, or counted twice.
+func inOneEpoch[T any](table func() *cluster.Table, question func(*cluster.Table) (T, error)) (T, error) {
+	for {
+		before := table()
+		if answer, err := question(before); table().Epoch() == before.Epoch() {
+			return answer, err
+		}
+	}
+}
+
+func askEach(ctx context.Context, d doorHost, shards []cluster.Shard, by asker, r *ask.Request) ([]*ask.Answer, error) {
 	all := make([]*ask.Answer, len(shards))
 	errs := make([]error, len(shards))
 	var asking sync.WaitGroup
 	for i := range shards {
 		asking.Go(func() {
-			all[i], errs[i] = d.askSlot(ctx, route.Query{Slot: shards[i].First, App: app, User: user}, r)
+			all[i], errs[i] = d.askSlot(ctx, route.Query{Slot: shards[i].First, App: by.app, User: by.user}, r)
 		})
 	}
 	asking.Wait()

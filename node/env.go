@@ -45,7 +45,7 @@ type Env struct {
 	// Web is what browsers get of Config.Web. Nil: nothing.
 	Web fs.FS
 	// Gossip joins the nodes' gossip. Nil: there is none.
-	Gossip func(self cluster.Presence, seeds []string) (cluster.Gossip, error)
+	Gossip func(self cluster.Presence, seeds func() []string) (cluster.Gossip, error)
 	// Meta opens the stores of the meta group in a directory.
 	Meta func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error)
 	// DiskOp is called before and after each synced write, outside all locks: a
@@ -75,7 +75,7 @@ type Env struct {
 type Listeners struct {
 	// LeaderChanged is told what this node's replicas know of their leaders, as
 	// [shard.Options] says. Nil: nobody is told.
-	LeaderChanged func(wire.ShardID, shard.Leadership)
+	LeaderChanged func(cluster.Life, shard.Leadership)
 	// Outlets returns who is told what happens in an app's conversations, beside those
 	// whom the app has named: always the same ones. Nil: nobody.
 	Outlets func(wire.AppID) []telling.Outlet
@@ -105,14 +105,14 @@ type ClientDoors interface {
 // configuration differ about a node, which of them is newer is found by trying: one of
 // them is drawn. If they took turns, somebody who asks in a rhythm could always get the old one.
 type peers struct {
-	table func() *cluster.Table
+	nodes func() []cluster.Node
 	first map[wire.NodeID]string
 }
 
 // Resolve implements mux.Resolver.
 func (p *peers) Resolve(node wire.NodeID) string {
 	first := p.first[node]
-	n, ok := p.table().Node(node)
+	n, ok := nodeIn(p.nodes(), node)
 	if !ok || n.Addresses.Peer == "" || first != "" && rand.N(2) == 0 {
 		return first
 	}
@@ -126,4 +126,6 @@ type Machine struct {
 	Processors int
 	// Memory is how many bytes. Indexes get a part of it. Default: as little as they need.
 	Memory uint64
+	// Version names the program, for people.
+	Version string
 }

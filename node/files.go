@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
@@ -56,6 +57,20 @@ func (n fileNodes) Of(at files.Place) []wire.NodeID {
 	return r.Voters
 }
 
+// Others implements files.Nodes.
+func (n fileNodes) Others(at files.Place) (others []wire.NodeID) {
+	voters := n.Of(at)
+	for _, p := range n.mux.Peers() {
+		if p.Connected && !slices.Contains(voters, p.Node) {
+			others = append(others, p.Node)
+		}
+	}
+	if !slices.Contains(voters, n.cfg.Node) {
+		others = append(others, n.cfg.Node)
+	}
+	return others
+}
+
 // Go implements files.Nodes.
 func (n fileNodes) Go(task func()) bool { return n.peerTasks.Go(task) }
 
@@ -93,13 +108,17 @@ func (n fileNodes) open(context.Context) error {
 
 // Each implements files.Objects: the node has a replica of all objects whose files it has.
 func (n fileNodes) Each(f func(files.Place, files.Content) bool) error {
-	for _, h := range n.shards.all() {
+	replicas, whole := n.shards.whole()
+	if !whole {
+		return errReshaped
+	}
+	for _, h := range replicas {
 		if !h.replica.Status().Votes {
 			return wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d has not caught up", h.id)
 		}
 	}
 	for _, app := range n.meta.Table().Apps() {
-		for _, h := range n.shards.all() {
+		for _, h := range replicas {
 			if h.differs.Load() != nil {
 				return wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d is out of service", h.id)
 			}
@@ -112,6 +131,9 @@ func (n fileNodes) Each(f func(files.Place, files.Content) bool) error {
 				}
 				return more
 			})
+			if h.life.ended.Load() {
+				return errReshaped
+			}
 			if err != nil || !more {
 				return err
 			}

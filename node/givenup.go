@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -29,12 +30,12 @@ func (n admission) checkGivenUp() error {
 
 // survive has this node go on alone in a group, if the operator says that all
 // others in it are lost for ever. It is called before raft runs.
-func (n admission) survive(ctx context.Context, id wire.ShardID, stores raftnet.Stores) error {
-	named := n.givenUp()
+func (n admission) survive(ctx context.Context, r holding.Replica, stores raftnet.Stores) error {
+	id, named := r.Shard, n.givenUp()
 	if len(named) == 0 {
 		return nil
 	}
-	self := raftnet.Server{Node: n.cfg.Node, Generation: n.generation()}
+	self := raftnet.Server{Node: n.cfg.Node, Generation: r.Generation}
 	gone, err := raftnet.LeftBehind(stores, self, named)
 	switch {
 	case err != nil:
@@ -59,8 +60,7 @@ func (n admission) survive(ctx context.Context, id wire.ShardID, stores raftnet.
 	if id == wire.MetaShard {
 		err = cluster.Survive(cluster.Stores(stores), self, gone)
 	} else {
-		sh, _ := n.table().Shard(id)
-		err = raftnet.Survive(stores, self, state.AfterLoss(sh.Slots())...)
+		err = raftnet.Survive(stores, self, state.AfterLoss(r.Slots())...)
 	}
 	if err != nil {
 		return fmt.Errorf("go on alone in shard %d: %w", id, err)
@@ -73,6 +73,7 @@ func (n admission) survive(ctx context.Context, id wire.ShardID, stores raftnet.
 // lose tells the cluster that a store is lost, unless it knows that or cannot be told
 // yet. Who answers is not lost.
 func (n admission) lose(ctx context.Context, id wire.ShardID, s raftnet.Server) error {
+	s.Generation = cluster.StoreOf(s)
 	if known, _ := n.table().Store(s.Node); known.Generation > s.Generation {
 		return nil
 	}

@@ -157,7 +157,7 @@ func (c *testCluster) env(n *testNode) Env {
 		Wall: n.wall, FS: n.fs, Logger: logger, Fatal: fatal,
 		Disk:   n.measure,
 		Nodes:  &testNet{MemoryDialer: c.net.Dialer(n.id), net: c.net, addr: string(n.id)},
-		Gossip: func(self cluster.Presence, _ []string) (cluster.Gossip, error) { return c.hub.Join(self) },
+		Gossip: func(self cluster.Presence, _ func() []string) (cluster.Gossip, error) { return c.hub.Join(self) },
 		DiskOp: func() { time.Sleep(100 * time.Microsecond) },
 		Clients: func(_ context.Context, serve func(transport.ClientConn), _ WebHandlers) (ClientDoors, error) {
 			l, err := c.doors.Listen(string(n.id) + ":2")

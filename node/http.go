@@ -72,6 +72,8 @@ func (n *Node) web() WebHandlers {
 	mux.HandleFunc("PUT /v1/operator", w.onlyOperator(w.chooseOperator))
 	mux.HandleFunc("PUT /v1/users/{user}/ban", w.master(w.ban))
 	mux.HandleFunc("DELETE /v1/users/{user}/ban", w.master(w.ban))
+	clusterWeb{w}.routes(mux)
+	backupWeb{clusterWeb{w}}.routes(mux)
 	mux.HandleFunc("GET /{$}", w.hello)
 	if n.env.Web != nil {
 		mux.Handle("GET "+pagesPath, pages(n.env.Web))

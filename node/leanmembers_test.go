@@ -9,6 +9,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
@@ -167,5 +169,30 @@ func TestLM041_MemberEvents(t *testing.T) {
 			expect(t, step.name+": Jerry", jerry.told(), step.jerry)
 			expect(t, step.name+": Mary", mary.told(), step.mary)
 		}
+	})
+}
+
+// TestBlockedThoughTheUsersLogIsFaster: only the conversation's log says why Mary is out, and her
+// node hears it last.
+func TestBlockedThoughTheUsersLogIsFaster(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		home := c.leader("mary")
+		edge := c.other(home)
+		far := c.other(home, edge)
+		var cid string
+		for i := 0; cid == "" || c.leader(cid) != far; i++ {
+			cid = c.conversation(&state.CreateConversation{ID: wireID(fmt.Sprint("tea", i))}, "tom", "mary")
+		}
+		mary := c.session("mary", edge)
+		mary.told()
+
+		c.net.Cut(string(far.id), string(edge.id))
+		block := &state.BlockMembers{Conversation: wireID(cid), Users: userIDs("mary")}
+		if _, err := far.node.host().Change(t.Context(), kernel.Header{App: testApp, Actor: "tom"}, block); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(200 * time.Millisecond) // of the bubble's clock
+		c.net.Heal(string(far.id), string(edge.id))
+		expect(t, "Mary", mary.told(), "blocked by tom; left by tom")
 	})
 }

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -103,9 +104,7 @@ func (n marking) run(ctx context.Context) error {
 	for {
 		select {
 		case id := <-m.calls:
-			if _, known := n.table().Node(id); known || again[id] != nil {
-				greet(id)
-			}
+			greet(id) // also one that this node does not know: it may have joined, and lead by now
 		case <-ctx.Done():
 			return nil
 		}
@@ -121,7 +120,7 @@ func (n marking) greet(ctx context.Context, id wire.NodeID, again <-chan struct{
 		case <-ctx.Done():
 			return
 		}
-		if n.meet(ctx, id) {
+		if company(n).removed(id) || n.meet(ctx, id) {
 			return
 		}
 	}
@@ -159,7 +158,7 @@ func (n marking) enter() { n.mux.Enter(admission(n).others()...) }
 // has heard that mark before heard it from another process with a copy of the disk.
 func (n marking) tellAll(ctx context.Context) {
 	m := &n.early.marks
-	met := slices.Sorted(maps.Keys(m.whom()))
+	met := slices.DeleteFunc(slices.Sorted(maps.Keys(m.whom())), company(n).removed)
 	if len(met) == 0 {
 		return
 	}
@@ -197,16 +196,19 @@ func (n marking) say(ctx context.Context, id wire.NodeID, mark uint64, keep bool
 func (n marking) refuses(id wire.NodeID, heard identity.Answer, told uint64) bool {
 	view := identity.View{
 		Dir: n.cfg.Dir, Cluster: n.cfg.Cluster, Self: n.cfg.Node, Directory: identity.Directory{Identity: *n.early.identity.Load()},
-		Answers: map[wire.NodeID]identity.Answer{id: {Mark: heard.Mark}}, Told: map[wire.NodeID]uint64{id: told},
+		Answers: map[wire.NodeID]identity.Answer{id: {Mark: heard.Mark, Removed: heard.Removed}}, Told: map[wire.NodeID]uint64{id: told},
 	}
-	if !view.Outlived() {
+	why := view.Decide().Why
+	switch {
+	case view.Outlived(), heard.Removed:
+	case !slices.Contains(company(n).others(), id) && heard.Mark != nil && heard.Mark.Store != view.Directory.Identity.Store &&
+		heard.Mark.Generation >= view.Directory.Identity.Generation:
+		why = fmt.Sprintf("node %s has joined cluster %s and knows another disk of this node: mount that, and name all nodes in bootstrap.nodes", id, n.cfg.Cluster)
+	default:
 		return false
 	}
 	n.early.marks.refuse()
-	select {
-	case n.parts.failed <- errors.New(view.Decide().Why):
-	default:
-	}
+	n.parts.fail(errors.New(why))
 	return true
 }
 

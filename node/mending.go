@@ -1,8 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -12,53 +15,49 @@ import (
 )
 
 const (
-	// mendEvery is how often a leader looks whether a node that lost its disk has
-	// caught up, while there is one.
-	mendEvery = time.Second
+	// mendEvery is how often a leader looks at its group, while that lacks a member or has one too many.
+	mendEvery = 250 * time.Millisecond
 	// mendTimeout bounds one change of a group's members.
 	mendTimeout = 5 * time.Second
 )
 
-// mending is the part of a node that brings those back which lost their disks:
-// in each group that this node leads, the new store takes the lost one's place.
+// mending is the part of a node that gives each raft group which it leads the members that the
+// table names: after a lost disk, and at each step of a move.
 type mending struct{ *Node }
 
 // ledGroup is a raft group that this node leads.
 type ledGroup struct {
-	id      wire.ShardID
-	applied uint64 // by this node: all of it is committed
+	cluster.Life
+	applied uint64  // by this node: all of it is committed
+	hosted  *hosted // nil: the meta group
 	group   interface {
 		Members() ([]raftnet.Member, error)
 		Change(ctx context.Context, c raftnet.Change) error
 	}
-	voters []wire.NodeID // while all is well
-	others []wire.NodeID
 }
 
-// run looks after each change of the table, and often while there is something to
-// do.
+// run looks after each change of the table or of a leader, and often while there is something to do.
 func (n mending) run(ctx context.Context) error {
 	// Up to where each group was committed at the last look. Who has applied that
 	// had all that was acknowledged until then, before it gets a vote.
-	var committed map[wire.ShardID]uint64
+	var committed map[cluster.Life]uint64
 	for {
 		changed := n.meta.Changed()
 		pause := stewardEvery
-		if back := n.back(); len(back) > 0 {
-			now := map[wire.ShardID]uint64{}
-			said := map[wire.NodeID]ProcessStatus{}
-			for _, g := range n.led() {
-				now[g.id] = g.applied
-				for _, s := range back {
-					if !n.mend(ctx, g, s, func() bool { return n.has(ctx, said, s.Node, g.id, committed[g.id]) }) {
-						pause = mendEvery
-					}
-				}
+		now := map[cluster.Life]uint64{}
+		nodes := sync.OnceValue(func() []ProcessStatus { return planning(n).ask(ctx) })
+		for _, g := range n.led() {
+			if n.mend(ctx, g, func(s raftnet.Server) bool {
+				return hasApplied(nodes(), s, g.Shard, cmp.Or(committed[g.Life], g.applied))
+			}) {
+				continue
 			}
-			committed = now
+			now[g.Life], pause = g.applied, mendEvery
 		}
+		committed = now
 		select {
 		case <-changed:
+		case <-n.shards.leads:
 		case <-time.After(pause):
 		case <-ctx.Done():
 			return nil
@@ -66,81 +65,82 @@ func (n mending) run(ctx context.Context) error {
 	}
 }
 
-// back returns the stores of nodes that came back with another disk.
-func (n mending) back() []cluster.Store {
+// led returns the groups that this node leads.
+func (n mending) led() (led []ledGroup) {
 	if mutant.On(mutant.LostDiskVotes) { // a planted bug, see package mutant
 		return nil
 	}
-	table := n.meta.Table()
-	var back []cluster.Store
-	for _, o := range table.Nodes() {
-		if s, ok := table.Store(o.ID); ok && s.Generation > 1 && s.ID != "" && o.State != cluster.NodeRemoved {
-			back = append(back, s)
-		}
-	}
-	return back
-}
-
-// led returns the groups that this node leads.
-func (n mending) led() []ledGroup {
-	table := n.meta.Table()
-	var led []ledGroup
 	if n.meta.IsLeader() {
-		g := ledGroup{id: wire.MetaShard, applied: n.meta.Applied(), group: n.meta, voters: table.MetaVoters()}
-		for _, o := range table.Nodes() {
-			g.others = append(g.others, o.ID)
-		}
-		led = append(led, g)
+		led = append(led, ledGroup{applied: n.meta.Applied(), group: n.meta})
 	}
 	for _, h := range n.shards.all() {
-		if sh, ok := table.Shard(h.id); ok && h.leads.Load() {
-			led = append(led, ledGroup{h.id, h.replica.Applied(), h.replica.Membership(), sh.Placement.Voters, sh.Placement.Nonvoters})
+		if h.leads.Load() {
+			led = append(led, ledGroup{h.life.Life, h.replica.Applied(), h, h.replica.Membership()})
 		}
 	}
 	return led
 }
 
-// mend takes the steps that bring a store into a group, as far as they can be
-// taken now, and tells whether it is where it should be.
-func (n mending) mend(ctx context.Context, g ledGroup, s cluster.Store, caughtUp func() bool) bool {
-	want := raftnet.Member{Server: raftnet.Server{Node: s.Node, Generation: s.Generation}, Voter: slices.Contains(g.voters, s.Node)}
-	if !want.Voter && !slices.Contains(g.others, s.Node) {
-		return true
-	}
-	for {
+// mend makes the changes that can be made now, and tells whether the group is as it should be.
+// None is made by a table that may be old: it could undo what the last leader has done.
+func (n mending) mend(ctx context.Context, g ledGroup, ready func(raftnet.Server) bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, mendTimeout)
+	defer cancel()
+	for fresh := false; ; fresh = true {
+		table := n.table()
+		sh, _ := table.Shard(g.Shard)
 		members, err := g.group.Members()
-		if err != nil {
+		if err != nil || sh.Life() != g.Life {
 			return false
 		}
-		change := raftnet.Replace(members, want, caughtUp)
-		if change.Do == raftnet.Nothing {
-			return slices.Contains(members, want)
+		want := table.Members(g.Shard)
+		if g.hosted != nil && len(raftnet.Surplus(members, want)) == 0 && g.hosted.replica.Membership().Committed(members) {
+			g.hosted.life.follows.Store(sh.Placement.Version)
 		}
-		one, cancel := context.WithTimeout(ctx, mendTimeout)
-		err = g.group.Change(one, change)
-		cancel()
+		change := raftnet.Toward(members, want, ready)
+		switch {
+		case change.Do == raftnet.Nothing:
+			return len(members) == len(want) && len(raftnet.Surplus(want, members))+len(raftnet.Surplus(members, want)) == 0
+		case fresh:
+			err = n.make(ctx, g, change)
+		default:
+			err = n.meta.Refresh(ctx)
+		}
 		if err != nil {
-			n.env.Logger.Warn("a group's members are not as they should be yet", "shard", g.id, "member", s.Node, "step", change.Do, "error", err)
+			n.env.Logger.Debug("a group's members are not as they should be yet", "shard", g.Shard, "member", change.Server.Node, "step", change.Do, "error", err)
 			return false
 		}
-		n.env.Logger.Info("a group's members have changed", "shard", g.id, "member", s.Node, "step", change.Do, "generation", change.Server.Generation)
 	}
 }
 
-// has asks a node whether its replica of a group has applied an entry.
-func (n mending) has(ctx context.Context, said map[wire.NodeID]ProcessStatus, id wire.NodeID, shard wire.ShardID, index uint64) bool {
-	if index == 0 {
+var errOwnVote = errors.New("the next leader takes this node's vote")
+
+// make makes one change. The leader of a shard hands it over before it loses its vote. That of the meta
+// group, for which no message waits, just steps down.
+func (n mending) make(ctx context.Context, g ledGroup, c raftnet.Change) error {
+	if c.Server.Node == n.cfg.Node && g.hosted != nil {
+		return errors.Join(errOwnVote, g.hosted.replica.TransferLeadership(ctx, ""))
+	}
+	if c.Server.Node == n.cfg.Node && cluster.Reshaping(n.table()) != nil {
+		return errReshaped
+	}
+	err := g.group.Change(ctx, c)
+	if err == nil {
+		n.env.Logger.Info("a group's members have changed", "shard", g.Shard, "member", c.Server.Node, "step", c.Do, "generation", c.Server.Generation)
+	}
+	return err
+}
+
+// hasApplied tells whether a server says that it has applied an entry of its group.
+func hasApplied(nodes []ProcessStatus, s raftnet.Server, shard wire.ShardID, index uint64) bool {
+	i := slices.IndexFunc(nodes, func(o ProcessStatus) bool { return o.ID == s.Node })
+	switch {
+	case i < 0:
 		return false
+	case shard == wire.MetaShard:
+		return nodes[i].Meta != nil && nodes[i].Meta.Applied >= index
 	}
-	status, asked := said[id]
-	if !asked {
-		one, cancel := context.WithTimeout(ctx, statusTimeout)
-		status = n.askStatus(one, id)
-		cancel()
-		said[id] = status
-	}
-	if shard == wire.MetaShard {
-		return status.Meta != nil && status.Meta.Applied >= index
-	}
-	return slices.ContainsFunc(status.Replicas, func(r ReplicaStatus) bool { return r.Shard == shard && r.Applied >= index })
+	return slices.ContainsFunc(nodes[i].Replicas, func(r ReplicaStatus) bool {
+		return r.Shard == shard && r.is(s) && !r.OutOfService && r.Applied >= index
+	})
 }

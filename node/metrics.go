@@ -5,6 +5,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/node/push"
 )
@@ -17,6 +19,7 @@ type measured struct {
 
 func (m measured) all() {
 	m.process()
+	m.cluster()
 	m.clients()
 	m.peers()
 	m.stored()
@@ -42,7 +45,33 @@ func (m measured) process() {
 	}
 }
 
+// cluster gives what this node knows of all.
+func (m measured) cluster() {
+	table := m.table()
+	m.Gauge("build_info", "The version of the program.", 1, metrics.Label{Name: "version", Value: m.env.Version})
+	states := map[cluster.NodeState]float64{cluster.NodeJoining: 0, cluster.NodeJoined: 0, cluster.NodeDraining: 0, cluster.NodeLost: 0}
+	for _, o := range m.present() {
+		states[o.State]++
+	}
+	for state, count := range states {
+		m.Gauge("cluster_nodes", "Nodes of the cluster, by their state in the meta group.", count, metrics.Label{Name: "state", Value: string(state)})
+	}
+	m.Gauge("cluster_shards", "Shards of the cluster.", float64(len(table.Shards())))
+	if b := m.early.backups.Load(); b != nil {
+		m.Gauge("backup_last_seconds", "When the newest backup began, in seconds since 1970; 0: there is none.", float64(max(0, b.Last.Unix())))
+		m.Gauge("backup_every_seconds", "How often a backup is due.", m.cfg.Backup.every().Seconds())
+		m.Flag("backup_failed", "Whether the last try has failed.", b.Error != "")
+	}
+	m.Gauge("stores_put_aside", "Directories with data that were damaged or declared lost.", float64(len(identity.Aside(m.env.FS, m.cfg.Dir))))
+}
+
 func (m measured) clients() {
+	logs, subscriptions := m.edge.Follows()
+	m.Gauge("tail_logs", "Logs that sessions here follow.", float64(logs))
+	m.Gauge("tail_subscriptions", "Subscriptions to those.", float64(subscriptions))
+	m.Gauge("pages_pending", "Pages that are being read, or wait to be written to a client.", float64(len(m.backend.pages)))
+	m.Gauge("cursors_pending", "Read marks that wait to be proposed together.", float64(m.backend.cursors.len()))
+	m.Gauge("commands_pending", "Commands that came in at this node and have no outcome yet.", float64(m.router.Pending()))
 	m.Gauge("sessions", "Signed-in sessions of clients.", float64(m.backend.sessions.len()))
 	e := m.doors.Metrics()
 	m.Gauge("connections", "Open connections of clients.", float64(e.Open))
@@ -66,6 +95,7 @@ func (m measured) peers() {
 func (m measured) stored() {
 	r := m.stores.Metrics()
 	m.Durations("log_sync_duration_seconds", "What the disk took to sync the raft logs.", m.syncs.Counts())
+	m.Gauge("log_disk_bytes", "What the raft logs take of the disk.", float64(r.LogBytes))
 	m.Count("log_appends_total", "Synced writes of the raft logs.", r.Appends)
 	m.Count("log_entries_total", "Entries in those writes.", r.Entries)
 	m.Count("log_bytes_total", "Bytes of those entries.", r.Bytes)
@@ -99,7 +129,24 @@ func (m measured) replicas() {
 		m.Count("shard_entries_total", "Entries of the raft log that they came in.", s.Metrics.Entries, shard)
 		m.Count("shard_refused_total", "Commands refused because a queue was full.", s.Metrics.Refused, shard)
 		m.Count("shard_uncertain_total", "Entries whose fate was not known, since the leader changed.", s.Metrics.Uncertain, shard)
+		m.placed(h, shard)
+		m.Count("shard_apply_microseconds_total", "What apply has taken.", uint64(s.Metrics.Applying.Microseconds()), shard)
+		m.Count("shard_snapshots_total", "Times that the raft log was cut.", s.Metrics.Snapshots, shard)
+		m.Gauge("shard_term", "The term of raft: it grows with each election.", float64(s.Leadership.Term), shard)
 	}
+}
+
+// placed gives what is around a replica.
+func (m measured) placed(h *hosted, shard metrics.Label) {
+	sh, _ := m.table().Shard(h.id)
+	m.Gauge("shard_voters", "How many replicas should vote.", float64(len(sh.Placement.Voters)), shard)
+	m.Flag("shard_moving", "Whether the shard moves to other nodes.", len(sh.Placement.Target) > 0, shard)
+	m.Flag("shard_sealed", "Whether commands wait for a split or merge.", h.sealed(), shard)
+	m.Gauge("shard_disk_bytes", "What the shard takes of its leader's disk; 0 on other nodes.", float64(m.shards.loadOf(h).Bytes), shard)
+	m.Gauge("shard_outbox_rows", "What waits to be told to other shards.", float64(h.state.Waiting()), shard)
+	net := h.net.Metrics()
+	m.Count("shard_raft_dropped_total", "Requests of raft lost because the replica's queue was full.", net.Dropped, shard)
+	m.Count("shard_raft_repeated_total", "Requests of raft sent again for want of an answer.", net.Repeated, shard)
 }
 
 // told gives how those outside keep up, with what the shards have for them that this node leads.

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"log/slog"
 	"path/filepath"
-	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/node/route"
@@ -70,6 +70,8 @@ const handOverTimeout = 2 * time.Second
 const (
 	// sessionsDrain is how long a stopping node gives its sessions to move.
 	sessionsDrain = 300 * time.Millisecond
+	// drainSessions is over how long a node that drains asks its clients to move.
+	drainSessions = 2 * time.Second
 	// lastMove is what is left of it to who is asked last.
 	lastMove = 100 * time.Millisecond
 )
@@ -87,6 +89,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	n.native.options.Renew = renewSessions
 	n.env.Logger = env.Logger.With("node", cfg.Node)
 	n.plainLogger = env.Logger
+	n.env.Fatal = func(err error) { env.Fatal(healing{n}.note(err)) }
 	cfg.doubtAddresses(n.env.Logger)
 	cfg.doubtPorts(n.env.Logger)
 	err := n.open(ctx)
@@ -106,14 +109,14 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 		err = nil // it was told to stop before it stood
 	}
 	n.serving.Store(false)
-	return errors.Join(err, n.parts.close())
+	return errors.Join(healing{n}.note(err), n.parts.close())
 }
 
 // open opens every part, in order. What it has opened when it fails is closed
 // by the caller.
 func (n *Node) open(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		porch{n}.open, marking{n}.open, n.openMux, admission{n}.admit, n.openStores, n.openMeta, n.awaitCluster, n.openShards, n.openEdge, fileNodes{n}.open, n.openChores, n.awaitLeaders, n.openDoors, watching{n}.open, n.openGossip,
+		porch{n}.open, marking{n}.open, company{n}.open, n.openMux, healing{n}.open, admission{n}.admit, healing{n}.admitted, n.openStores, n.openMeta, n.awaitCluster, n.openShards, n.openEdge, fileNodes{n}.open, n.openChores, n.awaitLeaders, n.openDoors, watching{n}.open, gossiping{n}.open, welcoming{n}.open,
 	} {
 		if err := step(ctx); err != nil {
 			return err
@@ -153,6 +156,7 @@ func (n *Node) openStores(context.Context) error {
 		return fmt.Errorf("open the stores in %s: %w", n.cfg.Dir, err)
 	}
 	n.stores = stores
+	n.early.stores.Store(stores)
 	n.parts.push("stores", stores.Close)
 	n.parts.run("room of deleted entries", n.reclaim)
 	return nil
@@ -193,12 +197,13 @@ func (n *Node) openMux(ctx context.Context) error {
 	for _, b := range n.cfg.Bootstrap.Nodes {
 		first[b.ID] = b.Peer
 	}
-	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, &peers{table: n.table, first: first}, (*peerHandler)(n),
+	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, &peers{nodes: company{n}.nodes, first: first}, (*peerHandler)(n),
 		mux.Options{Apart: true, Displaced: n.env.Fatal, Logger: n.env.Logger})
 	if err != nil {
 		return err
 	}
 	n.mux = m
+	company{n}.shun()
 	n.parts.run("mux", marking{n}.leaving(m.Run))
 	return nil
 }
@@ -231,7 +236,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	if err := (admission{n}).use(); err != nil {
 		return err
 	}
-	if err := (admission{n}).survive(ctx, wire.MetaShard, raftnet.Stores(stores)); err != nil {
+	if err := (admission{n}).survive(ctx, holding.Replica{Generation: admission{n}.generation()}, raftnet.Stores(stores)); err != nil {
 		return err
 	}
 	n.parts.run("marks of disks", marking{n}.run)
@@ -264,6 +269,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	n.early.Store(meta)
 	n.parts.push("meta group", func() error { return errors.Join(net.Close(), meta.Close()) })
 	n.parts.run("watch over the store's identity", admission{n}.watch)
+	n.parts.run("list of nodes", eachTable(meta, company{n}.follow))
 	n.parts.push("answers to other nodes", func() error {
 		n.peerTasks.end()
 		return nil
@@ -275,11 +281,11 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 // its file is damaged.
 func (n *Node) damaged(err *error) {
 	if damage := recover(); damage != nil {
-		*err = fmt.Errorf("open the meta group in %s: its data are damaged: %v", filepath.Join(n.cfg.Dir, "meta"), damage)
+		*err = fmt.Errorf("open the meta group in %s: %w: %v", filepath.Join(n.cfg.Dir, "meta"), cluster.ErrDamaged, damage)
 	}
 }
 
-// awaitCluster waits until the meta group has set the cluster up.
+// awaitCluster waits until the meta group has set the cluster up, with this node in it.
 func (n *Node) awaitCluster(ctx context.Context) error {
 	defer n.early.waits.Store(nil)
 	for {
@@ -288,7 +294,10 @@ func (n *Node) awaitCluster(ctx context.Context) error {
 		waited := make(chan struct{})
 		go func() {
 			defer close(waited)
-			err = n.meta.WaitReady(wait)
+			err = n.meta.WaitFor(wait, func(t *cluster.Table) bool {
+				_, known := t.Node(n.cfg.Node)
+				return known
+			})
 		}()
 		select {
 		case <-waited:
@@ -299,7 +308,9 @@ func (n *Node) awaitCluster(ctx context.Context) error {
 		}
 		cancel()
 		if err == nil {
-			n.cfg.doubtShards(len(n.meta.Table().Shards()), n.env.Logger)
+			if t := n.table(); t.Epoch() == 1 {
+				n.cfg.doubtShards(len(t.Shards()), n.env.Logger)
+			}
 			return nil
 		}
 		if ctx.Err() != nil {
@@ -311,50 +322,18 @@ func (n *Node) awaitCluster(ctx context.Context) error {
 	}
 }
 
-// openGossip joins the gossip last, and so it leaves first: who is there serves
-// clients.
-func (n *Node) openGossip(context.Context) error {
-	if n.env.Gossip == nil {
-		return nil
-	}
-	own, ok := n.meta.Table().Node(n.cfg.Node)
-	if !ok {
-		return fmt.Errorf("the cluster does not know node %s", n.cfg.Node)
-	}
-	var seeds []string
-	for _, o := range n.meta.Table().Nodes() {
-		if o.ID != n.cfg.Node && o.Addresses.Gossip != "" {
-			seeds = append(seeds, o.Addresses.Gossip)
-		}
-	}
-	gossip, err := n.env.Gossip(cluster.Presence{Node: n.cfg.Node, Addresses: own.Addresses}, seeds)
-	if err != nil {
-		return fmt.Errorf("join the gossip: %w", err)
-	}
-	n.backend.gossip.Store(&gossip)
-	n.parts.push("gossip", gossip.Close)
-	return nil
-}
-
 func (n *Node) openShards(ctx context.Context) error {
 	n.shards = newShards(raftnet.Server{Node: n.cfg.Node, Generation: admission{n}.generation()}, &n.env, n.stores, n.raftNetwork(), n.disk.Full)
-	n.shards.survive = func(id wire.ShardID, stores raftnet.Stores) error { return admission{n}.survive(ctx, id, stores) }
+	n.shards.survive = func(r holding.Replica, stores raftnet.Stores) error { return admission{n}.survive(ctx, r, stores) }
+	n.shards.table = n.table
 	servers := outbound.New(n.cfg.Webhooks...)
 	n.shards.outside = &outlets{Node: n, dialer: servers, pushes: newPushes(n), words: map[wire.AppID]*moderation.Watch{}, gates: &gates{Node: n, dialer: servers, words: newWordFilters(moderators{n}.lists)}}
 	n.parts.push("shards", n.shards.close)
-	for _, sh := range n.meta.Table().Shards() {
-		if !holds(sh, n.cfg.Node) {
-			continue
-		}
-		if err := n.shards.open(sh); err != nil {
-			return err
-		}
+	if err := (hosting{n}).open(); err != nil {
+		return err
 	}
+	n.shards.survive = func(holding.Replica, raftnet.Stores) error { return nil } // the operator's word is for this start
 	return admission{n}.survived()
-}
-
-func holds(sh cluster.Shard, node wire.NodeID) bool {
-	return slices.Contains(sh.Placement.Voters, node) || slices.Contains(sh.Placement.Nonvoters, node)
 }
 
 // openEdge opens the client side: routing, tailing, and what sessions ask for.
@@ -369,7 +348,8 @@ func (n *Node) openEdge(context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.edge = tail.NewEdge(&hubDialer{place: place, router: n.router, mux: n.mux, table: n.table}, tail.Options{
+	hubs := &hubDialer{place: place, router: n.router, mux: n.mux, table: n.table, slots: n.table()}
+	n.edge = tail.NewEdge(hubs, tail.Options{
 		Logger: n.env.Logger,
 		Reconnected: func(id wire.ShardID) {
 			if n.serving.Load() {
@@ -381,6 +361,7 @@ func (n *Node) openEdge(context.Context) error {
 		n.edge.Close()
 		return nil
 	})
+	n.parts.run("routes of tails", eachTable(n.meta, func(t *cluster.Table) { hubs.follow(n.edge, t) }))
 	ctx, cancel := context.WithCancel(context.Background())
 	n.backend = &backend{
 		self: n.cfg.Node, place: place, cluster: n.cfg.Cluster, plain: n.cfg.TLS.PlainClients, meta: metaGroup{n.meta, newFreshness(n.meta.Refresh), n.shards.outside.gates}, router: n.router, edge: n.edge,
@@ -398,19 +379,18 @@ func (n *Node) openEdge(context.Context) error {
 }
 
 func (n *Node) openChores(context.Context) error {
-	for _, h := range n.shards.all() {
-		c := &chores{h: h, router: n.router, table: n.table, wall: n.env.Wall.Millis, logger: n.env.Logger.With("shard", h.id)}
-		n.parts.run(fmt.Sprintf("outbox of shard %d", h.id), c.runOutbox)
-		n.parts.run(fmt.Sprintf("timers of shard %d", h.id), c.runTimers)
-	}
-	n.parts.push("outlets", n.shards.outside.end)
-	n.shards.outside.begin()
+	n.parts.push("pushes", func() error {
+		n.shards.outside.pushes.close()
+		return nil
+	})
+	n.parts.run("hosting", hosting{n}.run)
 	n.parts.run("outlets of apps", n.shards.outside.run)
 	n.parts.run("pushes of apps", n.shards.outside.pushes.run)
 	n.parts.run("comparison of replicas", stewardship{n}.compareReplicas)
 	n.parts.run("steward", stewardship{n}.steward)
 	n.parts.run("mending", mending{n}.run)
-	n.parts.run("addresses", admission{n}.announce)
+	n.parts.run("planner", planning{n}.run)
+	n.parts.run("addresses", company{n}.announce)
 	if n.env.Certificates != nil { // on a machine
 		others := neighbours{n, n.env.Logger}
 		n.parts.run("others' certificates", others.watch)
@@ -419,6 +399,11 @@ func (n *Node) openChores(context.Context) error {
 	}
 	n.parts.run("watch over edges", presence{n}.watchEdges)
 	n.parts.run("watch over idle conversations", idleWatch{n}.run)
+	n.parts.run("retention", retaining{n}.run)
+	n.parts.run("scrubs", scrubbing{n}.run)
+	if n.cfg.Backup.To != "" {
+		n.parts.run("backups", schedule{n}.run)
+	}
 	n.parts.run("watch over keys", keyWatch{n}.run)
 	if len(n.cfg.Start.AcceptLoss) > 0 {
 		n.parts.run("memberships told again", retelling{n}.run)
@@ -462,6 +447,15 @@ func (n *Node) openDoors(ctx context.Context) error {
 	}
 	n.doors = doors
 	n.parts.push("doors for clients", doors.Close)
+	drains := false
+	n.parts.run("sessions of a node that drains", eachTable(n.meta, func(t *cluster.Table) {
+		own, _ := t.Node(n.cfg.Node)
+		if own.State == cluster.NodeDraining && !drains {
+			n.backend.sessions.goaway(drainSessions)
+			n.backend.tasks.Go(func() { n.lean.Goaway(drainSessions) })
+		}
+		drains = own.State == cluster.NodeDraining
+	}))
 	n.parts.push("sessions", func() error {
 		n.backend.stopping.Store(true)
 		if n.backend.sessions.len()+n.lean.Len() > 0 {

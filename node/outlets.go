@@ -24,10 +24,12 @@ type outlets struct {
 
 	dialer *outbound.Dialer
 	counts telling.Counts
-	mu     sync.Mutex
-	made   map[appServer]*events.Webhook
-	words  map[wire.AppID]*moderation.Watch
-	pushes *pushes
+
+	arranging sync.Mutex // so that no replica is told older outlets after newer ones
+	mu        sync.Mutex
+	made      map[appServer]*events.Webhook
+	words     map[wire.AppID]*moderation.Watch
+	pushes    *pushes
 }
 
 // appServer is a server of an app that gets webhooks.
@@ -50,6 +52,8 @@ func (o *outlets) run(ctx context.Context) error {
 }
 
 func (o *outlets) arrange() {
+	o.arranging.Lock()
+	defer o.arranging.Unlock()
 	wanted := o.wanted()
 	for _, h := range o.shards.all() {
 		h.telling.Want(wanted)
@@ -134,25 +138,15 @@ func (o *outlets) wordsOf(app wire.AppID, s door.WordSettings) *moderation.Watch
 	return w
 }
 
-// begin has the leaders among the replicas here tell what is new.
-func (o *outlets) begin() {
-	for _, h := range o.shards.all() {
-		h.telling.Begin(func(ctx context.Context, app wire.AppID, c kernel.Command) error {
-			ctx, cancel := context.WithTimeout(ctx, choreTimeout)
-			defer cancel()
-			if _, err := proposeAs(ctx, o.router, kernel.Header{App: app}, "outlets", c); err != nil {
-				return fmt.Errorf("shard %d: %w", h.id, err)
-			}
-			return nil
-		})
-	}
-}
-
-// end ends that.
-func (o *outlets) end() error {
-	for _, h := range o.shards.all() {
-		h.telling.Close()
-	}
-	o.pushes.close()
-	return nil
+// begin has a replica tell what is new, whenever it leads.
+func (o *outlets) begin(h *hosted) {
+	o.arrange() // they may have changed while it was opened
+	h.telling.Begin(func(ctx context.Context, app wire.AppID, c kernel.Command) error {
+		ctx, cancel := context.WithTimeout(ctx, choreTimeout)
+		defer cancel()
+		if _, err := proposeAs(ctx, o.router, kernel.Header{App: app}, "outlets", c); err != nil {
+			return fmt.Errorf("shard %d: %w", h.id, err)
+		}
+		return nil
+	})
 }

@@ -26,6 +26,9 @@ type peerHandler Node
 // node asked, and does not block.
 func (h *peerHandler) Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error)) {
 	n := (*Node)(h)
+	if (company{n}).turnsAway(from, method, reply) {
+		return
+	}
 	if meta := n.early.Load(); meta != nil && method == route.MethodMeta {
 		n.later(reply, func(ctx context.Context) ([]byte, error) { return meta.Receive(ctx, body) })
 		return
@@ -42,6 +45,12 @@ func (h *peerHandler) Call(from wire.NodeID, method uint8, body []byte, reply fu
 		reply(nil, stopping(n.cfg.Node))
 		return
 	}
+	h.serve(from, method, body, reply)
+}
+
+// serve answers what only a node that serves does.
+func (h *peerHandler) serve(from wire.NodeID, method uint8, body []byte, reply func([]byte, error)) {
+	n := (*Node)(h)
 	switch method {
 	case route.MethodPropose:
 		n.router.ServePropose(body, reply)
@@ -57,6 +66,10 @@ func (h *peerHandler) Call(from wire.NodeID, method uint8, body []byte, reply fu
 		n.later(reply, func(context.Context) ([]byte, error) { return nil, n.shards.signal(body) })
 	case route.MethodLost:
 		n.later(reply, func(ctx context.Context) ([]byte, error) { return nil, presence{n}.serveLost(ctx, from, body) })
+	case route.MethodSpare:
+		n.later(reply, func(ctx context.Context) ([]byte, error) { return nil, healing{n}.canSpare(ctx, from) })
+	case route.MethodSeal:
+		n.later(reply, func(ctx context.Context) ([]byte, error) { return sealing{n}.serve(ctx, body) })
 	case route.MethodIsThere:
 		n.later(reply, func(ctx context.Context) ([]byte, error) { return presence{n}.serveIsThere(ctx, body) })
 	default:
@@ -81,7 +94,7 @@ func (n *Node) later(reply func([]byte, error), work func(context.Context) ([]by
 	}
 }
 
-// Stream implements mux.Handler: an edge tails a shard's logs, or a file is handed on.
+// Stream implements mux.Handler: an edge tails a shard's logs, a file is handed on, or it is an errand.
 func (h *peerHandler) Stream(ctx context.Context, from wire.NodeID, method uint8, body []byte, stream *mux.Stream) {
 	n := (*Node)(h)
 	defer func() { _ = stream.Close() }()
@@ -92,6 +105,7 @@ func (h *peerHandler) Stream(ctx context.Context, from wire.NodeID, method uint8
 		n.backend.files.disks.Serve(ctx, from, body, stream)
 		return
 	case method != route.MethodTail:
+		h.errand(ctx, method, body, stream)
 		return
 	}
 	id, place, err := tail.DecodeOpen(body)
@@ -114,6 +128,23 @@ type hubDialer struct {
 	router *route.Router
 	mux    *mux.Mux
 	table  func() *cluster.Table
+	slots  *cluster.Table // by which the edge has sorted its logs; guarded by the edge
+}
+
+// follow has the edge go by a table's slot map.
+func (d *hubDialer) follow(edge *tail.Edge, table *cluster.Table) {
+	if table.Epoch() == d.slots.Epoch() {
+		return
+	}
+	edge.Reroute(func() (ended []wire.ShardID) {
+		for _, old := range d.slots.Shards() {
+			if now, _ := table.Shard(old.ID); now.Life() != old.Life() {
+				ended = append(ended, old.ID)
+			}
+		}
+		d.slots = table
+		return ended
+	})
 }
 
 // Shard implements tail.Dialer.
@@ -122,7 +153,7 @@ func (d *hubDialer) Shard(log state.LogKey) (wire.ShardID, bool) {
 	if root == "" {
 		root = string(log.User)
 	}
-	r, ok := d.table().Route(wire.SlotOf(log.App, root))
+	r, ok := d.slots.Route(wire.SlotOf(log.App, root))
 	return r.Shard, ok
 }
 

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"maps"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -186,7 +187,7 @@ func (n presence) serveLost(ctx context.Context, edge wire.NodeID, body []byte) 
 		return wire.Errorf(wire.CodeInvalid, "", "decode the report of a lost session: %v", err)
 	}
 	h := n.shards.get(l.shard)
-	if h == nil || !h.leads.Load() {
+	if h == nil || !h.leads.Load() || h.sealed() || !h.slots.Contains(wire.SlotOf(l.app, string(l.user))) {
 		return notLeading(h)
 	}
 	elsewhere, known := h.hub.FollowedElsewhere(state.LogKey{App: l.app, User: l.user}, edge)
@@ -226,18 +227,19 @@ const lookAnyway = 5 * time.Minute
 func (n presence) watchEdges(ctx context.Context) error {
 	ticks := time.NewTicker(edgeLease / 5)
 	defer ticks.Stop()
-	watches := map[wire.ShardID]*edgeWatch{}
+	watches := map[*hosted]*edgeWatch{}
 	for {
 		select {
 		case <-ticks.C:
 		case <-ctx.Done():
 			return nil
 		}
+		maps.DeleteFunc(watches, func(h *hosted, _ *edgeWatch) bool { return h.life.ended.Load() })
 		for _, h := range n.shards.all() {
-			w := watches[h.id]
+			w := watches[h]
 			if w == nil {
 				w = &edgeWatch{}
-				watches[h.id] = w
+				watches[h] = w
 			}
 			now := time.Now()
 			if !w.look(now, h) {
@@ -256,7 +258,7 @@ func (n presence) watchEdges(ctx context.Context) error {
 // be looked for: once a lease has passed since this replica leads, and whenever
 // that of an edge is over.
 func (w *edgeWatch) look(now time.Time, h *hosted) bool {
-	if !h.leads.Load() {
+	if !h.leads.Load() || h.sealed() {
 		*w = edgeWatch{}
 		return false
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/route"
@@ -130,9 +131,13 @@ func (h *hosted) answerPresence(app wire.AppID, question []byte) ([]byte, error)
 
 // online returns those of the users who have a session on any node.
 func (n presence) online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
+	return inOneEpoch(n.table, func(t *cluster.Table) ([]wire.UserID, error) { return n.onlineBy(ctx, t, app, users) })
+}
+
+func (n presence) onlineBy(ctx context.Context, table *cluster.Table, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
 	byShard := map[wire.ShardID][]wire.UserID{}
 	for _, u := range slices.Compact(slices.Sorted(slices.Values(users))) {
-		r, ok := n.table().Route(wire.SlotOf(app, string(u)))
+		r, ok := table.Route(wire.SlotOf(app, string(u)))
 		if !ok {
 			return nil, wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet")
 		}
@@ -150,12 +155,14 @@ func (n presence) online(ctx context.Context, app wire.AppID, users []wire.UserI
 
 // onlineCount returns how many users of an app have a session on any node.
 func (n presence) onlineCount(ctx context.Context, app wire.AppID) (int, error) {
-	var questions []shardQuestion
-	for _, sh := range n.table().Shards() {
-		questions = append(questions, shardQuestion{sh.First, presenceQuestion{what: askOnlineCount}})
-	}
-	all, err := n.askAll(ctx, app, questions)
-	return all.Count, err
+	return inOneEpoch(n.table, func(t *cluster.Table) (int, error) {
+		var questions []shardQuestion
+		for _, sh := range t.Shards() {
+			questions = append(questions, shardQuestion{sh.First, presenceQuestion{what: askOnlineCount}})
+		}
+		all, err := n.askAll(ctx, app, questions)
+		return all.Count, err
+	})
 }
 
 // present returns how many users follow the log of a chat room, and names at most

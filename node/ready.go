@@ -38,7 +38,7 @@ type leading struct {
 func leadingOf(n *Node) leading {
 	l := leading{Meta: n.meta.IsLeader(), Full: n.disk.Full()}
 	for _, h := range n.shards.all() {
-		if h.leads.Load() {
+		if h.leads.Load() && !h.sealed() {
 			l.Shards = append(l.Shards, h.id)
 		}
 	}

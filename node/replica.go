@@ -28,6 +28,9 @@ func (n *Node) Replicas() []Replica {
 // Shard returns the shard's id.
 func (r Replica) Shard() wire.ShardID { return r.h.id }
 
+// Since returns the first epoch of the slot map with the shard as it is: an heir may have its id.
+func (r Replica) Since() uint64 { return r.h.life.Since }
+
 // Slots returns the slots that the shard owns.
 func (r Replica) Slots() wire.SlotRange { return r.h.slots }
 

@@ -37,7 +37,7 @@ func (n retelling) run(ctx context.Context) error {
 func (n retelling) tell(ctx context.Context, app wire.AppID, sh cluster.Shard) (told int) {
 	var last state.Joined
 	for ctx.Err() == nil {
-		page, err := n.tellSome(ctx, app, sh, last)
+		page, err := n.tellSome(ctx, app, sh.First, last)
 		if err != nil {
 			n.env.Logger.Debug("memberships are not told again yet", "shard", sh.ID, "error", err)
 			_ = clock.Sleep(ctx, chorePause)
@@ -52,11 +52,23 @@ func (n retelling) tell(ctx context.Context, app wire.AppID, sh cluster.Shard) (
 	return told
 }
 
+// tellOf tells of the members of one conversation, and of some behind it.
+func (n retelling) tellOf(ctx context.Context, app wire.AppID, id wire.ConversationID) error {
+	for last := (state.Joined{Conversation: id}); last.Conversation == id; {
+		page, err := n.tellSome(ctx, app, wire.SlotOf(app, string(id)), last)
+		if err != nil || len(page) < wire.MaxPageEntries {
+			return err
+		}
+		last = page[len(page)-1]
+	}
+	return nil
+}
+
 // tellSome tells of a page of members, those after one.
-func (n retelling) tellSome(ctx context.Context, app wire.AppID, sh cluster.Shard, after state.Joined) ([]state.Joined, error) {
+func (n retelling) tellSome(ctx context.Context, app wire.AppID, slot wire.Slot, after state.Joined) ([]state.Joined, error) {
 	asking, cancel := context.WithTimeout(ctx, choreTimeout)
 	defer cancel()
-	a, err := n.host().askSlot(asking, route.Query{Slot: sh.First, App: app}, &ask.Request{Members: &ask.Members{All: &after, Limit: wire.MaxPageEntries}})
+	a, err := n.host().askSlot(asking, route.Query{Slot: slot, App: app}, &ask.Request{Members: &ask.Members{All: &after, Limit: wire.MaxPageEntries}})
 	if err != nil {
 		return nil, err
 	}

@@ -5,12 +5,15 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -32,6 +35,8 @@ type ScrubReport struct {
 	Agree   int          `json:"agree"`   // ranges that all replicas have the same rows of
 	Differ  []ScrubRange `json:"differ"`  // ranges that they do not
 	Missing []ScrubRange `json:"missing"` // ranges that not all replicas have answered
+	// Damaged names files that are not what was written. Their nodes get their data anew.
+	Damaged []string `json:"damaged,omitempty"`
 }
 
 // ScrubRange is a range of slots of one shard, with what each node has found.
@@ -41,6 +46,10 @@ type ScrubRange struct {
 	Last   wire.Slot              `json:"last_slot"`
 	Hashes map[wire.NodeID]string `json:"hashes"`
 
+	// Wrong is the node that all others agree against: its replica is made anew.
+	Wrong wire.NodeID `json:"wrong,omitempty"`
+
+	life   cluster.Life
 	id     uint64
 	voters []wire.NodeID
 }
@@ -53,12 +62,15 @@ type scrubbing struct{ *Node }
 func (n scrubbing) scrubAll(ctx context.Context) (ScrubReport, error) {
 	table := n.meta.Table()
 	report := ScrubReport{Nodes: len(n.present()), Differ: []ScrubRange{}, Missing: []ScrubRange{}}
+	if report.Damaged = n.checkFiles(ctx); len(report.Damaged) > 0 {
+		return report, nil
+	}
 	ranges := map[uint64]*ScrubRange{}
 	for _, sh := range table.Shards() {
 		for first := int(sh.First); first <= int(sh.Last); first += scrubSlots {
 			r := &ScrubRange{
 				Shard: sh.ID, First: wire.Slot(first), Last: wire.Slot(min(first+scrubSlots-1, int(sh.Last))),
-				Hashes: map[wire.NodeID]string{}, voters: sh.Placement.Voters,
+				Hashes: map[wire.NodeID]string{}, voters: sh.Placement.Voters, life: sh.Life(),
 			}
 			var err error
 			if r.id, err = n.startScrub(ctx, r); err != nil {
@@ -75,6 +87,10 @@ func (n scrubbing) scrubAll(ctx context.Context) (ScrubReport, error) {
 		slices.Sort(hashes)
 		switch {
 		case len(slices.Compact(hashes)) > 1:
+			// One replica of a shard at a time: the others are its majority.
+			if !slices.ContainsFunc(report.Differ, func(d ScrubRange) bool { return d.Shard == r.Shard && d.Wrong != "" }) {
+				n.blame(ctx, r)
+			}
 			report.Differ = append(report.Differ, *r)
 		case len(r.Hashes) < len(r.voters):
 			report.Missing = append(report.Missing, *r)
@@ -114,7 +130,7 @@ func (n scrubbing) gatherScrubs(ctx context.Context, ranges map[uint64]*ScrubRan
 				deadline = time.Now().Add(scrubIdle)
 			}
 			for _, f := range found.Results {
-				if r := ranges[f.ID]; r != nil && r.Hashes[o.ID] == "" {
+				if r := ranges[f.ID]; r != nil && r.Hashes[o.ID] == "" && slices.Contains(r.voters, o.ID) {
 					r.Hashes[o.ID] = f.Found
 				}
 			}
@@ -138,6 +154,9 @@ type scrubsFound struct {
 	Read    uint64       `json:"read"` // bytes, by all of them
 }
 
+// foundForm is a hash, and the entry at which it was made.
+const foundForm = "%016x at %d"
+
 // scrubFound is what one replica found.
 type scrubFound struct {
 	ID    uint64 `json:"id"`
@@ -150,7 +169,10 @@ func (n scrubbing) found() scrubsFound {
 	for _, h := range n.shards.all() {
 		all.Read += h.scrubs.Read()
 		for _, r := range h.scrubs.Results() {
-			f := scrubFound{ID: r.ID, Found: fmt.Sprintf("%016x at %d", r.Hash, r.Index)}
+			if errors.Is(r.Err, shard.ErrScrubSkipped) {
+				continue
+			}
+			f := scrubFound{ID: r.ID, Found: fmt.Sprintf(foundForm, r.Hash, r.Index)}
 			if r.Err != nil {
 				f.Found = r.Err.Error()
 			}

@@ -10,12 +10,10 @@ import (
 	"runtime"
 	"slices"
 	"sync"
-	"sync/atomic"
-	"time"
 
-	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/columns"
+	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
@@ -27,28 +25,6 @@ import (
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
-
-// hosted is one shard's replica on this node, with what stands around it.
-type hosted struct {
-	id      wire.ShardID
-	slots   wire.SlotRange
-	state   *state.State
-	columns *columns.Index // of conversations
-	objects *columns.Index
-	telling *telling.Replica
-	pushes  *pushes
-	replica *shard.Replica
-	net     *raftnet.Transport
-	hub     *tail.Hub
-	wall    clock.Wall
-	scrubs  *shard.Scrubber
-	leads   atomic.Bool // it leads and is ready
-	outbox  chan struct{}
-	timers  chan struct{}
-	held    atomic.Bool                      // a fault for tests: the outbox waits
-	differs atomic.Pointer[shard.Difference] // why it is out of service; nil: it is not
-	trusted bool                             // by somebody who looked into a difference
-}
 
 // shards is all replicas of this node.
 type shards struct {
@@ -64,12 +40,18 @@ type shards struct {
 	logger  *slog.Logger
 
 	// survive is called before a replica opens; see admission.survive.
-	survive func(wire.ShardID, raftnet.Stores) error
-	outside *outlets // whom apps want to be told what happens
+	survive func(holding.Replica, raftnet.Stores) error
+	table   func() *cluster.Table
+
+	leads    chan struct{}   // cap 1: a replica may have begun to lead
+	ledger   *holding.Ledger // of hosting
+	changing chan struct{}   // full while replicas are opened, closed or taken out of service
+	outside  *outlets        // whom apps want to be told what happens
 
 	mu struct {
 		sync.RWMutex
-		byID map[wire.ShardID]*hosted
+		byID  map[wire.ShardID]*hosted
+		whole bool // it has all that the ledger names
 	}
 }
 
@@ -84,6 +66,7 @@ func newShards(self raftnet.Server, env *Env, stores *raftlog.Stores, net raftne
 		limit: raftnet.NewLimiter(2), pacer: shard.NewPacer(roundsPerProcessor * cmp.Or(env.Processors, runtime.GOMAXPROCS(0))), logger: env.Logger,
 		indexes: columns.NewRoom(indexBytes(env.Memory)), tries: people.NewCounter(env.Wall.Millis),
 	}
+	s.changing, s.leads = make(chan struct{}, 1), make(chan struct{}, 1)
 	s.mu.byID = map[wire.ShardID]*hosted{}
 	return s
 }
@@ -100,32 +83,47 @@ func (s *shards) get(id wire.ShardID) *hosted {
 
 // replica is get for the router, which knows replicas as an interface.
 func (s *shards) replica(id wire.ShardID) route.Replica {
-	if h := s.get(id); h != nil {
-		return h.replica
+	if h := s.current(s.table(), id); h != nil {
+		return h
+	}
+	return nil
+}
+
+// current is get for the shard as a table has it, not its parent or its heir.
+func (s *shards) current(table *cluster.Table, id wire.ShardID) *hosted {
+	sh, _ := table.Shard(id)
+	if h := s.get(id); h != nil && h.life.Life == sh.Life() {
+		return h
 	}
 	return nil
 }
 
 // all returns all replicas, also those that are out of service.
 func (s *shards) all() []*hosted {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	return slices.Collect(maps.Values(s.mu.byID))
+	all, _ := s.whole()
+	return all
 }
 
-// open opens a replica that the table places here.
-func (s *shards) open(sh cluster.Shard) (err error) {
+// whole is all, and false while some are being opened.
+func (s *shards) whole() ([]*hosted, bool) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return slices.Collect(maps.Values(s.mu.byID)), s.mu.whole
+}
+
+// open opens a replica that the ledger names.
+func (s *shards) open(r holding.Replica) (err error) {
 	h := &hosted{
-		id: sh.ID, slots: sh.Slots(), wall: s.env.Wall,
+		id: r.Shard, slots: r.Slots(), life: hostedLife{Replica: r}, delivers: make(chan struct{}, 1), wall: s.env.Wall,
 		outbox: make(chan struct{}, 1), timers: make(chan struct{}, 1),
 	}
-	group, err := s.stores.Group(uint32(sh.ID))
+	group, err := s.stores.Group(uint32(r.Shard))
 	if err != nil {
-		return fmt.Errorf("open the raft log of shard %d: %w", sh.ID, err)
+		return fmt.Errorf("open the raft log of shard %d: %w", r.Shard, err)
 	}
 	differs, err := shard.ReadDifference(group)
 	if err != nil {
-		return fmt.Errorf("open shard %d: %w", sh.ID, err)
+		return fmt.Errorf("open shard %d: %w", r.Shard, err)
 	}
 	if differs != nil && differs.Trusted {
 		h.trusted, differs = true, nil
@@ -139,36 +137,36 @@ func (s *shards) open(sh cluster.Shard) (err error) {
 	h.hub, h.pushes = tail.NewHub(h.access), s.outside.pushes
 	h.state, err = state.Open(s.stores.State(), h.slots, state.Options{Applied: h.applied, ScrubAt: h.scrubs.Start, Logger: s.logger})
 	if err != nil {
-		return fmt.Errorf("open the state of shard %d: %w", sh.ID, err)
+		return fmt.Errorf("open the state of shard %d: %w", r.Shard, err)
 	}
 	h.columns, h.objects = columns.New(h.state, s.indexes), columns.NewObjects(h.state, s.indexes)
 	h.telling = telling.New(h.state, telling.Options{
-		Millis: s.env.Wall.Millis, Logger: s.logger.With("shard", sh.ID), Sure: s.outside.sure, Counts: &s.outside.counts,
+		Millis: s.env.Wall.Millis, Logger: s.logger.With("shard", r.Shard), Sure: s.outside.sure, Counts: &s.outside.counts,
 	})
 	h.telling.Want(s.outside.wanted())
-	snapshots, err := s.stores.Snapshots(uint32(sh.ID), keyRange(h.slots), metaReader(h.slots))
+	snapshots, err := s.stores.Snapshots(uint32(r.Shard), keyRange(h.slots), metaReader(h.slots))
 	if err != nil {
-		return fmt.Errorf("open the snapshots of shard %d: %w", sh.ID, err)
+		return fmt.Errorf("open the snapshots of shard %d: %w", r.Shard, err)
 	}
-	if err := s.survive(sh.ID, raftnet.Stores{Log: group, Stable: group, Snapshots: snapshots}); err != nil {
+	if err := s.survive(r, raftnet.Stores{Log: group, Stable: group, Snapshots: snapshots}); err != nil {
 		return err
 	}
 	gate := &raftnet.Gate{}
 	log, err := gate.Log(group)
 	if err != nil {
-		return fmt.Errorf("find the end of the raft log of shard %d: %w", sh.ID, err)
+		return fmt.Errorf("find the end of the raft log of shard %d: %w", r.Shard, err)
 	}
 	net := s.net
 	if differs != nil {
 		net = void{}
 	}
-	h.net = raftnet.New(s.self.Node, sh.ID, net, raftnet.Options{
-		Generation: s.self.Generation,
+	h.net = raftnet.New(s.self.Node, r.Shard, net, raftnet.Options{
+		Generation: r.Generation,
 		Gate:       gate,
 		Applied:    func() uint64 { return h.state.Record().Applied }, Installs: s.limit, Logger: s.logger,
 	})
 	h.replica, err = shard.Open(
-		s.place(sh),
+		s.place(r),
 		shard.Stores{Log: log, Stable: group, Snapshots: snapshots},
 		h.state, h.net, s.options(h))
 	if err != nil {
@@ -182,15 +180,14 @@ func (s *shards) open(sh cluster.Shard) (err error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.mu.byID[sh.ID] = h
+	s.mu.byID[r.Shard] = h
 	return nil
 }
 
-// place says whose replica of a shard this is. One on a store that replaces a
-// lost one founds nothing.
-func (s *shards) place(sh cluster.Shard) shard.Place {
-	p := shard.Place{Shard: sh.ID, Node: s.self.Node, Generation: s.self.Generation}
-	if s.self.Generation == 1 {
+// place says whose replica of a shard this is. Only one that the cluster began with founds its group.
+func (s *shards) place(r holding.Replica) shard.Place {
+	p := shard.Place{Shard: r.Shard, Node: s.self.Node, Generation: r.Generation}
+	if sh, _ := s.table().Shard(r.Shard); r.Generation == 1 && sh.Life() == r.Life {
 		p.Voters = sh.Bootstrap
 	}
 	return p
@@ -203,8 +200,9 @@ func (s *shards) options(h *hosted) shard.Options {
 	o.Clock, o.Full, o.Fatal, o.Scrubs, o.Logger = s.env.Wall, s.full, s.env.Fatal, h.scrubs, s.logger
 	o.LeaderChanged = func(l shard.Leadership) {
 		h.lead(l.Leads && l.Ready)
+		signal(s.leads)
 		if s.env.LeaderChanged != nil {
-			s.env.LeaderChanged(h.id, l)
+			s.env.LeaderChanged(h.life.Life, l)
 		}
 	}
 	return o
@@ -232,26 +230,8 @@ func (s *shards) led() bool {
 	return true
 }
 
-// close closes all replicas, at once. The network goes first: what waits for
-// an answer of another node ends with it.
-func (s *shards) close() error {
-	replicas := s.all()
-	errs := make([]error, len(replicas))
-	var all sync.WaitGroup
-	for i, h := range replicas {
-		h.lead(false)
-		all.Go(func() {
-			if h.differs.Load() == nil { // else they are closed
-				errs[i] = errors.Join(h.net.Close(), h.replica.Close())
-			}
-			h.columns.Close()
-			h.objects.Close()
-			h.scrubs.Close()
-		})
-	}
-	all.Wait()
-	return errors.Join(errs...)
-}
+// close closes all replicas.
+func (s *shards) close() error { return closeAll(s.all()) }
 
 // handOver gives the leadership of all shards to other nodes, before this one
 // stops.
@@ -268,46 +248,6 @@ func (s *shards) handOver(ctx context.Context) {
 		})
 	}
 	all.Wait()
-}
-
-// applied is told by the state what an entry changed.
-func (h *hosted) applied(a state.Applied) {
-	h.columns.Applied(a)
-	h.objects.Applied(a)
-	h.hub.Applied(a)
-	h.pushes.applied(&a, h.leads.Load()) // before its outlets hear of it
-	h.telling.Applied(a)
-	for i, t := range a.Transients {
-		age := time.Duration(h.wall.Millis()-a.Stamp) * time.Millisecond
-		h.hub.Tell(tail.Will{Log: t.Log, Number: a.Index<<16 | uint64(i), Message: t.Message, Age: age})
-	}
-	if a.Outbox {
-		signal(h.outbox)
-	}
-	if a.Timers {
-		signal(h.timers)
-	}
-}
-
-func (h *hosted) lead(leads bool) {
-	leads = leads && h.differs.Load() == nil
-	if h.leads.Swap(leads) == leads {
-		return
-	}
-	h.columns.Lead(leads)
-	h.objects.Lead(leads)
-	h.hub.Lead(leads)
-	if leads {
-		h.pushes.lead()
-	}
-	h.telling.Lead(leads)
-	signal(h.outbox)
-	signal(h.timers)
-}
-
-// access says whether a user may follow a log, and from where.
-func (h *hosted) access(log state.LogKey, user wire.UserID) (tail.Grant, error) {
-	return tail.GrantOf(&h.state.Queries, log, user)
 }
 
 func keyRange(slots wire.SlotRange) raftlog.KeyRange {

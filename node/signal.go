@@ -111,6 +111,9 @@ func (s *shards) signal(body []byte) error {
 		return notLeading(h)
 	}
 	err = h.state.MaySpeak(m.app, m.conversation, m.user)
+	if errors.Is(err, kernel.ErrNotHere) || h.life.ended.Load() {
+		return errReshaped
+	}
 	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
 		return native.Refused("message.send", refused.Refusal, refused.Text)
 	}

@@ -39,11 +39,7 @@ func (s *stack) run(name string, loop func(context.Context) error) {
 	go func() {
 		err := loop(ctx)
 		if ctx.Err() == nil {
-			err = errors.Join(fmt.Errorf("%s ended", name), err)
-			select {
-			case s.failed <- err:
-			default:
-			}
+			s.fail(errors.Join(fmt.Errorf("%s ended", name), err))
 			err = nil // told already
 		}
 		done <- err
@@ -52,6 +48,14 @@ func (s *stack) run(name string, loop func(context.Context) error) {
 		cancel()
 		return <-done
 	})
+}
+
+// fail has the node stop in order, unless it does already.
+func (s *stack) fail(err error) {
+	select {
+	case s.failed <- err:
+	default:
+	}
 }
 
 // close closes everything, from the top.

@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -34,8 +33,11 @@ type Status struct {
 type ProcessStatus struct {
 	ID          wire.NodeID `json:"id"`
 	Up          bool        `json:"up"`
+	State       string      `json:"state,omitempty"` // in a cluster's status: up, down, joining, draining or lost
+	Zone        string      `json:"zone,omitempty"`
 	Error       string      `json:"error,omitempty"`
 	HTTP        string      `json:"http"`
+	URL         string      `json:"url,omitempty"` // the same with its scheme
 	QUIC        string      `json:"quic,omitempty"`
 	Sessions    int         `json:"sessions"`
 	Leads       int         `json:"leads"` // shards
@@ -56,52 +58,15 @@ type ProcessStatus struct {
 	Meta     *MetaStatus     `json:"meta,omitempty"`
 }
 
-// ReplicaStatus is one replica of a shard.
-type ReplicaStatus struct {
-	Shard       wire.ShardID       `json:"shard"`
-	Node        wire.NodeID        `json:"node"`
-	Role        string             `json:"role"`
-	Leader      wire.NodeID        `json:"leader,omitempty"`
-	Ready       bool               `json:"ready,omitempty"` // it leads and serves
-	Term        uint64             `json:"term"`
-	LastIndex   uint64             `json:"last_index"`
-	CommitIndex uint64             `json:"commit_index"`
-	Applied     uint64             `json:"applied"`
-	Chain       string             `json:"chain"`
-	Lag         uint64             `json:"lag"` // entries behind the leader's last applied one
-	Checkpoints []shard.Checkpoint `json:"checkpoints,omitempty"`
-
-	// Differs says from whom it differs and from where on, if it does and is not
-	// clearly right.
-	Differs      *shard.Difference `json:"differs,omitempty"`
-	OutOfService bool              `json:"out_of_service,omitempty"` // for that: it does not vote, lead or answer
-	// NoVote says that it replaces one on a lost disk, and has not caught up yet.
-	NoVote bool `json:"no_vote,omitempty"`
-	// Trusted says that somebody has found it to be right after it was out of service.
-	Trusted bool `json:"trusted,omitempty"`
-}
-
-// ShardStatus is a shard with its replicas.
-type ShardStatus struct {
-	ID       wire.ShardID    `json:"id"`
-	First    wire.Slot       `json:"first_slot"`
-	Last     wire.Slot       `json:"last_slot"`
-	Leader   wire.NodeID     `json:"leader,omitempty"`
-	Term     uint64          `json:"term"`
-	Healthy  bool            `json:"healthy"`
-	Chains   string          `json:"chains"`             // "agree", "behind" (not comparable just now), or "forked"
-	AgreeAt  uint64          `json:"agree_at,omitempty"` // the newest entry at which all are known to agree
-	Forked   uint64          `json:"forked_at,omitempty"`
-	Replicas []ReplicaStatus `json:"replicas"`
-}
-
 // MetaStatus is the meta group as a node sees it.
 type MetaStatus struct {
-	Leader  wire.NodeID `json:"leader,omitempty"`
-	Term    uint64      `json:"term"`
-	Applied uint64      `json:"applied"`
-	Digest  string      `json:"digest"`
-	NoVote  bool        `json:"no_vote,omitempty"`
+	Leader  wire.NodeID   `json:"leader,omitempty"`
+	Term    uint64        `json:"term"`
+	Applied uint64        `json:"applied"`
+	Digest  string        `json:"digest"`
+	Index   uint64        `json:"index,omitempty"` // of the table with that digest
+	Voters  []wire.NodeID `json:"voters,omitempty"`
+	NoVote  bool          `json:"no_vote,omitempty"`
 }
 
 // nodeStatus describes this node.
@@ -122,11 +87,12 @@ func (n *Node) nodeStatus() ProcessStatus {
 			Term: st.Leadership.Term, LastIndex: st.LastIndex, CommitIndex: st.CommitIndex, Applied: st.Applied,
 			Chain: fmt.Sprintf("%016x", st.Chain), Checkpoints: st.Checkpoints,
 			Differs: differs, OutOfService: differs != nil, Trusted: h.trusted, NoVote: !st.Votes,
+			Since: h.life.Since, Generation: h.life.Generation, Follows: h.life.follows.Load(), Load: n.shards.loadOf(h),
 		})
 	}
 	slices.SortFunc(s.Replicas, func(a, b ReplicaStatus) int { return cmp.Compare(a.Shard, b.Shard) })
 	if m, err := n.meta.Status(); err == nil {
-		s.Meta = &MetaStatus{Leader: m.Leader, Term: m.Term, Applied: m.Applied, Digest: m.Digest, NoVote: !m.Votes}
+		s.Meta = &MetaStatus{Leader: m.Leader, Term: m.Term, Applied: m.Applied, Digest: m.Digest, Index: m.Table, Voters: m.Voters, NoVote: !m.Votes}
 	}
 	return s
 }
@@ -181,7 +147,7 @@ func (n *Node) clusterStatus(ctx context.Context) Status {
 	s := Status{Cluster: n.cfg.Cluster, Healthy: true, Nodes: n.askAll(ctx)}
 	table := n.meta.Table()
 	for _, sh := range table.Shards() {
-		s.Shards = append(s.Shards, shardStatus(sh.ID, sh.Slots(), len(sh.Placement.Voters), s.Nodes))
+		s.Shards = append(s.Shards, shardStatus(table, &sh, s.Nodes))
 	}
 	for i := range s.Nodes {
 		if m := s.Nodes[i].Meta; m != nil && (s.Meta.Leader == "" || m.Applied > s.Meta.Applied) {
@@ -192,7 +158,8 @@ func (n *Node) clusterStatus(ctx context.Context) Status {
 			s.Warnings = append(s.Warnings, why)
 		}
 		s.warnOfFiles(&s.Nodes[i])
-		s.warnOfNoVote(&s.Nodes[i], slices.Contains(table.MetaVoters(), s.Nodes[i].ID))
+		s.warnOfNoVote(&s.Nodes[i], table)
+		s.Nodes[i].describe(table, n.cfg.TLS.PlainClients)
 		s.Nodes[i].Replicas, s.Nodes[i].Meta = nil, nil
 	}
 	for i := range s.Shards {
@@ -204,6 +171,18 @@ func (n *Node) clusterStatus(ctx context.Context) Status {
 		s.Warnings = append(s.Warnings, everybodyMakesApps)
 	}
 	return s
+}
+
+// describe adds what the table knows of the node.
+func (s *ProcessStatus) describe(table *cluster.Table, plain bool) {
+	if s.HTTP != "" {
+		s.URL = BaseURL(map[bool]string{true: "http", false: "https"}[plain], s.HTTP)
+	}
+	known, _ := table.Node(s.ID)
+	s.State, s.Zone = string(known.State), known.Zone
+	if known.State == cluster.NodeJoined {
+		s.State = map[bool]string{true: "up", false: "down"}[s.Up]
+	}
 }
 
 // warnOfFiles says where files that people have sent have fewer copies than they should.
@@ -230,14 +209,14 @@ func (s *Status) warnOfFiles(o *ProcessStatus) {
 
 // warnOfNoVote says where a node that has lost its disk does not count yet: while
 // it does not, no other may fail.
-func (s *Status) warnOfNoVote(o *ProcessStatus, inMeta bool) {
+func (s *Status) warnOfNoVote(o *ProcessStatus, table *cluster.Table) {
 	var where []string
-	if inMeta && o.Meta != nil && o.Meta.NoVote {
+	if slices.Contains(table.MetaVoters(), o.ID) && o.Meta != nil && o.Meta.NoVote {
 		where = append(where, "the meta group")
 	}
 	shards := 0
 	for i := range o.Replicas {
-		if o.Replicas[i].NoVote {
+		if sh, _ := table.Shard(o.Replicas[i].Shard); o.Replicas[i].NoVote && slices.Contains(sh.Placement.Voters, o.ID) {
 			shards++
 		}
 	}
@@ -277,68 +256,5 @@ func (s *Status) warnOfCertificates(now time.Time) {
 				s.Healthy = s.Healthy && now.Before(c.Ends)
 			}
 		}
-	}
-}
-
-// shardStatus puts together what the nodes say of one shard.
-func shardStatus(id wire.ShardID, slots wire.SlotRange, voters int, nodes []ProcessStatus) ShardStatus {
-	s := ShardStatus{ID: id, First: slots.First, Last: slots.Last, Chains: "behind"}
-	for i := range nodes {
-		for _, r := range nodes[i].Replicas {
-			if r.Shard != id {
-				continue
-			}
-			s.Replicas = append(s.Replicas, r)
-			if r.Ready && r.Term >= s.Term {
-				s.Leader, s.Term = r.Node, r.Term
-			}
-		}
-	}
-	var applied uint64
-	for _, r := range s.Replicas {
-		applied = max(applied, r.Applied)
-	}
-	for i := range s.Replicas {
-		s.Replicas[i].Lag = applied - s.Replicas[i].Applied
-	}
-	s.compareChains(nodes)
-	s.Healthy = s.Leader != "" && len(s.Replicas) == voters && s.Forked == 0 &&
-		!slices.ContainsFunc(s.Replicas, func(r ReplicaStatus) bool { return r.NoVote })
-	for i := range s.Replicas {
-		s.Replicas[i].Checkpoints = nil
-	}
-	return s
-}
-
-// compareChains compares every replica's chain with the first one's, and finds out
-// which replicas differ.
-func (s *ShardStatus) compareChains(nodes []ProcessStatus) {
-	if len(s.Replicas) == 0 {
-		return
-	}
-	agree := s.Replicas[0].Applied
-	for i := range s.Replicas {
-		r := &s.Replicas[i]
-		if i > 0 {
-			a := shard.Compare(s.Replicas[0].Checkpoints, r.Checkpoints)
-			s.fork(a.Forked)
-			agree = min(agree, a.Upto)
-		}
-		if r.Differs == nil {
-			r.Differs = difference(r, nodes)
-		}
-		if r.Differs != nil {
-			s.fork(r.Differs.At)
-		}
-	}
-	if agree > 0 && s.Forked == 0 {
-		s.Chains, s.AgreeAt = "agree", agree
-	}
-}
-
-// fork notes an entry at which two replicas differ; 0 is none.
-func (s *ShardStatus) fork(at uint64) {
-	if at > 0 && (s.Forked == 0 || at < s.Forked) {
-		s.Chains, s.Forked = "forked", at
 	}
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -24,8 +25,12 @@ type stewardship struct{ *Node }
 func (n stewardship) steward(ctx context.Context) error {
 	ticks := time.NewTicker(stewardEvery)
 	defer ticks.Stop()
-	for {
+	for changed := n.meta.Changed(); ; {
 		select {
+		case <-changed:
+			if changed = n.meta.Changed(); !n.usurps() {
+				continue
+			}
 		case <-ticks.C:
 		case <-n.disk.told:
 		case <-ctx.Done():
@@ -35,31 +40,26 @@ func (n stewardship) steward(ctx context.Context) error {
 	}
 }
 
+// usurps tells whether this node leads a shard that another one should.
+func (n stewardship) usurps() bool {
+	return slices.ContainsFunc(n.shards.all(), func(h *hosted) bool {
+		sh, _ := n.table().Shard(h.id)
+		return h.leads.Load() && sh.Placement.Preferred != n.cfg.Node
+	})
+}
+
 // spreadLeaders asks the planner and does the steps that concern this node. A
 // node whose disk is full leads nothing that another could.
 func (n stewardship) spreadLeaders(ctx context.Context) {
 	ask, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	world := cluster.World{Table: n.meta.Table(), Shards: map[wire.ShardID]cluster.ShardView{}}
-	nodes := n.askAll(ask)
-	full := map[wire.NodeID]bool{}
-	for i := range nodes {
-		full[nodes[i].ID] = nodes[i].StorageFull
-	}
-	for _, sh := range world.Table.Shards() {
-		s := shardStatus(sh.ID, sh.Slots(), len(sh.Placement.Voters), nodes)
-		view := cluster.ShardView{Leader: s.Leader}
-		for _, r := range s.Replicas {
-			if r.Lag <= nearly && !full[r.Node] && !r.OutOfService && !r.NoVote {
-				view.Ready = append(view.Ready, r.Node)
+	world := worldOf(n.table(), n.askAll(ask))
+	if n.disk.Full() {
+		for _, sh := range world.Table.Shards() {
+			if ready := world.Shards[sh.ID].Ready; len(ready) > 0 {
+				n.handTo(ask, sh.ID, ready[int(sh.ID)%len(ready)])
 			}
 		}
-		world.Shards[sh.ID] = view
-		if n.disk.Full() && len(view.Ready) > 0 && s.Leader == n.cfg.Node {
-			n.handTo(ask, sh.ID, view.Ready[int(sh.ID)%len(view.Ready)])
-		}
-	}
-	if n.disk.Full() {
 		return
 	}
 	for _, step := range cluster.Plan(world) {

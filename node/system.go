@@ -74,14 +74,14 @@ func (t *tlsNetwork) Listen(ctx context.Context) (transport.NodeListener, error)
 	return transport.ListenNodes(ctx, t.addr, t.credentials, t.logger)
 }
 
-func gossip(cfg Config, logger *slog.Logger) (func(cluster.Presence, []string) (cluster.Gossip, error), error) {
+func gossip(cfg Config, logger *slog.Logger) (func(cluster.Presence, func() []string) (cluster.Gossip, error), error) {
 	key, err := cfg.Gossip.key()
 	if err != nil {
 		return nil, setup("%w", err)
 	}
 	secret := cluster.GossipSecret{ClusterID: cfg.Cluster, Keys: []cluster.Secret{cluster.Secret(key)}}
-	return func(self cluster.Presence, seeds []string) (cluster.Gossip, error) {
-		return cluster.OpenMemberlist(self, secret, func() []string { return seeds }, cluster.GossipOptions{Listen: cfg.Listen.Gossip, Logger: logger})
+	return func(self cluster.Presence, seeds func() []string) (cluster.Gossip, error) {
+		return cluster.OpenMemberlist(self, secret, seeds, cluster.GossipOptions{Listen: cfg.Listen.Gossip, Logger: logger})
 	}, nil
 }
 

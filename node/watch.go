@@ -149,9 +149,17 @@ const (
 // execute answers a query from this node's replica of a shard.
 func (s *shards) execute(ctx context.Context, id wire.ShardID, q route.Query) ([]byte, bool, error) {
 	h := s.get(id)
-	if h == nil {
+	if h == nil || !h.slots.Contains(q.Slot) {
 		return nil, false, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
 	}
+	answer, enough, err := s.answer(ctx, h, q)
+	if h.life.ended.Load() { // its rows may have been deleted under the query
+		return nil, false, errReshaped
+	}
+	return answer, enough, err
+}
+
+func (s *shards) answer(ctx context.Context, h *hosted, q route.Query) ([]byte, bool, error) {
 	if len(q.Request) == 0 {
 		return nil, true, wire.Errorf(wire.CodeInvalid, "", "query without a request")
 	}

@@ -162,7 +162,7 @@ func (g *Group) StoreLogs(logs []*raft.Log) error {
 
 	// Only now may the entries be seen: a cache filled before the commit would
 	// serve what a crash takes away.
-	limit := g.stores.recentLimit()
+	limit := int(g.stores.recent.Load())
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.mu.reset = nil

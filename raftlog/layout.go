@@ -32,6 +32,7 @@ const (
 	formatTag = 'F'
 	entryTag  = 'L'
 	stableTag = 'S'
+	ledgerTag = 'H' // the key of the one row that is not ours: see Stores.Ledger
 
 	formatVersion = 1
 	entryForm     = 1

@@ -15,6 +15,7 @@ type Metrics struct {
 	FlushesShared uint64 // callers who shared one
 	Installs      uint64 // snapshots installed
 	Stalls        uint64 // times that a store held back writes for StallLimit
+	LogBytes      uint64 // of the disk that the log store takes now
 }
 
 type counters struct {
@@ -42,6 +43,7 @@ func (s *Stores) Metrics() Metrics {
 		FlushesShared: c.flushesShared.Load(),
 		Installs:      c.installs.Load(),
 		Stalls:        c.stalls.Load(),
+		LogBytes:      s.log.Metrics().DiskSpaceUsage(),
 	}
 	for _, g := range s.allGroups() {
 		m.RecentBytes += int64(g.recentBytes())

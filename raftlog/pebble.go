@@ -71,7 +71,7 @@ func (s *Stores) commonOptions(fs vfs.FS, side *side) *pebble.Options {
 		EventListener: &pebble.EventListener{
 			BackgroundError: side.backgroundError,
 			DataCorruption: func(info pebble.DataCorruptionInfo) {
-				side.backgroundError(fmt.Errorf("read %s: %w", info.Path, info.Details))
+				side.backgroundError(damageIn(info))
 			},
 			WriteStallBegin: func(pebble.WriteStallBeginInfo) { side.stall.begin() },
 			WriteStallEnd:   func() { side.stall.end() },

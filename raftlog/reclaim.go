@@ -18,7 +18,7 @@ func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	if err != nil {
 		return fmt.Errorf("measure the log store: %w", err)
 	}
-	deleted, err := s.deletedBytes()
+	deleted, err := deletedBytes(s)
 	if err != nil {
 		return fmt.Errorf("measure the deleted entries: %w", err)
 	}
@@ -33,7 +33,7 @@ func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 }
 
 // deletedBytes estimates what entries before the logs' first ones take.
-func (s *Stores) deletedBytes() (uint64, error) {
+func deletedBytes(s *Stores) (uint64, error) {
 	var sum uint64
 	for _, g := range s.allGroups() {
 		lower, upper := entryBounds(g.shard)

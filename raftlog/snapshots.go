@@ -65,6 +65,7 @@ type Snapshots struct {
 	bounds KeyRange
 	meta   MetaReader
 
+	ended               atomic.Bool   // its rows are gone, or another shard's
 	shown, shownDurable atomic.Uint64 // how far the record was seen, in all rows and in those on the disk
 
 	mu struct {
@@ -177,7 +178,7 @@ func (p *Snapshots) readMeta(v view) (meta Meta, ok bool, err error) {
 		shown = &p.shownDurable
 	}
 	for range maxMetaReads {
-		if meta, ok, err = p.readRecord(v); err != nil || meta.Index >= shown.Load() {
+		if meta, ok, err = p.readRecord(v); err != nil || meta.Index >= shown.Load() || p.ended.Load() {
 			break
 		}
 		time.Sleep(metaPause)

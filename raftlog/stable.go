@@ -26,14 +26,17 @@ func (s *stable) Set(key, value []byte) error {
 }
 
 // Get implements raft.StableStore. It returns nil for a key that is not there.
-func (s *stable) Get(key []byte) (value []byte, err error) {
-	err = s.stores.read(func() error {
-		found, closer, err := s.stores.log.Get(stableKey(s.shard, key))
+func (s *stable) Get(key []byte) ([]byte, error) { return s.stores.get(stableKey(s.shard, key)) }
+
+// get returns a row of the log store, or nil.
+func (s *Stores) get(key []byte) (value []byte, err error) {
+	err = s.read(func() error {
+		found, closer, err := s.log.Get(key)
 		if errors.Is(err, pebble.ErrNotFound) {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("get %s of shard %d: %w", key, s.shard, err)
+			return fmt.Errorf("get %q: %w", key, err)
 		}
 		value = append([]byte{}, found...)
 		return closer.Close()

@@ -27,7 +27,7 @@ const slowFactor = 6
 // Stores are a node's log store and state store.
 type Stores struct {
 	opts  Options
-	fs    vfs.FS
+	fs    *recycling
 	stage string // the directory of snapshots on their way in
 
 	log, state         *pebble.DB
@@ -65,7 +65,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	tick := min(opts.WriteLimit/20, opts.StallLimit/4)
 	s := &Stores{
 		opts:        opts,
-		fs:          fs,
+		fs:          &recycling{FS: fs},
 		stage:       fs.PathJoin(dir, "stage"),
 		cache:       pebble.NewCache(opts.CacheBytes),
 		compactions: newCompactions(opts.Compactions),
@@ -185,7 +185,7 @@ func (s *Stores) Group(shard uint32) (*Group, error) {
 	s.recent.Store(int64(min(s.opts.RecentBytes, s.opts.RecentTotalBytes/len(s.mu.groups))))
 	s.mu.Unlock()
 	for _, g := range s.allGroups() {
-		g.trimRecent(s.recentLimit())
+		g.trimRecent(int(s.recent.Load()))
 	}
 	return g, nil
 }
@@ -195,9 +195,6 @@ func (s *Stores) allGroups() []*Group {
 	defer s.mu.Unlock()
 	return slices.Collect(maps.Values(s.mu.groups))
 }
-
-// recentLimit is how many bytes of recent entries a shard may keep.
-func (s *Stores) recentLimit() int { return int(s.recent.Load()) }
 
 // Err returns the error that was given to Options.Fatal, or nil.
 func (s *Stores) Err() error { return s.fate.err() }

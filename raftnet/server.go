@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -67,85 +66,22 @@ func Members(r *raft.Raft) ([]Member, error) {
 	if err := future.Error(); err != nil {
 		return nil, fmt.Errorf("get the group's configuration: %w", err)
 	}
-	var all []Member
-	for _, s := range future.Configuration().Servers {
+	return MembersOf(future.Configuration()), nil
+}
+
+// MembersOf returns the members in a configuration.
+func MembersOf(c raft.Configuration) (all []Member) {
+	for _, s := range c.Servers {
 		all = append(all, Member{ServerOf(s.ID), s.Suffrage == raft.Voter})
 	}
-	return all, nil
+	return all
 }
 
-// Change is one change of a group's members.
-type Change struct {
-	Do     Step
-	Server Server
-}
-
-// Step is what a change does.
-type Step uint8
-
-// String returns the step's name.
-func (s Step) String() string {
-	return [...]string{"nothing", "remove", "admit", "promote"}[min(s, Promote)]
-}
-
-// The steps.
-const (
-	Nothing Step = iota
-	Remove       // the server that had the lost disk
-	Admit        // the new one, to be sent everything, without a vote
-	Promote      // to a voter
-)
-
-// Replace says what is next to be done so that a node takes part with its
-// present store instead of an earlier one. Each step is right whenever it is done,
-// and again, so the leader may change between any two.
-//
-//	{n1 n2 n3}  Remove  {n1 n2}  Admit  {n1 n2 (n3·2)}  Promote  {n1 n2 n3·2}
-//
-// The node gets its vote when it has caught up.
-func Replace(members []Member, want Member, caughtUp func() bool) Change {
-	present := Member{}
-	for _, m := range members {
-		switch {
-		case m.Node != want.Node:
-		case m.Generation < want.Generation:
-			return Change{Remove, m.Server}
-		case m.Generation > want.Generation:
-			return Change{} // the leader has not heard yet that this store is lost
-		default:
-			present = m
-		}
+// Founding returns the configuration of a group that begins with these voters, as raft writes it.
+func Founding(voters []Server) []byte {
+	var c raft.Configuration
+	for _, s := range voters {
+		c.Servers = append(c.Servers, s.Raft(raft.Voter))
 	}
-	switch {
-	case present.Node == "":
-		return Change{Admit, want.Server}
-	case want.Voter && !present.Voter && caughtUp():
-		return Change{Promote, want.Server}
-	default:
-		return Change{}
-	}
-}
-
-// changeTimeout bounds how long a change waits for the one before it.
-const changeTimeout = 5 * time.Second
-
-// Make has the change committed by a leader. It does not hang: a leader that
-// loses its majority steps down and answers.
-func (c Change) Make(r *raft.Raft) error {
-	s := c.Server.Raft(raft.Voter)
-	var future raft.IndexFuture
-	switch c.Do {
-	case Remove:
-		future = r.RemoveServer(s.ID, 0, changeTimeout)
-	case Admit:
-		future = r.AddNonvoter(s.ID, s.Address, 0, changeTimeout)
-	case Promote:
-		future = r.AddVoter(s.ID, s.Address, 0, changeTimeout)
-	default:
-		return nil
-	}
-	if err := future.Error(); err != nil {
-		return fmt.Errorf("change the members of a raft group: %w", err)
-	}
-	return nil
+	return raft.EncodeConfiguration(c)
 }

@@ -25,8 +25,8 @@ func TestServerNames(t *testing.T) {
 	}
 }
 
-// TestReplace takes step after step, until nothing is left to do.
-func TestReplace(t *testing.T) {
+// TestToward takes step after step, until nothing is left to do.
+func TestToward(t *testing.T) {
 	voter := func(node wire.NodeID, generation uint32) Member { return Member{Server{node, generation}, true} }
 	want := voter("n3", 3)
 	waiting := Member{Server{"n3", 3}, false}
@@ -43,14 +43,18 @@ func TestReplace(t *testing.T) {
 		{"none is there", others, true, Change{Admit, Server{"n3", 3}}},
 		{"it is behind", append(others, waiting), false, Change{}},
 		{"it has caught up", append(others, waiting), true, Change{Promote, Server{"n3", 3}}},
+		{"one too many", append(others, want, voter("n4", 1)), true, Change{Demote, Server{"n4", 1}}},
+		{"the others could not do without it", append(others, want, voter("n4", 1)), false, Change{}},
+		{"the new one gets its vote first", append(others, voter("n4", 1), waiting), true, Change{Promote, Server{"n3", 3}}},
+		{"it has no vote any more", append(others, want, Member{Server{"n4", 1}, false}), true, Change{Remove, Server{"n4", 1}}},
 		{"done", append(others, want), true, Change{}},
 		{"a later one is there", append(others, voter("n3", 4)), true, Change{}},
 	} {
-		if got := Replace(tc.now, want, func() bool { return tc.caughtUp }); got != tc.want {
+		if got := Toward(tc.now, append(others, want), func(Server) bool { return tc.caughtUp }); got != tc.want {
 			t.Errorf("%s: %v %+v, want %v %+v", tc.name, got.Do, got.Server, tc.want.Do, tc.want.Server)
 		}
 	}
-	if got := Replace(append(others, waiting), waiting, func() bool { return true }); got.Do != Nothing {
+	if got := Toward(append(others, waiting), append(others, waiting), func(Server) bool { return true }); got.Do != Nothing {
 		t.Errorf("who is to have no vote: %v", got.Do)
 	}
 }

@@ -77,6 +77,12 @@ func (t *Transport) Hurry(n int) {
 	}
 }
 
+// Campaign has this replica stand for election now. It is for a new group, which would
+// otherwise wait for a leader that it never had.
+func (t *Transport) Campaign() {
+	t.server.offer(incoming{from: t.self, command: &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}})
+}
+
 // Metrics returns what the transport has done.
 func (t *Transport) Metrics() Metrics { return t.counters.metrics() }
 
@@ -150,8 +156,12 @@ func (t *Transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, args
 	resp *raft.RequestVoteResponse,
 ) error {
 	t.sawTerm(args.Term)
+	repeat := t.opts.Round / 3
+	if args.LeadershipTransfer { // commands wait, and the other replicas of a new shard may be just opening
+		repeat = t.opts.Round / 100
+	}
 	return t.call(&call{
-		to: wire.NodeID(target), answer: kindVoteAnswer, repeat: t.opts.Round / 3, timeout: t.opts.Round,
+		to: wire.NodeID(target), answer: kindVoteAnswer, repeat: repeat, timeout: t.opts.Round,
 		decode: func(body []byte) (err error) {
 			*resp = raft.RequestVoteResponse{}
 			resp.Term, resp.Granted, err = decodeYesNo(body)

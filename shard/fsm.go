@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -79,7 +80,9 @@ func (f *fsm) applyBlock(logs []*raft.Log, responses []any) {
 			Index: l.Index, Term: l.Term, Configuration: l.Type == raft.LogConfiguration, Data: l.Data,
 		})
 	}
+	began := time.Now()
 	results, err := f.apply(f.entries)
+	f.progress.busy.Add(int64(time.Since(began)))
 	clear(f.entries)
 	if err != nil {
 		for i := range responses {

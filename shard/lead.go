@@ -98,7 +98,7 @@ func (r *Replica) Leader() (wire.NodeID, uint64) {
 func (r *Replica) IsLeader() bool { return r.group.raft().State() == raft.Leader }
 
 // notLeader returns the refusal of a replica that does not lead.
-func (r *Replica) notLeader() error {
+func notLeader(r *Replica) error {
 	leader := leaderOf(r.group.raft())
 	if leader == r.place.Node {
 		leader = "" // it has just ended
@@ -117,7 +117,7 @@ func (r *Replica) refuse() error {
 	if r.IsLeader() {
 		return nil
 	}
-	return r.notLeader()
+	return notLeader(r)
 }
 
 // refreshLead reads the facts from raft, and begins what a new leader must do.

@@ -3,6 +3,7 @@ package shard
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -19,6 +20,12 @@ func (r *Replica) Membership() Membership { return Membership{r} }
 // Members returns the group's members as this replica knows them, which may not be
 // committed yet.
 func (m Membership) Members() ([]raftnet.Member, error) { return raftnet.Members(m.r.group.raft()) }
+
+// Committed tells whether these are the members of the last configuration that was applied.
+func (m Membership) Committed(members []raftnet.Member) bool {
+	applied := m.r.machine.Record().Configuration
+	return len(applied) > 0 && slices.Equal(raftnet.MembersOf(raft.DecodeConfiguration(applied)), members)
+}
 
 // Change has a change of the group's members committed. This replica must lead.
 func (m Membership) Change(ctx context.Context, c raftnet.Change) error {

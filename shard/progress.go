@@ -15,6 +15,7 @@ const entryOverhead = 32
 // snapshot policy counts, and the checkpoints of the hash chain.
 type progress struct {
 	applied atomic.Uint64 // index of the last entry that the machine applied
+	busy    atomic.Int64  // nanoseconds that it took
 
 	mu struct {
 		sync.Mutex

@@ -145,7 +145,7 @@ const reverify = 20 * time.Millisecond
 func (r *Replica) confirmLead(ctx context.Context, term uint64) (uint64, error) {
 	instance, ok := r.group.enter()
 	if !ok {
-		return 0, r.notLeader()
+		return 0, notLeader(r)
 	}
 	defer r.group.leave()
 	if r.hurry != nil {
@@ -160,7 +160,7 @@ func (r *Replica) confirmLead(ctx context.Context, term uint64) (uint64, error) 
 	for {
 		// It also makes raft send heartbeats at once.
 		if err := instance.VerifyLeader().Error(); err != nil || instance.CurrentTerm() != term {
-			return 0, r.notLeader()
+			return 0, notLeader(r)
 		}
 		voters, _ := r.group.servers()
 		confirmed, moved := r.group.tap.confirmed(term, round, voters, r.place.server().ID())

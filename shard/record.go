@@ -2,6 +2,7 @@ package shard
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 
 	"github.com/hashicorp/raft"
@@ -32,4 +33,23 @@ func ReadPosition(slots wire.SlotRange, key, value []byte) (Position, bool, erro
 		p.Configuration = raft.DecodeConfiguration(record.Configuration)
 	}
 	return p, record.Applied > 0, nil
+}
+
+// ReadLog hands f the entries of the raft log in (after, upto] that change rows. It is false if the
+// log does not have all of them any more.
+func ReadLog(r *Replica, after, upto uint64, f func(kernel.LogEntry) error) (bool, error) {
+	for i := after + 1; i <= upto; i++ {
+		var l raft.Log
+		err := r.group.stores.Log.GetLog(i, &l)
+		if errors.Is(err, raft.ErrLogNotFound) {
+			return false, nil
+		}
+		if err == nil && l.Type == raft.LogCommand {
+			err = f(kernel.LogEntry{Index: l.Index, Term: l.Term, Data: l.Data})
+		}
+		if err != nil {
+			return false, err
+		}
+	}
+	return after <= upto, nil
 }

@@ -157,7 +157,7 @@ func (r *Replica) watch() {
 			r.refreshLead()
 		case <-due:
 			due = nil
-			r.workers.Go(func() { done <- r.takeSnapshot() })
+			r.workers.Go(func() { done <- r.takeSnapshot(0) })
 		case err := <-done:
 			due = r.progress.snapshotDue
 			if err != nil {

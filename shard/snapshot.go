@@ -15,9 +15,12 @@ const snapshotRetry = 30 * time.Second
 
 // Snapshot makes the state durable and cuts the raft log behind it. It is done
 // by itself each Options.SnapshotBytes of log; this is for tests and operators.
-func (r *Replica) Snapshot(ctx context.Context) error {
+func (r *Replica) Snapshot(ctx context.Context) error { return r.Forget(ctx, 0) }
+
+// Forget is Snapshot, after which the log has no entry before one that was applied, whoever lags.
+func (r *Replica) Forget(ctx context.Context, before uint64) error {
 	done := make(chan error, 1)
-	if !r.spawn(func() { done <- r.takeSnapshot() }) {
+	if !r.spawn(func() { done <- r.takeSnapshot(before) }) {
 		return ErrClosed
 	}
 	select {
@@ -28,7 +31,7 @@ func (r *Replica) Snapshot(ctx context.Context) error {
 	}
 }
 
-func (r *Replica) takeSnapshot() error {
+func (r *Replica) takeSnapshot(before uint64) error {
 	instance, ok := r.group.enter()
 	if !ok {
 		return ErrClosed
@@ -37,6 +40,9 @@ func (r *Replica) takeSnapshot() error {
 	// What raft counts in entries, we bound in bytes.
 	config := instance.ReloadableConfig()
 	config.TrailingLogs = trailing(r.opts, r.progress.mean())
+	if before > 0 {
+		config.TrailingLogs = min(config.TrailingLogs, instance.LastIndex()-before+1)
+	}
 	if err := instance.ReloadConfig(config); err != nil {
 		return fmt.Errorf("set how much of the raft log stays: %w", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -39,8 +40,9 @@ type Metrics struct {
 	Refused      uint64 // commands: the queue or a key's share of it was full
 	Uncertain    uint64 // entries whose fate is not known
 	Snapshots    uint64
-	Restarts     uint64 // of raft, because a transfer did not end
-	Pending      int    // commands without an answer yet
+	Restarts     uint64        // of raft, because a transfer did not end
+	Applying     time.Duration // what apply has taken
+	Pending      int           // commands without an answer yet
 	PendingBytes int
 	LogBytes     int64 // of raft log since the last snapshot
 	EntryBytes   int64 // mean size of an entry lately
@@ -90,6 +92,7 @@ func (r *Replica) Metrics() Metrics {
 		Uncertain:  r.proposer.counters.uncertain.Load(),
 		Snapshots:  r.counters.snapshots.Load(),
 		Restarts:   r.counters.restarts.Load(),
+		Applying:   time.Duration(r.progress.busy.Load()),
 		LogBytes:   r.progress.pendingBytes(),
 		EntryBytes: int64(r.progress.mean()),
 		Backlog:    r.Backlog(),

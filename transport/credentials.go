@@ -20,12 +20,14 @@ const nodeProtocol = "quorate-node/1"
 
 // Credentials are what a node shows to others and what it believes of them.
 type Credentials struct {
-	cluster string
-	pool    atomic.Pointer[x509.CertPool]
-	wall    clock.Wall
-	pair    atomic.Pointer[KeyPair]
-	allow   func(*x509.Certificate, Identity) error
-	seen    struct {
+	cluster   string
+	pool      atomic.Pointer[x509.CertPool]
+	wall      clock.Wall
+	pair      atomic.Pointer[KeyPair]
+	allow     func(*x509.Certificate, Identity) error
+	reception atomic.Pointer[reception] // nil: nobody joins here
+
+	seen struct {
 		sync.Mutex
 		byNode map[wire.NodeID]*x509.Certificate
 	}
@@ -87,6 +89,7 @@ func (c *Credentials) config(want wire.NodeID) *tls.Config {
 		Time:                 c.wall,
 		GetCertificate:       func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return own(), nil },
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return own(), nil },
+		GetConfigForClient:   c.configForJoin,
 		ClientAuth:           tls.RequireAnyClientCert,
 		InsecureSkipVerify:   true, //nolint:gosec // verify does it, with the identity
 		VerifyConnection:     func(state tls.ConnectionState) error { return c.verify(state, want) },

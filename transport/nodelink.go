@@ -50,16 +50,17 @@ func (d *NodeDialer) Dial(ctx context.Context, node wire.NodeID, addr string) (C
 
 // nodeListener accepts connections over TLS 1.3.
 type nodeListener struct {
-	raw     net.Listener
-	config  *tls.Config
-	logger  *slog.Logger
-	ready   chan *tlsConn   // handshakes that are done; each waits for its Accept until its timeout
-	stop    <-chan struct{} // closed by Close
-	cancel  context.CancelFunc
-	slots   chan struct{}  // one for each handshake under way
-	refused rate.Sometimes // says so: who is refused dials again each second
-	closing sync.Once
-	running sync.WaitGroup
+	raw         net.Listener
+	config      *tls.Config
+	credentials *Credentials
+	logger      *slog.Logger
+	ready       chan *tlsConn   // handshakes that are done; each waits for its Accept until its timeout
+	stop        <-chan struct{} // closed by Close
+	cancel      context.CancelFunc
+	slots       chan struct{}  // one for each handshake under way
+	refused     rate.Sometimes // says so: who is refused dials again each second
+	closing     sync.Once
+	running     sync.WaitGroup
 }
 
 // ListenNodes accepts the connections of other nodes on the address. logger may
@@ -75,7 +76,8 @@ func ListenNodes(ctx context.Context, addr string, credentials *Credentials, log
 	}
 	serving, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	l := &nodeListener{
-		raw: raw, config: credentials.config(""), logger: logger,
+		credentials: credentials,
+		raw:         raw, config: credentials.config(""), logger: logger,
 		ready: make(chan *tlsConn), stop: serving.Done(), cancel: cancel,
 		slots:   make(chan struct{}, maxHandshakes), // capacity: a counting lock
 		refused: rate.Sometimes{First: 3, Interval: 30 * time.Second},
@@ -127,6 +129,10 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 
 	secured := tls.Server(raw, l.config)
 	err := secured.HandshakeContext(ctx)
+	if err == nil && secured.ConnectionState().NegotiatedProtocol == joinProtocol {
+		l.credentials.reception.Load().serve(ctx, secured)
+		return
+	}
 	var conn *tlsConn
 	if err == nil {
 		conn, err = newTLSConn(secured)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/BurntSushi/toml"
 
@@ -34,8 +35,8 @@ func readConfig(path string) (node.Config, error) {
 	if err != nil {
 		return node.Config{}, fmt.Errorf("find the directory of %s: %w", path, err)
 	}
-	for _, p := range []*string{&cfg.Dir, &cfg.Web, &cfg.TLS.CA, &cfg.TLS.Node, &cfg.TLS.NodeKey, &cfg.TLS.Client, &cfg.TLS.ClientKey} {
-		if *p != "" && !filepath.IsAbs(*p) {
+	for _, p := range []*string{&cfg.Dir, &cfg.Web, &cfg.Backup.To, &cfg.Backup.PassphraseFile, &cfg.TLS.CA, &cfg.TLS.Authority, &cfg.TLS.Node, &cfg.TLS.NodeKey, &cfg.TLS.Client, &cfg.TLS.ClientKey} {
+		if *p != "" && !filepath.IsAbs(*p) && !strings.Contains(*p, "://") {
 			*p = filepath.Join(base, *p)
 		}
 	}

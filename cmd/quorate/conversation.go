@@ -19,6 +19,8 @@ type conversationCmd struct {
 	Add     conversationAddCmd     `cmd:"" help:"Add members."`
 	Remove  conversationRemoveCmd  `cmd:"" help:"Remove members."`
 	Delete  conversationDeleteCmd  `cmd:"" help:"End a conversation for everybody, and delete its messages."`
+	Retain  conversationRetainCmd  `cmd:"" help:"Say for how long a conversation keeps its messages."`
+	Erase   conversationEraseCmd   `cmd:"" help:"Delete a conversation, and erase it from all disks."`
 }
 
 // kinds are the kinds of conversation, by the names of the command line.

@@ -17,13 +17,14 @@ import (
 
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/identity"
 )
 
 type devCmd struct {
 	Nodes   int    `help:"How many nodes." default:"3"`
 	Dir     string `help:"Where the cluster keeps its data; it is there again the next time." default:"quorate-dev" type:"path"`
 	Port    int    `help:"Port of the first node's clients; node n adds 10 × (n − 1)." default:"7400"`
-	Shards  int    `help:"How many shards a new cluster has." default:"16"`
+	Shards  int    `help:"How many shards a new cluster has. Default: one for each node."`
 	Verbose bool   `help:"Print the command line of each node, and their logs."`
 	JSON    bool   `name:"json" help:"Print one line of JSON when the cluster is ready."`
 
@@ -173,6 +174,10 @@ func (d *devCluster) watch(exe string, n *devNode) {
 	if wanted {
 		return
 	}
+	if n.removed() {
+		d.e.say("node %s was removed from the cluster, and has ended", n.place.name)
+		return
+	}
 	why := "it exited by itself"
 	if err != nil {
 		why = err.Error()
@@ -181,6 +186,16 @@ func (d *devCluster) watch(exe string, n *devNode) {
 		n.place.name, n.cmd.Process.Pid, why, filepath.Join(n.place.dir, "quorate.log"), exe, n.place.config)
 	if n.cmd.ProcessState.Exited() { // by itself, so it has said why
 		d.e.say("the end of its log:\n%s", lastLines(n.log.Name(), 3))
+	}
+}
+
+// removed tells whether the node has ended because it is not of the cluster any more.
+func (n *devNode) removed() bool {
+	select {
+	case <-n.ended:
+		return strings.Contains(lastLines(n.log.Name(), 1), identity.WasRemoved)
+	default:
+		return false
 	}
 }
 
@@ -194,9 +209,12 @@ func (d *devCluster) awaitReady(ctx context.Context) error {
 	slow := time.NewTicker(devWaitingEvery)
 	defer slow.Stop()
 	for _, n := range d.nodes {
-		for !healthy(ctx, hc, n.place.client) {
+		for !n.removed() && !healthy(ctx, hc, n.place.client) {
 			select {
 			case <-n.ended:
+				if n.removed() {
+					continue
+				}
 				return fmt.Errorf("node %s did not start: see the end of %s:\n%s", n.place.name, n.log.Name(), lastLines(n.log.Name(), 5))
 			case <-ctx.Done():
 				return fmt.Errorf("node %s does not serve yet: see %s: %w", n.place.name, n.log.Name(), ctx.Err())

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -134,13 +133,9 @@ func (l *devLayout) loadSecrets(c *devCmd) error {
 	if err != nil {
 		return fmt.Errorf("make an app: %w", err)
 	}
-	var gossip [32]byte
-	if _, err := rand.Read(gossip[:]); err != nil {
-		return fmt.Errorf("make the gossip's key: %w", err)
-	}
 	l.devSecrets = devSecrets{
 		Cluster: devPrefix + strings.ToLower(rand.Text()[:10]), Nodes: c.Nodes, Shards: c.Shards,
-		Gossip: base64.StdEncoding.EncodeToString(gossip[:]),
+		Gossip: node.NewGossip().Key,
 		App:    devApp{ID: string(app.ID), Key: string(app.Key), MasterKey: string(app.MasterKey)},
 	}
 	if text, err = json.MarshalIndent(l.devSecrets, "", "  "); err != nil {
@@ -198,7 +193,7 @@ func (l *devLayout) config(p devPlace) node.Config {
 	cfg := node.Config{
 		Cluster: l.Cluster, Node: wire.NodeID(p.name), Dir: "data", SharedMachine: true, Web: l.web, Webhooks: []string{"127.0.0.1", "localhost"},
 		Listen: node.Listen{Client: p.client, Peer: p.peer, Gossip: p.gossip, Metrics: p.metrics},
-		TLS:    node.TLS{CA: "../ca.crt", Node: "node.pem", Client: "client.pem", PlainClients: true},
+		TLS:    node.TLS{CA: "../ca.crt", Authority: "../" + devAuthority, Node: "node.pem", Client: "client.pem", PlainClients: true},
 		Gossip: node.Gossip{Key: l.Gossip}, Storage: storage,
 		Bootstrap: node.Bootstrap{Shards: l.Shards, Apps: []node.BootstrapApp{
 			{

@@ -42,16 +42,12 @@ func (e *env) say(format string, args ...any) {
 
 // cli is the command line: a command is a field.
 type cli struct {
-	Dev          devCmd          `cmd:"" help:"Run a cluster on this machine, ready to use."`
-	Serve        serveCmd        `cmd:"" help:"Run one node."`
-	Cluster      clusterCmd      `cmd:"" help:"Look at a cluster."`
-	Cert         certCmd         `cmd:"" help:"Make and show certificates."`
+	operating
 	App          appCmd          `cmd:"" help:"Show apps, make them, and change their settings."`
 	User         userCmd         `cmd:"" help:"Ban users, and let them in again."`
 	Push         pushCmd         `cmd:"" help:"Wake the phones of users who are away."`
 	Conversation conversationCmd `cmd:"" help:"Create and show conversations."`
 	Message      messageCmd      `cmd:"" help:"Send, list and follow messages."`
-	Store        storeCmd        `cmd:"" help:"Read the directory of a node that does not run."`
 	Leancloud    leancloudCmd    `cmd:"" help:"Take an app out of LeanCloud."`
 	Bench        benchCmd        `cmd:"" help:"Measure a cluster under load."`
 	Profile      profileCmd      `cmd:"" help:"Show and keep what the other commands use: servers, app, keys."`
@@ -61,6 +57,19 @@ type cli struct {
 	Complete     completeCmd     `cmd:"" hidden:""`
 
 	PrintVersion versionFlag `name:"version" help:"Print the version."`
+}
+
+// operating are the commands of those who run a cluster.
+type operating struct {
+	Dev     devCmd     `cmd:"" help:"Run a cluster on this machine, ready to use."`
+	Serve   serveCmd   `cmd:"" help:"Run one node."`
+	Cluster clusterCmd `cmd:"" help:"Make a cluster, look at it, and let nodes join."`
+	Node    nodeCmd    `cmd:"" help:"List, drain, remove and replace nodes."`
+	Shard   shardCmd   `cmd:"" help:"List, split, merge and move shards."`
+	Backup  backupCmd  `cmd:"" help:"Make, verify and restore backups."`
+	Doctor  doctorCmd  `cmd:"" help:"Find what is wrong with a cluster, and say what to do."`
+	Cert    certCmd    `cmd:"" help:"Make and show certificates."`
+	Store   storeCmd   `cmd:"" help:"Read the directory of a node that does not run."`
 }
 
 // helpCmd is turned into --help before it is parsed.

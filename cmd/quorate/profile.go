@@ -87,7 +87,12 @@ func (p profile) storeIn(path string) error {
 // writeSecret replaces a file as a whole, readable by its owner only.
 func writeSecret(path string, text []byte) error {
 	next := path + ".next"
-	if err := os.WriteFile(next, text, 0o600); err != nil {
+	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err == nil {
+		_, err = f.Write(text)
+		err = errors.Join(err, f.Sync(), f.Close())
+	}
+	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
 	if err := os.Rename(next, path); err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"strconv"
 	"syscall"
 
@@ -16,18 +18,25 @@ import (
 )
 
 type serveCmd struct {
-	Config     string        `required:"" help:"The node's configuration (TOML)." type:"existingfile" placeholder:"FILE"`
+	Dir        string        `xor:"node" type:"path" placeholder:"DIR" help:"The node's directory, as \"cluster init\" or --join has made it. Default: /var/lib/quorate, unless there is /etc/quorate/quorate.toml."`
+	Config     string        `xor:"node" help:"The node's configuration (TOML), if you have written one." type:"existingfile" placeholder:"FILE"`
 	LogLevel   string        `help:"debug, info, warn or error." enum:"debug,info,warn,error" default:"info"`
 	LogJSON    bool          `name:"log-json" help:"Log JSON lines."`
 	DiskLost   bool          `help:"What this node had on its disk is lost: it gets everything from the other nodes. Say it once."`
 	AcceptLoss []wire.NodeID `placeholder:"NODE" help:"These nodes are lost for ever, with what only they had. Where this node is the last one of a shard, it goes on alone."`
 	Found      bool          `help:"Found a new cluster with a majority of its first nodes. The others must never have had data."`
+
+	Join        string `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster of this token. It is not looked at once DIR has a node."`
+	whereabouts `group:"Joining"`
 }
 
 // Help is what --help adds.
 func (serveCmd) Help() string {
-	return "The log goes to stderr. SIGTERM and Ctrl-C stop the node: its leaderships and clients move first. SIGHUP has it read its certificates anew, which it also does by itself when they have changed.\n\nExample: quorate serve --config /etc/quorate/n1.toml"
+	return "The log goes to stderr. SIGTERM and Ctrl-C stop the node: its leaderships and clients move first. SIGHUP has it read its certificates anew, which it also does by itself when they have changed.\n\nExamples:\n\n    quorate serve --join TOKEN --dir /var/lib/quorate\n    quorate serve --dir /var/lib/quorate\n    quorate serve --config /etc/quorate/n1.toml"
 }
+
+// Where a node is that the unit of systemd or the image starts.
+const usualDir, usualConfig = "/var/lib/quorate", "/etc/quorate/quorate.toml"
 
 // parentFD names the environment variable with a file descriptor that "dev"
 // gives to its nodes: it ends when dev does, also when dev is killed.
@@ -38,7 +47,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	hangup := make(chan os.Signal, 1)
 	signal.Notify(hangup, syscall.SIGHUP) // which ends a process that does not
 	defer signal.Stop(hangup)
-	cfg, err := readConfig(c.Config)
+	cfg, err := c.config(ctx, e)
 	if err != nil {
 		return err
 	}
@@ -56,6 +65,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	// leaderships free for others.
 	fatal := func(err error) {
 		e.say("quorate: node %s ends: %v", cfg.Node, err)
+		again(e, err)
 		os.Exit(exitFailed)
 	}
 	env, err := node.System(cfg, logger, fatal)
@@ -65,12 +75,49 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return fmt.Errorf("node %s: %w", cfg.Node, err)
 	}
+	env.Version = version()
 	setThreads(cfg, env.Processors)
 	go reload(ctx, hangup, env.Certificates.Reload)
 	if err := node.Run(ctx, cfg, env, nil); err != nil {
+		if errors.Is(err, node.ErrDamaged) {
+			fatal(err)
+		}
 		return fmt.Errorf("node %s: %w", cfg.Node, err)
 	}
 	return nil
+}
+
+// again has the process begin anew after damage, from which its next start recovers. It keeps its id,
+// and needs no supervisor for that.
+func again(e *env, cause error) {
+	if exe, err := os.Executable(); err == nil && errors.Is(cause, node.ErrDamaged) {
+		e.say("quorate: start this node again: %v", syscall.Exec(exe, os.Args, os.Environ()))
+	}
+}
+
+// config reads the node's configuration, after joining if there is none yet.
+func (c *serveCmd) config(ctx context.Context, e *env) (node.Config, error) {
+	if c.Config+c.Dir == "" {
+		if c.Dir = usualDir; exists(usualConfig) {
+			c.Dir, c.Config = "", usualConfig
+		}
+	}
+	path := cmp.Or(c.Config, filepath.Join(c.Dir, nodeConfig))
+	switch {
+	case c.Join != "" && c.Dir == "":
+		return node.Config{}, misused("--join wants --dir: the configuration is written there")
+	case exists(path):
+		if c.whereabouts != (whereabouts{}) && c.Join == "" {
+			e.say("--name, --host, --port and --zone are for joining: what counts now is in %s", path)
+		}
+	case c.Join == "":
+		return node.Config{}, misused(`%s has no node: mount its disk, name another with --dir or --config, or make one with "quorate cluster init" or "quorate serve --join TOKEN"`, c.Dir)
+	default:
+		if err := c.join(ctx, e); err != nil {
+			return node.Config{}, err
+		}
+	}
+	return readConfig(path)
 }
 
 func (c *serveCmd) logger(e *env) (*slog.Logger, error) {

@@ -16,6 +16,7 @@ type userCmd struct {
 	Unban  userUnbanCmd  `cmd:"" help:"Let a user sign in again."`
 	Kick   userKickCmd   `cmd:"" help:"End the sessions of a user, who may sign in again."`
 	Online userOnlineCmd `cmd:"" help:"Say which of some users are online."`
+	Erase  userEraseCmd  `cmd:"" help:"Erase a user and their messages from all disks."`
 }
 
 // userFlags name a user of the app.

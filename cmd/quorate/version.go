@@ -1,11 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
 
 	"github.com/alecthomas/kong"
+
+	"github.com/quorate/quorate/cluster"
 )
 
 type versionCmd struct {
@@ -14,19 +17,21 @@ type versionCmd struct {
 
 // version is the module's version, or the commit it was built from.
 func version() string {
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return "unknown"
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
+		return info.Main.Version
 	}
-	if v := info.Main.Version; v != "" && v != "(devel)" {
-		return v
-	}
-	for _, s := range info.Settings {
+	return cmp.Or(commit(), "devel")
+}
+
+// commit is empty for a program that was built without git.
+func commit() string {
+	info, _ := debug.ReadBuildInfo()
+	for _, s := range cmp.Or(info, new(debug.BuildInfo)).Settings {
 		if s.Key == "vcs.revision" {
 			return s.Value[:min(12, len(s.Value))]
 		}
 	}
-	return "devel"
+	return ""
 }
 
 // versionFlag is --version, wherever it stands.
@@ -40,9 +45,10 @@ func (versionFlag) BeforeReset(app *kong.Kong, e *env) error {
 
 // Run prints the version.
 func (c *versionCmd) Run(e *env) error {
+	formats := fmt.Sprintf("1-%d", cluster.FormatLevel)
 	if c.JSON {
-		return e.printJSON(map[string]string{"version": version(), "go": runtime.Version()})
+		return e.printJSON(map[string]string{"version": version(), "go": runtime.Version(), "commit": commit(), "formats": formats})
 	}
-	_, err := fmt.Fprintf(e.stdout, "quorate %s (%s)\n", version(), runtime.Version())
+	_, err := fmt.Fprintf(e.stdout, "quorate %s (%s), commit %s, formats %s\n", version(), runtime.Version(), cmp.Or(commit(), "unknown"), formats)
 	return err
 }

@@ -48,18 +48,21 @@ func (l *life) env() node.Env {
 	}
 }
 
+// groupOf names a raft group in the history: 3002 is shard 2 as it is since epoch 3.
+func groupOf(id wire.ShardID, since uint64) wire.ShardID { return id + wire.ShardID(since)*1000 }
+
 // leaderChanged notes who leads what.
-func (l *life) leaderChanged(id wire.ShardID, now shard.Leadership) {
+func (l *life) leaderChanged(life cluster.Life, now shard.Leadership) {
 	if !now.Leads || l.died.Load() {
 		return
 	}
-	w := l.m.w
+	w, id, group := l.m.w, life.Shard, groupOf(life.Shard, life.Since)
 	w.mu.Lock()
-	known := w.mu.leaders[id] == l.m.index && w.mu.watched[id] == int64(now.Term)
-	w.mu.leaders[id], w.mu.watched[id] = l.m.index, int64(now.Term)
+	known := w.mu.leaders[id] == l.m.index && w.mu.watched[group] == int64(now.Term)
+	w.mu.leaders[id], w.mu.watched[group] = l.m.index, int64(now.Term)
 	w.mu.Unlock()
 	if !known {
-		w.rec.Leads(l.m.id, id, now.Term)
+		w.rec.Leads(l.m.id, group, now.Term)
 	}
 }
 

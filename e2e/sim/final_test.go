@@ -69,7 +69,7 @@ func (w *world) awaitAgreement() {
 // disagreement says which replicas are not at the same entry, or "".
 func (w *world) disagreement() string {
 	applied := map[wire.ShardID]uint64{}
-	replicas := 0
+	slots := 0
 	for _, m := range w.nodes {
 		up := m.running()
 		if up == nil {
@@ -81,11 +81,11 @@ func (w *world) disagreement() string {
 				return fmt.Sprintf("%s has applied shard %d up to %d, and another node up to %d", m.id, r.Shard(), at, other)
 			}
 			applied[r.Shard()] = at
-			replicas++
+			slots += int(r.Slots().Last-r.Slots().First) + 1
 		}
 	}
-	if want := w.plan.shards * min(len(w.nodes), voters); replicas != want {
-		return fmt.Sprintf("there are %d replicas, want %d", replicas, want)
+	if want := wire.Slots * min(len(w.nodes), voters); slots != want {
+		return fmt.Sprintf("the replicas have %d slots together, want %d", slots, want)
 	}
 	return ""
 }
@@ -106,7 +106,7 @@ func (w *world) sample(ctx context.Context) {
 			for _, r := range up.Replicas() {
 				at := r.State().Record()
 				if at.Applied > 0 && !l.died.Load() {
-					w.rec.Add(history.Event{Op: history.OpChain, Node: m.id, Raft: &history.Raft{Shard: r.Shard(), Index: at.Applied, Hash: at.Chain}})
+					w.rec.Add(history.Event{Op: history.OpChain, Node: m.id, Raft: &history.Raft{Shard: groupOf(r.Shard(), r.Since()), Index: at.Applied, Hash: at.Chain}})
 				}
 			}
 		}
@@ -162,7 +162,7 @@ func (w *world) known() ([]wire.ConversationID, []wire.UserID) {
 
 func readReplica(r node.Replica, conversations []wire.ConversationID, users []wire.UserID) (history.Replica, error) {
 	status := r.Status()
-	one := history.Replica{Shard: r.Shard(), Applied: status.Applied, Chain: status.Chain}
+	one := history.Replica{Shard: groupOf(r.Shard(), r.Since()), Applied: status.Applied, Chain: status.Chain}
 	for _, c := range status.Checkpoints {
 		one.Checkpoints = append(one.Checkpoints, history.Checkpoint{Index: c.Index, Chain: c.Chain})
 	}

@@ -22,6 +22,8 @@ type plan struct {
 	syncFar       time.Duration // and at most
 	load          load.Options
 	outside       bool // somebody is told what happens
+	operated      bool // shards are split, merged and moved, and nodes drained
+	restored      bool // a backup of another cluster is restored
 }
 
 // drawPlan draws the plan of a seed.
@@ -64,6 +66,10 @@ func drawPlan(seed uint64) plan {
 	if d.chance(40) { // the same
 		p.kinds = append(p.kinds, oldCopy)
 	}
-	p.outside = d.chance(50) // the same
+	p.outside = d.chance(50)                   // the same
+	if p.operated = d.chance(70); p.operated { // the same
+		p.nodes = max(p.nodes, pick(d, 3, 4, 4, 5))
+	}
+	p.restored = d.chance(30) // the same
 	return p
 }

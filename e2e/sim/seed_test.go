@@ -124,6 +124,7 @@ func keep(path string, h *history.History) error {
 // run is the life of a cluster, from its founding to the judgement.
 func run(t *testing.T, seed uint64, lines *ring) *story {
 	p := drawPlan(seed)
+	saved := backUpAnother(t, p, seed)
 	rec := history.NewRecorder()
 	began := time.Now()
 	logger := slog.New(&handler{ring: lines, start: began})
@@ -137,7 +138,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	var around sync.WaitGroup
 	around.Go(func() { w.sample(ctx) })
 
-	crew := w.live(ctx, seed)
+	crew := w.live(ctx, seed, saved)
 	w.awaitAgreement()
 	rec.Phase(history.PhaseFinal)
 	if crew != nil {
@@ -146,6 +147,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 		}
 		crew.Close()
 	}
+	saved.check(&stage{world: w, t: t})
 	w.awaitTold()
 	w.awaitAgreement()
 	w.mendFiles()
@@ -164,7 +166,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 
 // live lets clients and nemesis work, then ends the faults and lets the clients go
 // on for a while.
-func (w *world) live(ctx context.Context, seed uint64) *load.Crew {
+func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew {
 	working, rest := context.WithCancel(ctx)
 	defer rest()
 	var around sync.WaitGroup
@@ -175,8 +177,14 @@ func (w *world) live(ctx context.Context, seed uint64) *load.Crew {
 		w.rec.Phase(history.PhaseFaults)
 		trouble, cancel := context.WithTimeout(ctx, w.plan.trouble)
 		defer cancel()
+		o := &operator{w: w, dice: newDice(seed, 4)}
+		var working sync.WaitGroup
+		working.Go(func() { o.run(trouble) })
+		around.Go(func() { saved.restore(ctx, w) })
 		(&nemesis{w: w, dice: newDice(seed, 3)}).run(trouble)
+		working.Wait()
 		w.heal()
+		around.Go(func() { o.finish(ctx) })
 		w.rec.Phase(history.PhaseHealed)
 		_ = clock.Sleep(ctx, calmFor)
 		rest()
@@ -255,6 +263,12 @@ func (p plan) String() string {
 	kinds := make([]string, len(p.kinds))
 	for i, k := range p.kinds {
 		kinds[i] = string(k)
+	}
+	if p.operated {
+		kinds = append(kinds, "an operator")
+	}
+	if p.restored {
+		kinds = append(kinds, "a restore")
 	}
 	return fmt.Sprintf("%d nodes, %d shards, %v of trouble (%s), snapshots each %d bytes, %d entries stay, %d commands an entry, messages take %v to %v, half a sync %v to %v, memory tables of %d",
 		p.nodes, p.shards, p.trouble.Round(time.Second), strings.Join(kinds, ", "), p.replicas.SnapshotBytes, p.replicas.TrailingEntries, p.replicas.PackCommands,

@@ -29,6 +29,7 @@ const (
 
 // world is the cluster of a run, and all that is around it.
 type world struct {
+	app    wire.AppID // the one that it is founded with
 	plan   plan
 	ctx    context.Context //nolint:containedctx // the run's own lifetime
 	rec    *history.Recorder
@@ -89,7 +90,7 @@ type life struct {
 }
 
 func newWorld(ctx context.Context, p plan, seed uint64, rec *history.Recorder, logger *slog.Logger) *world {
-	w := &world{plan: p, ctx: ctx, rec: rec, logger: logger, chance: newDice(seed, 2), fine: os.Getenv(fineVariable) != ""}
+	w := &world{app: theApp, plan: p, ctx: ctx, rec: rec, logger: logger, chance: newDice(seed, 2), fine: os.Getenv(fineVariable) != ""}
 	w.links = newLinks(w)
 	w.ear = &ear{told: map[wire.ConversationID]map[wire.Offset]int{}, last: map[wire.ConversationID]wire.Offset{}}
 	w.mu.leaders, w.mu.watched = map[wire.ShardID]int{}, map[wire.ShardID]int64{}
@@ -342,7 +343,7 @@ func (w *world) config(id wire.NodeID) node.Config {
 		Listen: node.Listen{Client: "c:1", Peer: "p:1", Gossip: "g:1"},
 		TLS:    node.TLS{CA: "-", Node: "-", Client: "-", PlainClients: true},
 		Bootstrap: node.Bootstrap{Shards: w.plan.shards, Apps: []node.BootstrapApp{
-			{ID: theApp, Name: "sim", Key: theKey, MasterKey: theMaster},
+			{ID: w.app, Name: string(w.app), Key: theKey, MasterKey: theMaster},
 		}},
 	}
 	for _, m := range w.nodes {

@@ -26,8 +26,8 @@ type Devices struct{ store data.Store }
 func NewDevices(store data.Store) Devices { return Devices{store} }
 
 const (
-	// channelClass has the lists. No client reads it.
-	channelClass = "_Channel"
+	// ChannelClass has the lists. No client reads it.
+	ChannelClass = "_Channel"
 
 	columnChannels = "channels" // of a device
 	columnDevices  = "devices"  // of a list: the ids of rows
@@ -49,7 +49,7 @@ func channelsOf(row *data.Object) []string {
 // Note puts a device into the lists of its channels, after its row was saved.
 func (d Devices) Note(ctx context.Context, app wire.AppID, row *data.Object) error {
 	for _, channel := range channelsOf(row) {
-		if err := d.note(ctx, data.Place{App: app, Class: channelClass, ID: channel}, row.ID); err != nil {
+		if err := d.note(ctx, data.Place{App: app, Class: ChannelClass, ID: channel}, row.ID); err != nil {
 			return err
 		}
 	}
@@ -156,7 +156,7 @@ func (d Devices) Of(ctx context.Context, app wire.AppID, clients []string) (map[
 // lists returns the lists of some clients, each whole.
 func (d Devices) lists(ctx context.Context, app wire.AppID, clients []string) (map[string]roll, error) {
 	lists := map[string]roll{}
-	err := findEach(ctx, d.store, data.Search{App: app, Class: channelClass, By: node()}, clients, func(o *data.Object) error {
+	err := findEach(ctx, d.store, data.Search{App: app, Class: ChannelClass, By: node()}, clients, func(o *data.Object) error {
 		lists[o.ID] = rollIn(o)
 		return nil
 	})
@@ -205,7 +205,7 @@ func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, l
 	}
 	together(len(clients), func(i int) {
 		if l := lists[clients[i]]; !l.many {
-			d.complete(ctx, data.Place{App: app, Class: channelClass, ID: clients[i]}, &l, devices[clients[i]])
+			d.complete(ctx, data.Place{App: app, Class: ChannelClass, ID: clients[i]}, &l, devices[clients[i]])
 		}
 	})
 	for _, client := range clients {

@@ -65,7 +65,7 @@ func TestDevicesOfClients(t *testing.T) {
 	if err := NewDevices(b).Link(t.Context(), client, "unknown", true); err != nil {
 		t.Errorf("a device without a row: %v", err)
 	}
-	if err := b.Store.Delete(t.Context(), data.Place{App: "app", Class: channelClass, ID: "tom"}, node(), nil); err != nil {
+	if err := b.Store.Delete(t.Context(), data.Place{App: "app", Class: ChannelClass, ID: "tom"}, node(), nil); err != nil {
 		t.Fatal(err)
 	}
 	want("the list is lost", "t0")
@@ -87,7 +87,7 @@ func TestManyDevices(t *testing.T) {
 			}
 		}
 		if i == mostDevices+19 {
-			if o, err := b.Get(t.Context(), data.Place{App: "app", Class: channelClass, ID: "news"}, node()); err != nil || !rollIn(o).many {
+			if o, err := b.Get(t.Context(), data.Place{App: "app", Class: ChannelClass, ID: "news"}, node()); err != nil || !rollIn(o).many {
 				t.Errorf("the list of news: %+v, %v", o, err)
 			}
 		}

@@ -75,6 +75,7 @@ type TimeSettings struct {
 	MuteLife     time.Duration // of a temporary mute
 	SessionToken time.Duration // a session token is good for
 	Idle         time.Duration // a conversation or chat room in which nothing happens lives; 0: for ever
+	Retention    time.Duration // a message is kept; 0: for ever; below: as its conversation says
 }
 
 // RateSettings are a client's commands in a minute; 0: any number.
@@ -249,6 +250,7 @@ func (s *Settings) times() []setting {
 	return []setting{
 		duration("room-rejoin", &s.Time.RoomRejoin, bounds{"30m", 0, 24 * time.Hour}, "a client that was cut off and comes back so soon is in its chat room again"),
 		duration("limit.mute", &s.Time.MuteLife, bounds{"24h", time.Second, 365 * 24 * time.Hour}, "longest temporary mute"),
+		retention(&s.Time.Retention),
 		duration("idle", &s.Time.Idle, bounds{"0s", 0, 10 * 365 * 24 * time.Hour}, "conversations and chat rooms in which nothing has happened for so long are ended, with their messages (LeanCloud: 4320h); 0: never"),
 		duration("session-token", &s.Time.SessionToken, bounds{"24h", time.Minute, 24 * time.Hour}, "how long a client may come back without a new signature"),
 	}

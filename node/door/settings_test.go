@@ -21,7 +21,7 @@ func TestSettingsDefaults(t *testing.T) {
 	if got.Limit != want {
 		t.Errorf("limits %+v, want %+v", got.Limit, want)
 	}
-	if want := (TimeSettings{RoomRejoin: 30 * time.Minute, MuteLife: 24 * time.Hour, SessionToken: 24 * time.Hour}); got.Time != want {
+	if want := (TimeSettings{RoomRejoin: 30 * time.Minute, MuteLife: 24 * time.Hour, SessionToken: 24 * time.Hour, Retention: -1}); got.Time != want {
 		t.Errorf("times %+v, want %+v", got.Time, want)
 	}
 	if want := (RateSettings{Send: 60, History: 120, Other: 30}); got.Rate != want {
@@ -41,7 +41,7 @@ func TestSettingsList(t *testing.T) {
 	}
 	seen := map[Settings]string{}
 	for _, s := range list {
-		if s.Help == "" || s.Values == "" || !strings.HasPrefix(s.Name, settingPrefix) && !strings.HasPrefix(s.Name, usersPrefix) && !strings.HasPrefix(s.Name, filesPrefix) && !strings.HasPrefix(s.Name, eventsPrefix) && !strings.HasPrefix(s.Name, "push.") && s.Name != settingJoin && s.Name != settingUpstream && !strings.HasPrefix(s.Name, hooksPrefix) && !strings.HasPrefix(s.Name, SettingWords) {
+		if s.Help == "" || s.Values == "" || !strings.HasPrefix(s.Name, settingPrefix) && !strings.HasPrefix(s.Name, usersPrefix) && !strings.HasPrefix(s.Name, filesPrefix) && !strings.HasPrefix(s.Name, eventsPrefix) && !strings.HasPrefix(s.Name, "push.") && s.Name != settingJoin && s.Name != SettingRetention && s.Name != settingUpstream && !strings.HasPrefix(s.Name, hooksPrefix) && !strings.HasPrefix(s.Name, SettingWords) {
 			t.Errorf("%+v lacks something", s)
 		}
 		if err := CheckSettings(map[string]string{s.Name: s.Default}); err != nil {
@@ -91,7 +91,7 @@ func another(s Setting) string {
 		return "2s"
 	case s.Default == "any":
 		return "https://example.com http://localhost:8080"
-	case strings.HasSuffix(s.Default, "h"), strings.HasSuffix(s.Default, "m"), s.Default == "0s":
+	case strings.HasSuffix(s.Default, "h"), strings.HasSuffix(s.Default, "m"), s.Default == "0s", s.Name == SettingRetention:
 		return "90s"
 	default:
 		return "7"

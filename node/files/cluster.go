@@ -40,6 +40,8 @@ type Nodes interface {
 	Self() wire.NodeID
 	// Of returns the nodes that have the files of a place.
 	Of(at Place) []wire.NodeID
+	// Others returns the nodes beside those: one of them has the files for a while after a shard has moved.
+	Others(at Place) []wire.NodeID
 	// Go runs a task in a goroutine that the node waits for when it stops; false: it
 	// stops already.
 	Go(task func()) bool

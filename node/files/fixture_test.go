@@ -68,7 +68,9 @@ func (n *testNode) cut() {
 	n.start()
 }
 
-func (n *testNode) Self() wire.NodeID      { return n.id }
+func (n *testNode) Self() wire.NodeID        { return n.id }
+func (*testNode) Others(Place) []wire.NodeID { return nil }
+
 func (n *testNode) Of(Place) []wire.NodeID { return []wire.NodeID{"n1", "n2", "n3"} }
 func (n *testNode) Go(task func()) bool {
 	n.room.tasks.Go(task)

@@ -73,6 +73,8 @@ func (s *Steward) rest(ctx context.Context, wait time.Duration) bool {
 		return false
 	case <-next.C:
 		return true
+	case <-s.moved:
+		return true
 	case <-s.c.removed:
 		return clock.Sleep(ctx, min(wait, walkAgain)) == nil // there may be more
 	}

@@ -22,6 +22,7 @@ func (c *Cluster) Open(ctx context.Context, at Place, content Content) (io.ReadS
 	if i := slices.Index(r.left, c.nodes.Self()); i > 0 { // the shortest way first
 		r.left[0], r.left[i] = r.left[i], r.left[0]
 	}
+	r.left = append(r.left, c.nodes.Others(at)...)
 	if err := r.next(); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}

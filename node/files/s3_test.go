@@ -5,51 +5,22 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"os/exec"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/minio/minio-go/v7"
+	"github.com/quorate/quorate/node/files/s3test"
 )
 
-// newS3 starts a server that speaks S3: minio, if it is installed.
 func newS3(t *testing.T) *S3 {
-	program, err := exec.LookPath("minio")
-	if err != nil {
-		t.Skip("there is no minio")
-	}
-	l, err := net.Listen("tcp", "127.0.0.1:0") // only to find a free port
+	url := s3test.Start(t, "files")
+	s, err := NewS3(newRoom(t).nodes["n1"].Cluster, S3Options{URL: url, Bucket: "files", AccessKey: s3test.AccessKey, SecretKey: s3test.SecretKey})
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := l.Addr().String()
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
-	server := exec.CommandContext(t.Context(), program, "server", "--address", address, "--console-address", "127.0.0.1:0", t.TempDir())
-	server.Env = append(os.Environ(), "MINIO_ROOT_USER=access-of-the-tests", "MINIO_ROOT_PASSWORD=secret-of-the-tests", "MINIO_UPDATE=off", "MINIO_CALLHOME_ENABLE=off")
-	if err := server.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = server.Wait() }) // the context has ended it
-	s, err := NewS3(newRoom(t).nodes["n1"].Cluster, S3Options{URL: "http://" + address, Bucket: "files", AccessKey: "access-of-the-tests", SecretKey: "secret-of-the-tests"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for end := time.Now().Add(30 * time.Second); ; time.Sleep(50 * time.Millisecond) { // it is another process, with a clock of its own
-		err := s.client.MakeBucket(t.Context(), "files", minio.MakeBucketOptions{})
-		if err == nil {
-			return s
-		}
-		if time.Now().After(end) {
-			t.Fatalf("minio does not serve: %v", err)
-		}
-	}
+	return s
 }
 
 // ask returns the answer with its body.

@@ -56,9 +56,11 @@ type Steward struct {
 	logger  *slog.Logger
 	unnamed map[Sum]time.Time // since when no object names it
 
-	turn       chan struct{} // who walks has it
-	generation uint32
-	lacks      atomic.Bool
+	turn          chan struct{} // who walks has it
+	generation    uint32
+	lacks         atomic.Bool
+	moves, walked atomic.Uint64 // calls of Moved: all, and those before the last whole walk
+	moved         chan struct{} // cap 1
 
 	missing, lost atomic.Int64 // as Health has them
 }
@@ -66,13 +68,22 @@ type Steward struct {
 // NewSteward returns the steward of a node. The generation is that of its data: 1, and one
 // more after each disk that was lost.
 func NewSteward(c *Cluster, objects Objects, wall clock.Wall, generation uint32) *Steward {
-	s := &Steward{c: c, objects: objects, wall: wall, logger: c.logger, unnamed: map[Sum]time.Time{}, turn: make(chan struct{}, 1), generation: generation}
+	s := &Steward{c: c, objects: objects, wall: wall, logger: c.logger, unnamed: map[Sum]time.Time{}, turn: make(chan struct{}, 1), generation: generation, moved: make(chan struct{}, 1)}
 	s.lacks.Store(generation > 1 && !c.shelf.wasWhole(generation))
 	return s
 }
 
 // Lacks tells whether other nodes may have files that are still to be copied to this disk.
-func (s *Steward) Lacks() bool { return s.lacks.Load() }
+func (s *Steward) Lacks() bool { return s.lacks.Load() || s.walked.Load() < s.moves.Load() }
+
+// Moved says that the node has got objects whose files may be on other nodes.
+func (s *Steward) Moved() {
+	s.moves.Add(1)
+	select {
+	case s.moved <- struct{}{}:
+	default:
+	}
+}
 
 // Run compares files and objects from time to time, until ctx is done.
 func (s *Steward) Run(ctx context.Context) error {
@@ -85,7 +96,7 @@ func (s *Steward) Run(ctx context.Context) error {
 		}
 		switch {
 		case unseen && s.Lacks():
-			wait = firstWalk // the objects of a new disk are on their way
+			wait = time.Second // the objects of a new replica are on their way
 		case unseen, s.Lacks():
 			wait = walkAgain
 		}
@@ -107,7 +118,7 @@ func (s *Steward) Walk(ctx context.Context) error {
 // walk compares all files of the disk with all objects: some directories at a time, so
 // that what it remembers is bounded.
 func (s *Steward) walk(ctx context.Context) error {
-	began := s.wall()
+	began, moves := s.wall(), s.moves.Load()
 	dirs, err := s.c.shelf.directories()
 	if err != nil {
 		return err
@@ -141,7 +152,8 @@ func (s *Steward) walk(ctx context.Context) error {
 	s.unnamed = unnamed
 	s.missing.Store(found.missing)
 	s.lost.Store(found.lost)
-	if !whole || !s.Lacks() {
+	s.walked.Store(moves)
+	if !whole || !s.lacks.Load() {
 		return nil
 	}
 	err = s.c.shelf.markWhole(s.generation)
@@ -232,7 +244,7 @@ var errGone = errors.New("files: no other node has it any more")
 func (c *Cluster) fetch(ctx context.Context, at Place, content Content) error {
 	errs := []error{ErrAbsent}
 	gone := true
-	for _, node := range c.nodes.Of(at) {
+	for _, node := range slices.Concat(c.nodes.Of(at), c.nodes.Others(at)) {
 		if node == c.nodes.Self() {
 			continue
 		}

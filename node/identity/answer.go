@@ -31,6 +31,9 @@ type Answer struct {
 	// Other is where another process is the node that asks, as far as this one finds it.
 	Other string `json:"other,omitempty"`
 
+	// Removed says that the node that asks was removed from the cluster. Nothing else is told to it.
+	Removed bool `json:"removed,omitempty"`
+
 	// The rest is of the meta group's record, if the node has it.
 	Record bool           `json:"record,omitempty"`
 	Sure   bool           `json:"sure,omitempty"`    // it is in touch with the group's leader: the record is not an old one
@@ -52,8 +55,8 @@ func (i Identity) Tell(table *cluster.Table, sure bool, to wire.NodeID) Answer {
 	if s, ok := table.Store(to); ok {
 		a.You = &s
 	}
-	_, known := table.Node(to)
-	a.NoNode = !known
+	node, known := table.Node(to)
+	a.NoNode, a.Removed = !known, node.State == cluster.NodeRemoved
 	return a
 }
 

@@ -50,13 +50,18 @@ type Verdict struct {
 	Lost       uint32 // of Claim: the generation that is to be said lost before; 0: none
 }
 
+// WasRemoved begins the reason why a removed node is refused.
+const WasRemoved = "this node was removed"
+
 // Decide says what a starting node does next.
 func (v *View) Decide() Verdict {
 	own := v.Directory.Identity
 	at := v.record()
 	switch {
+	case slices.ContainsFunc(slices.Collect(maps.Values(v.Answers)), func(a Answer) bool { return a.Removed }):
+		return v.refuse(WasRemoved+" from cluster %s: delete %s. The machine can join as a new node, with a token", v.Cluster, v.Dir)
 	case at != nil && at.NoNode:
-		return v.refuse("cluster %s has no node %s: its nodes are those that founded it", v.Cluster, v.Self)
+		return v.refuse("cluster %s has no node %s: a new one joins with \"quorate serve --join\"", v.Cluster, v.Self)
 	case own.Store != "" && (own.Cluster != v.Cluster || own.Node != v.Self):
 		return v.refuse("%s belongs to node %s of cluster %s: mount the disk of node %s there, or name another dir",
 			v.Dir, own.Node, own.Cluster, v.Self)
@@ -292,7 +297,11 @@ func (v *View) claim(at *Answer) Verdict {
 func (v *View) record() *Answer {
 	var best *Answer
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
-		if a := v.Answers[id]; a.Record && (best == nil || a.newer(best)) {
+		a := v.Answers[id]
+		if a.NoNode && v.Directory.Identity.Generation > 1 {
+			continue // it has not heard yet that this node has joined
+		}
+		if a.Record && (best == nil || a.newer(best)) {
 			best = &a
 		}
 	}

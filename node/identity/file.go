@@ -246,3 +246,14 @@ func PutAside(fs vfs.FS, dir string) (string, error) {
 	}
 	return aside, errors.Join(syncDir(fs, aside), syncDir(fs, dir))
 }
+
+// Aside returns the directories that PutAside has made.
+func Aside(fs vfs.FS, dir string) (paths []string) {
+	names, _ := fs.List(dir) // then there are none
+	for _, name := range slices.Sorted(slices.Values(names)) {
+		if strings.HasPrefix(name, "lost-") {
+			paths = append(paths, fs.PathJoin(dir, name))
+		}
+	}
+	return paths
+}

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-const reportClass = "_Report"
+const ReportClass = "_Report"
 
 // MaxReasonBytes bounds what somebody says of a report.
 const MaxReasonBytes = 1 << 10
@@ -75,7 +75,7 @@ type Reports struct {
 }
 
 const (
-	columnReport   = "report"
+	ColumnReport   = "report"
 	columnDecision = "decision"
 	columnOpen     = "open"
 )
@@ -94,9 +94,9 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 		return nil, err
 	}
 	o, err := r.Store.Save(ctx, &data.Save{
-		Place: data.Place{App: app, Class: reportClass, ID: full.ID}, By: data.Asker{Node: true}, Mode: data.Create,
+		Place: data.Place{App: app, Class: ReportClass, ID: full.ID}, By: data.Asker{Node: true}, Mode: data.Create,
 		Changes: []data.Change{
-			{Path: columnReport, Op: jsonop.Set, Value: document},
+			{Path: ColumnReport, Op: jsonop.Set, Value: document},
 			{Path: columnOpen, Op: jsonop.Set, Value: json.RawMessage("true")},
 		},
 	})
@@ -120,7 +120,7 @@ func (r *Report) idOf(edited int64) string {
 
 func reportOf(o *data.Object) (*Report, error) {
 	var r Report
-	err := json.Unmarshal(o.Columns[columnReport], &r)
+	err := json.Unmarshal(o.Columns[ColumnReport], &r)
 	if decision := o.Columns[columnDecision]; err == nil && decision != nil {
 		err = json.Unmarshal(decision, &r.Decision)
 	}
@@ -132,7 +132,7 @@ func reportOf(o *data.Object) (*Report, error) {
 
 // Get returns a report.
 func (r Reports) Get(ctx context.Context, app wire.AppID, id string) (*Report, error) {
-	o, err := r.Store.Get(ctx, data.Place{App: app, Class: reportClass, ID: id}, data.Asker{Node: true})
+	o, err := r.Store.Get(ctx, data.Place{App: app, Class: ReportClass, ID: id}, data.Asker{Node: true})
 	if err != nil {
 		return nil, err
 	}
@@ -148,7 +148,7 @@ type Wanted struct {
 // List returns reports, and how many there are.
 func (r Reports) List(ctx context.Context, app wire.AppID, w Wanted) ([]*Report, int, error) {
 	s := &data.Search{
-		App: app, Class: reportClass, By: data.Asker{Node: true}, Where: json.RawMessage(`{"open":true}`),
+		App: app, Class: ReportClass, By: data.Asker{Node: true}, Where: json.RawMessage(`{"open":true}`),
 		Skip: w.Skip, Limit: w.Limit, Count: true,
 	}
 	if w.Decided {
@@ -175,7 +175,7 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 		return nil, err
 	}
 	o, err := r.Store.Save(ctx, &data.Save{
-		Place: data.Place{App: app, Class: reportClass, ID: id}, By: data.Asker{Node: true}, Where: json.RawMessage(`{"open":true}`),
+		Place: data.Place{App: app, Class: ReportClass, ID: id}, By: data.Asker{Node: true}, Where: json.RawMessage(`{"open":true}`),
 		Changes: []data.Change{
 			{Path: columnDecision, Op: jsonop.Set, Value: document},
 			{Path: columnOpen, Op: jsonop.Set, Value: json.RawMessage("false")},

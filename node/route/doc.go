@@ -15,6 +15,7 @@
 //   - Commands for one slot are handed on in the order they came, as long as
 //     no leader changes.
 //   - Every request between nodes carries its shard and the epoch of the slot
-//     map that the sender used; a receiver that does not hold the slot refuses.
+//     map that the sender used; a receiver that does not hold the slot refuses, and so
+//     does one whose shard was split or merged since.
 //   - A query says how long its asker waits. Who answers it stops then.
 package route

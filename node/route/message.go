@@ -26,6 +26,13 @@ const (
 	MethodStore   uint8 = 10 // what a node knows of the asker's store
 	MethodIsThere uint8 = 11 // is the client of a session there?
 	MethodFile    uint8 = 12 // a stream: the content of a file, one way or the other
+	MethodSeal    uint8 = 13 // seal the parents of a split or merge
+	MethodCopy    uint8 = 14 // a stream: the rows of a shard, for a backup
+	MethodErase   uint8 = 15 // a stream: take a user or a conversation out of a shard's rows
+	MethodPurge   uint8 = 16 // a stream: leave nothing on the disk of what was deleted
+	MethodCheck   uint8 = 17 // a stream: read the stores' files, and take wrong replicas out of service
+	MethodVitals  uint8 = 18 // a stream: what a doctor wants to know of a node
+	MethodSpare   uint8 = 19 // can the cluster do without the asker's data?
 )
 
 const (

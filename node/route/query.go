@@ -80,7 +80,7 @@ func (r *Router) ask(ctx context.Context, to wire.NodeID, route cluster.Route, q
 
 // answer answers a query at this node's replica.
 func (r *Router) answer(ctx context.Context, q query) ([]byte, error) {
-	replica, refused := r.holds(q.shard, q.Slot)
+	replica, refused := r.holds(q.shard, q.Slot, q.epoch)
 	if refused != nil {
 		return nil, refused
 	}
@@ -93,6 +93,9 @@ func (r *Router) answer(ctx context.Context, q query) ([]byte, error) {
 		return nil, err
 	}
 	answer, enough, err := r.execute(ctx, q.shard, q.Query)
+	if r.local(q.shard) != replica {
+		return nil, wire.Errorf(wire.CodeStaleRoute, "", "the replica of shard %d has ended here", q.shard)
+	}
 	if err == nil && !enough {
 		// The asker has seen more than the leader has: its position is from
 		// another life of the log, or made up.
@@ -101,10 +104,11 @@ func (r *Router) answer(ctx context.Context, q query) ([]byte, error) {
 	return answer, err
 }
 
-// holds returns this node's replica of a shard, if that owns the slot.
-func (r *Router) holds(s wire.ShardID, slot wire.Slot) (Replica, *wire.Error) {
+// holds returns this node's replica of a shard, if that owns the slot, and has the slots
+// that it had in the asker's epoch.
+func (r *Router) holds(s wire.ShardID, slot wire.Slot, epoch uint64) (Replica, *wire.Error) {
 	route, ok := r.routes(slot)
-	if !ok || route.Shard != s {
+	if !ok || route.Shard != s || epoch < route.Since && !mutant.On(mutant.StaleRoute) { // a planted bug, see package mutant
 		return nil, wire.Errorf(wire.CodeStaleRoute, "", "slot %d is not shard %d's", slot, s)
 	}
 	replica := r.local(s)

@@ -76,6 +76,9 @@ type Took struct{ Commands, Queries histogram.Counts }
 // Took returns what they have taken since the router was made.
 func (r *Router) Took() Took { return Took{r.commands.Counts(), r.queries.Counts()} }
 
+// Pending returns how many commands have no outcome yet.
+func (r *Router) Pending() int64 { return r.pending.Load() }
+
 // Routes says who owns a slot, as far as this node knows; false: the slot map is
 // not known. [cluster.Table.Route] of the newest table is one.
 type Routes func(wire.Slot) (cluster.Route, bool)
@@ -143,10 +146,12 @@ func (r *Router) Propose(ctx context.Context, slot wire.Slot, key uint64, encode
 type trip struct {
 	Command
 
-	router *Router
-	began  time.Time
-	asked  wire.NodeID // by the present attempt
-	pauses int
+	router    *Router
+	began     time.Time
+	asked     wire.NodeID // by the present attempt
+	stale     bool        // it has met a shard that is split, merged or moved
+	pauses    int
+	redirects int
 }
 
 // attempt asks the node given, or the one that most likely leads.
@@ -164,7 +169,8 @@ func (t *trip) attempt(to wire.NodeID) {
 	if to == r.self {
 		replica := r.local(route.Shard)
 		if replica == nil {
-			t.again(wire.Errorf(wire.CodeUnavailable, "", "the shard is starting"))
+			r.hints.CompareAndDelete(route.Shard, to)
+			t.again(wire.Errorf(wire.CodeStaleRoute, "", "the shard is starting"))
 			return
 		}
 		replica.Submit(t.Key, t.Encoded, func(o shard.Outcome) { t.outcome(route.Shard, o.Result, failure(o.Err)) })
@@ -183,6 +189,9 @@ func (t *trip) attempt(to wire.NodeID) {
 
 // outcome ends the trip or tries again.
 func (t *trip) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
+	if result.Refusal == kernel.Sealed {
+		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
+	}
 	if err == nil {
 		t.router.hints.Store(s, t.asked)
 		t.end(result, nil)
@@ -195,7 +204,10 @@ func (t *trip) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
 			return
 		}
 		t.again(err)
-	case wire.CodeUnavailable, wire.CodeStaleRoute, wire.CodeClosed:
+	case wire.CodeStaleRoute:
+		t.router.hints.CompareAndDelete(s, t.asked)
+		t.again(err)
+	case wire.CodeUnavailable, wire.CodeClosed:
 		t.again(err)
 	case wire.CodeLimit:
 		// A full queue is refused at once: to wait here would only move the queue.
@@ -210,13 +222,17 @@ func (t *trip) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
 // turn with a pause, not in a loop on this goroutine's stack.
 func (t *trip) attemptSoon(to wire.NodeID) {
 	t.pauses++
-	time.AfterFunc(min(time.Millisecond<<min(t.pauses-1, 6), t.router.opts.MaxPause), func() { t.attempt(to) })
+	t.redirects++
+	time.AfterFunc(min(time.Millisecond<<min(t.redirects-1, 6), t.router.opts.MaxPause), func() { t.attempt(to) })
 }
 
 // again tries once more after a pause, unless there is no time left.
 func (t *trip) again(cause *wire.Error) {
 	o := t.router.opts
 	pause := min(o.FirstPause<<min(t.pauses, 8), o.MaxPause)
+	if t.stale = t.stale || cause.Code == wire.CodeStaleRoute; t.stale { // that is over in a moment
+		pause = min(pause, o.FirstPause/4+time.Since(t.began)/8)
+	}
 	pause = pause/2 + rand.N(pause/2+1)
 	if t.router.closed.Load() || time.Now().Add(pause).After(t.Deadline) {
 		t.end(kernel.Result{}, &wire.Error{Code: wire.CodeUnavailable, Text: "outcome unknown, ask again: " + cause.Text, Err: cause})

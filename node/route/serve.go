@@ -20,7 +20,7 @@ func (r *Router) ServePropose(body []byte, reply func([]byte, error)) {
 		reply(nil, wire.Errorf(wire.CodeInvalid, "", "decode proposal: %v", err))
 		return
 	}
-	replica, refused := r.holds(p.shard, p.slot)
+	replica, refused := r.holds(p.shard, p.slot, p.epoch)
 	if refused != nil {
 		reply(nil, refused)
 		return

@@ -16,6 +16,7 @@ import (
 // Dialer finds hubs.
 type Dialer interface {
 	// Shard says which shard a log is in; false: the slot map is not known.
+	// Its answers change only within [Edge.Reroute].
 	Shard(log state.LogKey) (wire.ShardID, bool)
 	// Open opens a stream to the hub of the shard's leader, as far as known.
 	// What is known may be wrong for ever: the tries of a row, which count from
@@ -64,6 +65,8 @@ type Edge struct {
 	cancel context.CancelFunc
 	tails  sync.WaitGroup
 
+	routing sync.RWMutex // over what the dialer says of shards: see Reroute
+
 	mu struct {
 		sync.Mutex
 		byShard map[wire.ShardID]*shardTail
@@ -108,6 +111,8 @@ var ErrNoRoute = errors.New("tail: no route to the log's shard")
 
 // Subscribe asks to follow a log. When it returns an error, Done is not told.
 func (e *Edge) Subscribe(r Request) (*Subscription, error) {
+	e.routing.RLock()
+	defer e.routing.RUnlock()
 	s, ok := e.dialer.Shard(r.Log)
 	if !ok {
 		return nil, ErrNoRoute
@@ -120,7 +125,7 @@ func (e *Edge) Subscribe(r Request) (*Subscription, error) {
 }
 
 // Unsubscribe ends a subscription. If its Done was not told, it is not any more.
-func (e *Edge) Unsubscribe(s *Subscription) { s.follow.tail.unsubscribe(s) }
+func (e *Edge) Unsubscribe(s *Subscription) { unsubscribe(s) }
 
 func (e *Edge) tail(s wire.ShardID) *shardTail {
 	e.mu.Lock()
@@ -132,7 +137,9 @@ func (e *Edge) tail(s wire.ShardID) *shardTail {
 	if t == nil {
 		t = newShardTail(e, s)
 		e.mu.byShard[s] = t
-		e.tails.Go(func() { t.run(e.ctx) })
+		ctx, stop := context.WithCancel(e.ctx)
+		t.stop = stop
+		e.tails.Go(func() { t.run(ctx) })
 	}
 	return t
 }

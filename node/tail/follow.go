@@ -2,6 +2,7 @@ package tail
 
 import (
 	"slices"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -9,7 +10,7 @@ import (
 
 // follow is one log that an edge follows.
 type follow struct {
-	tail *shardTail
+	tail atomic.Pointer[shardTail] // changed by Edge.Reroute, with the locks of both
 	log  state.LogKey
 	last wire.Offset // the last offset the edge knows
 	subs []*Subscription
@@ -18,6 +19,24 @@ type follow struct {
 	notices bool                // members are told who comes and goes
 	present map[wire.UserID]int // where the hub counts who follows: each user's subscriptions
 	wills   *heardWills         // nil: none
+}
+
+func newFollow(t *shardTail, log state.LogKey) *follow {
+	f := &follow{log: log}
+	f.tail.Store(t)
+	return f
+}
+
+// lock returns the tail that the log is in, locked.
+func (f *follow) lock() *shardTail {
+	for {
+		t := f.tail.Load()
+		t.mu.Lock()
+		if f.tail.Load() == t {
+			return t
+		}
+		t.mu.Unlock()
+	}
 }
 
 // manySubscriptions is from how many subscriptions to one log on they are found by

@@ -109,7 +109,7 @@ func BenchmarkReadMark(b *testing.B) {
 			h := NewHub(nil)
 			f := &feed{ready: make(chan struct{}, 1), logs: map[*interest]*wanted{}}
 			t := newShardTail(nil, 1)
-			t.logs[log] = &follow{tail: t, log: log}
+			t.logs[log] = newFollow(t, log)
 			for i := range followers {
 				user := wire.UserID(fmt.Sprint("u", i))
 				h.note(f, &register{log: log, user: user})

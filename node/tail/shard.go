@@ -1,6 +1,7 @@
 package tail
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"sync"
@@ -22,15 +23,17 @@ type shardTail struct {
 	edge  *Edge
 	shard wire.ShardID
 	wake  chan struct{} // there are wishes to send
+	stop  context.CancelFunc
 
-	mu      sync.Mutex
-	logs    map[state.LogKey]*follow
-	waiting map[uint64]*Subscription // registrations without an answer
-	doubted []doubt                  // asked again a little later
-	nextID  uint64
-	wishes  [][]byte
-	online  bool
-	met     bool // there was a stream
+	mu        sync.Mutex
+	logs      map[state.LogKey]*follow
+	waiting   map[uint64]*Subscription // registrations without an answer
+	doubted   []doubt                  // asked again a little later
+	nextID    uint64
+	wishes    [][]byte
+	online    bool
+	met       bool // there was a stream
+	abandoned bool // its shard has ended
 }
 
 // doubt is a subscription that has seen more than the hub has: until a leader
@@ -65,7 +68,7 @@ func (t *shardTail) subscribe(r Request) (*Subscription, error) {
 	defer t.mu.Unlock()
 	f := t.logs[r.Log]
 	if f == nil {
-		f = &follow{tail: t, log: r.Log}
+		f = newFollow(t, r.Log)
 	}
 	sub := r.Into
 	if sub == nil {
@@ -82,8 +85,8 @@ func (t *shardTail) subscribe(r Request) (*Subscription, error) {
 	return sub, nil
 }
 
-func (t *shardTail) unsubscribe(sub *Subscription) {
-	t.mu.Lock()
+func unsubscribe(sub *Subscription) {
+	t := sub.follow.lock()
 	defer t.mu.Unlock()
 	t.removeLocked(sub)
 }
@@ -185,6 +188,9 @@ func (t *shardTail) message(want uint64, b []byte) error {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if t.abandoned {
+		return ErrNoRoute
+	}
 	if h.lost {
 		t.registerAllLocked() // before the records, for the same reason
 	}
@@ -371,8 +377,8 @@ func (l *lockedTail) transient(one Transient) {
 }
 
 // catchUp tells a session that it is behind, now that its queue has room.
-func (t *shardTail) catchUp(sub *Subscription) {
-	t.mu.Lock()
+func catchUp(sub *Subscription) {
+	t := sub.follow.lock()
 	defer t.mu.Unlock()
 	if sub.status != active {
 		return

@@ -185,13 +185,13 @@ func (s *Set) all() []*Subscription {
 // CatchUp tells the session of each log that it is behind in.
 func (s *Set) CatchUp() {
 	for _, sub := range s.all() {
-		sub.follow.tail.catchUp(sub)
+		catchUp(sub)
 	}
 }
 
 // Close ends all subscriptions.
 func (s *Set) Close() {
 	for _, sub := range s.all() {
-		sub.follow.tail.unsubscribe(sub)
+		unsubscribe(sub)
 	}
 }

@@ -264,7 +264,7 @@ func TestOverflow(t *testing.T) {
 		synctest.Wait()
 
 		// The edge stops reading while its lock is held.
-		tail := ben.sub.follow.tail
+		tail := ben.sub.follow.tail.Load()
 		tail.mu.Lock()
 		big := strings.Repeat("x", 1<<20)
 		for range 20 {

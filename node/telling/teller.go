@@ -228,24 +228,30 @@ func (t *teller) reach(k *task) {
 // is for a replica that does not know it by heart.
 func (t *teller) search(ctx context.Context) error {
 	now := t.r.follow()
+	for _, part := range t.place.Told(t.r.state.Slots()) {
+		if err := t.searchIn(ctx, part); err != nil {
+			return err
+		}
+	}
+	return t.move(ctx, &outlet.Move{Upto: now.Applied, Time: now.Stamp})
+}
+
+func (t *teller) searchIn(ctx context.Context, part outlet.Part) error {
 	for last := wire.ConversationID(""); ; {
 		var tasks []*task
 		found := 0
-		err := t.r.state.Grown(t.key.app, last, t.place.Time, func(id wire.ConversationID, behind wire.Offset) bool {
+		err := t.r.state.Grown(t.key.app, last, part.Time, func(id wire.ConversationID, behind wire.Offset) bool {
 			last = id
 			if l := t.late[id]; l != nil {
 				l.more = true
-			} else if isTold(id) {
+			} else if isTold(id) && part.Slots.Contains(wire.SlotOf(t.key.app, string(id))) {
 				tasks = append(tasks, &task{id: id, after: max(behind, t.reached[id].offset), pages: 1})
 			}
 			found++
 			return found < round
 		})
-		if err != nil {
+		if err != nil || found == 0 {
 			return err
-		}
-		if found == 0 {
-			return t.move(ctx, &outlet.Move{Upto: now.Applied, Time: now.Stamp})
 		}
 		if err := t.do(ctx, tasks, &outlet.Move{}); err != nil {
 			return err

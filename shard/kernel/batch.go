@@ -290,3 +290,6 @@ func (b *batch) pause() error {
 
 // Owns tells whether the slot is this shard's.
 func (b *batch) Owns(slot wire.Slot) bool { return b.rng.Contains(slot) }
+
+// Slots returns the shard's slots.
+func (b *batch) Slots() wire.SlotRange { return b.rng }

@@ -288,7 +288,10 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 	if e.Configuration {
 		c.record.Configuration, c.record.ConfigurationIndex = slices.Clone(e.Data), e.Index
 	}
-	c.record.Applied, c.record.Term, c.record.Stamp, c.record.Chain = e.Index, e.Term, stamp, chain
+	c.record.Applied, c.record.Term = e.Index, e.Term
+	if c.record.Sealed == 0 || c.record.Sealed == e.Index {
+		c.record.Stamp, c.record.Chain = stamp, chain
+	}
 	c.subjects.End()
 	return results, nil
 }
@@ -332,6 +335,8 @@ func (t *Txn) command(h *Header, c Command) Result {
 	sub := c.Subject()
 	slot := sub.slot(h.App)
 	switch {
+	case t.core.record.Sealed > 0 && !mutant.On(mutant.UnsealedParent): // a planted bug, see package mutant
+		return Refuse(Sealed, "the shard is being split or merged")
 	case !t.Owns(slot):
 		return Refuse(Moved, "the slot is another shard's")
 	case sub.Root == "" && sub.Slots:

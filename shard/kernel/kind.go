@@ -6,4 +6,5 @@ const (
 	KindDeliverOutbox Kind = 50
 	KindAckOutbox     Kind = 51
 	KindSweep         Kind = 52
+	KindSeal          Kind = 55
 )

@@ -193,3 +193,13 @@ func decodeOutboxRow(key, value []byte) (OutboxRow, error) {
 	o.Version, o.OutboxNote, err = decodeOutboxValue(value)
 	return o, err
 }
+
+// Waiting returns how many rows the outbox has.
+func (c *Core) Waiting() (rows int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, n := range c.pending.rows {
+		rows += n
+	}
+	return rows
+}

@@ -13,7 +13,7 @@ import (
 //
 //	| version, 1 | applied | term | configuration index | chain, 8 | stamp | n | configuration, n |
 //
-// Numbers without a width are uvarints.
+// Numbers without a width are uvarints. Version 2 is of a sealed shard, and ends with | sealed |.
 type Record struct {
 	Applied            uint64 // index of the last applied entry
 	Term               uint64 // and its term
@@ -21,25 +21,32 @@ type Record struct {
 	Configuration      []byte // raft's, opaque here
 	Chain              uint64 // hash over the writes of all entries so far
 	Stamp              int64  // the last entry's time, milliseconds since 1970; never goes back
+	Sealed             uint64 // index of the entry with the [Seal], since which Chain and Stamp stand still; 0: none
 }
 
-const recordVersion = 1
+const recordVersion, recordSealed = 1, 2
 
 // AppendRecord appends the durable form.
 func AppendRecord(b []byte, r Record) []byte {
+	version := len(b)
 	b = append(b, recordVersion)
 	b = bin.AppendUvarint(b, r.Applied)
 	b = bin.AppendUvarint(b, r.Term)
 	b = bin.AppendUvarint(b, r.ConfigurationIndex)
 	b = binary.BigEndian.AppendUint64(b, r.Chain)
 	b = bin.AppendUvarint(b, uint64(r.Stamp))
-	return bin.AppendString(b, r.Configuration)
+	b = bin.AppendString(b, r.Configuration)
+	if r.Sealed > 0 {
+		b[version] = recordSealed
+		b = bin.AppendUvarint(b, r.Sealed)
+	}
+	return b
 }
 
 // DecodeRecord reads what AppendRecord wrote. The result shares nothing with b.
 func DecodeRecord(b []byte) (Record, error) {
 	in := bin.NewReader(b)
-	CheckVersion(in, recordVersion)
+	version := ReadVersion(in, recordSealed)
 	r := Record{
 		Applied:            in.Uvarint(),
 		Term:               in.Uvarint(),
@@ -47,6 +54,9 @@ func DecodeRecord(b []byte) (Record, error) {
 		Chain:              in.Uint64(),
 		Stamp:              int64(in.Uvarint()),
 		Configuration:      slices.Clone(in.Bytes()),
+	}
+	if version == recordSealed {
+		r.Sealed = in.Uvarint()
 	}
 	if err := in.Close(); err != nil {
 		return Record{}, fmt.Errorf("decode the shard's record: %w", err)

@@ -30,6 +30,7 @@ const (
 	MuteListFull          // the conversation mutes as many users as it may
 	MutedForNow           // the user may not speak until some time; Muted is for ever
 	BannedUser            // the app does not let the user sign in
+	Sealed                // the shard is split or merged just now: its heir takes the command
 	refusalEnd
 )
 
@@ -37,7 +38,7 @@ func (r Refusal) String() string {
 	names := [refusalEnd]string{
 		"done", "not found", "not a member", "forbidden", "exists", "gone", "limit", "too old", "conflict", "muted",
 		"invalid", "start over", "moved", "blocked", "backlogged", "signed out",
-		"needs an owner", "banned", "block list full", "mute list full", "muted for now", "banned from the app",
+		"needs an owner", "banned", "block list full", "mute list full", "muted for now", "banned from the app", "sealed",
 	}
 	if r < refusalEnd {
 		return names[r]

@@ -47,6 +47,12 @@ func newSource(db *pebble.DB, slots wire.SlotRange) *Source {
 	return &Source{db: db, slots: slots, start: start, end: end, recordKey: RecordKey(slots)}
 }
 
+// ViewOf opens a view of a shard that is not open.
+func ViewOf(db *pebble.DB, slots wire.SlotRange) (*View, error) {
+	v, _, err := newSource(db, slots).open()
+	return v, err
+}
+
 // Slots returns the shard's slots.
 func (s *Source) Slots() wire.SlotRange { return s.slots }
 
@@ -60,7 +66,7 @@ type View struct {
 	it     *pebble.Iterator
 	lo, hi []byte // the iterator's bounds: the shard
 	limit  []byte
-	stamp  int64
+	record Record
 	err    error
 }
 
@@ -110,7 +116,7 @@ func (s *Source) open() (*View, Record, error) {
 	if v.err != nil {
 		return nil, Record{}, errors.Join(v.err, it.Close())
 	}
-	v.stamp = record.Stamp
+	v.record = record
 	return v, record, nil
 }
 
@@ -133,10 +139,20 @@ func (v *View) Fail(err error) {
 func (v *View) Failed() error { return v.err }
 
 // Now implements [Reader]: it is the time of the last entry.
-func (v *View) Now() int64 { return v.stamp }
+func (v *View) Now() int64 { return v.record.Stamp }
+
+// Record says at which entry the view is.
+func (v *View) Record() Record { return v.record }
+
+// ErrNotHere is the error of a view that was asked for rows of another shard: who has put the
+// question together knew the slots from before a split.
+var ErrNotHere = errors.New("kernel: the slot is another shard's")
 
 // Get implements [Reader].
 func (v *View) Get(key []byte) []byte {
+	if bytes.Compare(key, v.lo) < 0 || bytes.Compare(key, v.hi) >= 0 {
+		v.Fail(ErrNotHere)
+	}
 	if v.err != nil {
 		return nil
 	}

@@ -10,5 +10,5 @@
 // What always holds: a place never goes back; and who moves it says how often it was moved
 // before, so that one who does not lead any more moves nothing.
 //
-// The rows lie under the first slot of the shard. Who divides a shard copies them.
+// The rows lie under the first slot of the shard. [Inherit] makes those of its heirs.
 package outlet

@@ -112,7 +112,7 @@ func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 		put(t, c.Letters[i].key(letters), c.Letters[i].append([]byte{1}), &p.Letters)
 	}
 	if c.Upto > p.Upto {
-		p.Upto, p.Time, p.Edge = c.Upto, c.Time, c.Edge
+		p.Upto, p.Time, p.Edge, p.Parts = c.Upto, c.Time, c.Edge, nil
 	}
 	p.Moves++
 	t.Put(key, p.encode())
@@ -121,7 +121,7 @@ func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 
 func check(t *kernel.Txn, shard wire.Slot, name string) kernel.Result {
 	switch {
-	case !t.Owns(shard):
+	case shard != t.Slots().First:
 		return kernel.Refuse(kernel.Moved, "the slot is another shard's")
 	case name == "" || len(name) > maxName:
 		return kernel.Refuse(kernel.Invalid, "an outlet's name has 1 to 64 bytes")

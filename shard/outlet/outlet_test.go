@@ -42,7 +42,7 @@ func fresh(k kernel.Kind) kernel.Command {
 // the old one must still be read.
 func TestGolden(t *testing.T) {
 	var b strings.Builder
-	place, late := Place{300, 1e12, 301, 2, 3, []Reached{{"tea", 7}}}, Late{"tea", 7, trouble}
+	place, late := Place{300, 1e12, 301, 2, 3, []Reached{{"tea", 7}}, nil}, Late{"tea", 7, trouble}
 	letter := Letter{LetterID{"tea", 9}, 8, true, trouble}
 	for _, row := range []struct {
 		name string

@@ -27,6 +27,22 @@ type Place struct {
 	// Edge is how far conversations were told that had something at Time, if they are not
 	// too many: a millisecond may have more than what was told.
 	Edge []Reached
+	// Parts has a Time for each parent of a merged shard, until the place has moved.
+	Parts []Part
+}
+
+// Part is up to when the conversations of some slots were told.
+type Part struct {
+	Slots wire.SlotRange
+	Time  int64
+}
+
+// Told returns up to when a shard's conversations were told.
+func (p *Place) Told(slots wire.SlotRange) []Part {
+	if len(p.Parts) > 0 {
+		return p.Parts
+	}
+	return []Part{{slots, p.Time}}
 }
 
 // Reached is how far a conversation was told.
@@ -85,11 +101,21 @@ func of(slot wire.Slot, table byte, app wire.AppID, name string) []byte {
 	return kernel.AppendShort(kernel.AppendShort(kernel.AppendTable(nil, slot, table), app), name)
 }
 
-// encode returns | version, 1 | upto | time | moves | late | letters | edge |.
+// encode returns | version, 1 | upto | time | moves | late | letters | edge |. Version 2
+// goes on with | count | first slot | last slot | time | first slot | ...
 func (p Place) encode() []byte {
 	b := bin.AppendUvarint(bin.AppendUvarint([]byte{1}, p.Upto), uint64(p.Time))
 	b = bin.AppendUvarint(bin.AppendUvarint(bin.AppendUvarint(b, p.Moves), uint64(p.Late)), uint64(p.Letters))
-	return appendEdge(b, p.Edge)
+	b = appendEdge(b, p.Edge)
+	if len(p.Parts) == 0 {
+		return b
+	}
+	b[0] = 2
+	b = bin.AppendUvarint(b, uint64(len(p.Parts)))
+	for _, part := range p.Parts {
+		b = bin.AppendUvarint(bin.AppendUvarint(bin.AppendUvarint(b, uint64(part.Slots.First)), uint64(part.Slots.Last)), uint64(part.Time))
+	}
+	return b
 }
 
 // appendEdge appends | count | conversation | offset | conversation | offset | ...
@@ -114,10 +140,16 @@ func readEdge(in *bin.Reader) []Reached {
 }
 
 func decodePlace(b []byte) (Place, error) {
-	in := kernel.OpenRow(b)
+	in := bin.NewReader(b)
+	version := kernel.ReadVersion(in, 2)
 	p := Place{
 		Upto: in.Uvarint(), Time: int64(in.Uvarint()), Moves: in.Uvarint(),
 		Late: kernel.ReadUint32(in), Letters: kernel.ReadUint32(in), Edge: readEdge(in),
+	}
+	if version == 2 {
+		for range in.Count(wire.Slots) {
+			p.Parts = append(p.Parts, Part{wire.SlotRange{First: kernel.ReadSlot(in), Last: kernel.ReadSlot(in)}, int64(in.Uvarint())})
+		}
 	}
 	return p, kernel.CloseRow(in, "place of an outlet")
 }

@@ -56,6 +56,7 @@ const (
 	headGone                // destroyed: the tombstone
 	headExpired             // by its time
 	headRoles               // roles were given
+	headRetains             // it has a retention of its own, which that of its app leaves alone
 	headFlagsEnd
 )
 

@@ -113,6 +113,8 @@ func forms() []form {
 		formOf("result, all fields", result, writeResult, kernel.DecodeResult),
 		formOf("result, of an update", kernel.Result{Conversation: "tea", Timestamp: 1e12, Data: []byte(`{"name":"x"}`)}, writeResult, kernel.DecodeResult),
 		formOf("result, none", kernel.Result{}, writeResult, kernel.DecodeResult),
+		formOf("record, sealed", kernel.Record{Applied: 300, Term: 2, Stamp: 1e12, Sealed: 299},
+			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
 		formOf("entry", goldenEntry{1e12, [][]byte{[]byte("one"), []byte("two")}},
 			func(e goldenEntry) []byte { return kernel.AppendEntry(nil, e.stamp, e.commands) },
 			func(b []byte) (e goldenEntry, err error) {
@@ -169,6 +171,10 @@ func conversationCommands() []kernel.Command {
 			{ID: "m1", From: "ann", Timestamp: 1000, Body: []byte("hi"), ContentType: "text", Mentions: users, MentionAll: true},
 			{ID: "m2", Timestamp: 1000, Edited: 2000, Recalled: true},
 		}},
+		&Retain{Conversation: "tea", Millis: 300, Own: true},
+		&kernel.Seal{Slots: wire.SlotRange{First: 515, Last: 516}},
+		&Restore{Rows: []Row{{conversationScope("app", "tea").Key(nil, tableHead), []byte("row")}}},
+		&Erase{User: "ann", Conversation: "tea", Rows: []Row{{Key: conversationScope("app", "tea").Key(nil, tableHead)}}},
 	}
 }
 

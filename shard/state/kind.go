@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/shard/outlet"
 )
 
-// The kinds of commands, beside those of the kernel, 12 and 50 to 52, and those of
+// The kinds of commands, beside those of the kernel, 12, 50 to 52 and 55, and those of
 // package document, 64 to 67. The zero Kind is none.
 const (
 	// Of conversations.
@@ -30,6 +30,7 @@ const (
 	kindImportConversation  kernel.Kind = 19
 	kindImportMessages      kernel.Kind = 20
 	kindImportUsers         kernel.Kind = 21
+	kindRetain              kernel.Kind = 22
 
 	// Of users.
 	kindMoveCursors       kernel.Kind = 32
@@ -50,6 +51,8 @@ const (
 
 	// Of slots.
 	kindSkipOffsets kernel.Kind = 54
+	kindRestore     kernel.Kind = 56
+	kindErase       kernel.Kind = 57
 )
 
 // newCommand returns an empty command to decode into, or nil for a kind that
@@ -140,6 +143,8 @@ func newUserCommand(k kernel.Kind) kernel.Command {
 		return new(kernel.AckOutbox)
 	case kernel.KindSweep:
 		return new(kernel.Sweep)
+	case kernel.KindSeal:
+		return new(kernel.Seal)
 	case kindSkipOffsets:
 		return new(SkipOffsets)
 	default:
@@ -147,9 +152,15 @@ func newUserCommand(k kernel.Kind) kernel.Command {
 	}
 }
 
-// newOtherCommand is newCommand for the kinds of the other subjects.
+// newOtherCommand is newCommand for the kinds of operators, and of the other subjects.
 func newOtherCommand(k kernel.Kind) kernel.Command {
 	switch k {
+	case kindRetain:
+		return new(Retain)
+	case kindRestore:
+		return new(Restore)
+	case kindErase:
+		return new(Erase)
 	case document.KindSave:
 		return new(document.Save)
 	case document.KindDelete:

@@ -32,16 +32,20 @@ func (c *DeleteMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return refused
 	}
 	result := kernel.Result{Existed: m.Deleted, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Timestamp}
-	if m.Deleted {
-		return result
+	if !m.Deleted {
+		takeAway(t, conv, m)
 	}
+	return result
+}
+
+// takeAway leaves of a message only its place.
+func takeAway(t *txn, conv *conversation, m *Message) {
 	if m.Counted {
 		unmention(t, conv.scope, m)
 		lower(t, conv.scope, m)
 	}
 	m.Deleted, m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = true, nil, "", nil, nil, false
 	conv.writeMessage(t, m)
-	return result
 }
 
 // ofApp finds a message that the app, and nobody else, changes without a word, or

@@ -91,7 +91,7 @@ func (m *Mux) Run(ctx context.Context) error {
 
 // departure is when a frame that is sent Soon leaves. It is the same time for all
 // peers, so that an idle node wakes up seldom.
-func (m *Mux) departure(now time.Time) time.Time {
+func departure(m *Mux, now time.Time) time.Time {
 	return now.Add(m.opts.Hold - now.Sub(m.began)%m.opts.Hold)
 }
 
@@ -309,6 +309,13 @@ func (m *Mux) Receive(shard wire.ShardID, deliver func(from wire.NodeID, frame [
 		receivers[shard] = deliver
 	}
 	m.receivers.Store(&receivers)
+}
+
+// Shun ends the link to a node, and has none with it ever again. Its visits are still answered.
+func (m *Mux) Shun(id wire.NodeID) {
+	if p := m.peer(id); p != nil {
+		p.close()
+	}
 }
 
 // Metrics returns what the mux has done.

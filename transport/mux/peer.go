@@ -118,7 +118,7 @@ func (p *peer) missed(err error) {
 func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 	now := time.Now()
 	p.mu.Lock()
-	idle := p.mu.link != nil || now.Sub(p.mu.wanted) > wantedFor
+	idle := p.mu.closed || p.mu.link != nil || now.Sub(p.mu.wanted) > wantedFor
 	if p.m.self > p.id && p.mu.link == nil {
 		if earliest := p.mu.since.Add(turnOfOther); next.Before(earliest) {
 			next = earliest
@@ -329,7 +329,7 @@ func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 		c = classSoon
 		if q.bytes(classSoon) == 0 {
 			now := time.Now()
-			q.due = p.m.departure(now)
+			q.due = departure(p.m, now)
 			p.ride.Reset(q.due.Sub(now)) // wakes the writer, which need not know before
 		}
 		q.put(c, appendID(h[:0], kindRaft, uint64(shard)), frame)

@@ -1,0 +1,85 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Policy is when a cluster acts by itself. Operators change it through its settings.
+type Policy struct {
+	Balance       bool          // replicas and leaders are kept even, and shards are split for nodes that join
+	LostAfter     time.Duration // a node that is down for so long has its replicas made anew elsewhere; 0: never
+	ScrubEvery    time.Duration // 0: never
+	SplitMiB      uint64        // a larger shard is split; 0: none
+	SplitCommands uint64        // and one with more commands a second
+	SplitBusy     uint64        // and one whose apply takes more per cent of the time
+}
+
+// PolicySetting is one of those settings.
+type PolicySetting struct {
+	Name  string `json:"name"`
+	Value string `json:"value"`
+	Help  string `json:"help"`
+
+	into any
+}
+
+const settingBalance = "balance"
+
+func (p *Policy) settings() []PolicySetting {
+	return []PolicySetting{
+		{settingBalance, "on", "keep replicas and leaders even, and split shards for nodes that join", &p.Balance},
+		{"lost.after", "10m", "replace the replicas of a node that is down for so long; 0: never", &p.LostAfter},
+		{"scrub.every", "168h", "read all data back and compare it; 0: never", &p.ScrubEvery},
+		{"split.mib", "32768", "split a shard that is larger; 0: never", &p.SplitMiB},
+		{"split.commands", "50000", "split a shard that has more commands a second for a minute; 0: never", &p.SplitCommands},
+		{"split.busy", "70", "split a shard whose apply takes more per cent of a minute; 0: never", &p.SplitBusy},
+	}
+}
+
+// PolicyOf returns a cluster's policy, and the settings that make it.
+func PolicyOf(t *Table) (Policy, []PolicySetting) {
+	var p Policy
+	all := p.settings()
+	for i, s := range all {
+		if value := t.Setting(s.Name); s.read(value) == nil {
+			all[i].Value = value
+		} else {
+			_ = s.read(s.Value) // the default
+		}
+	}
+	return p, all
+}
+
+// CheckPolicy says what is wrong with a setting. An empty value is its default.
+func CheckPolicy(name, value string) error {
+	var names []string
+	for _, s := range new(Policy).settings() {
+		if s.Name == name {
+			return s.read(cmp.Or(value, s.Value))
+		}
+		names = append(names, s.Name)
+	}
+	return fmt.Errorf("%q is no setting of a cluster: there are %s", name, strings.Join(names, ", "))
+}
+
+func (s PolicySetting) read(value string) (err error) {
+	switch into := s.into.(type) {
+	case *bool:
+		if *into = value == "on"; !*into && value != "off" {
+			return fmt.Errorf("%s is %q, want on or off", s.Name, value)
+		}
+	case *time.Duration:
+		if *into, err = time.ParseDuration(value); err != nil || *into != 0 && *into < time.Second {
+			return fmt.Errorf("%s is %q, want a time such as %s, or 0", s.Name, value, s.Value)
+		}
+	case *uint64:
+		if *into, err = strconv.ParseUint(value, 10, 32); err != nil {
+			return fmt.Errorf("%s is %q, want a whole number such as %s", s.Name, value, s.Value)
+		}
+	}
+	return nil
+}

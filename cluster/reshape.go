@@ -1,0 +1,169 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// Reshape begins to split a shard or to merge two. The slots of a raft group never change:
+// the parents are sealed, and new groups on the same nodes go on with their rows.
+//
+//	Reshape      the parents' placements are frozen, and their leaders seal them
+//	Succeed      when a majority has the sealed rows on its disks: the heirs own the slots
+//
+// There is one at a time, and no way back.
+type Reshape struct {
+	Epoch   uint64         `json:"epoch"`        // of the slot map that it changes
+	Parents []wire.ShardID `json:"parents"`      // one, or two neighbours in the order of their slots
+	At      wire.Slot      `json:"at,omitempty"` // of a split: the first slot of the second heir
+}
+
+// Origin is what a shard has come from.
+type Origin struct {
+	Since    uint64                 `json:"since"`    // the first epoch with it
+	Parents  []Life                 `json:"parents"`  // in the order of their slots
+	Founders map[wire.NodeID]uint32 `json:"founders"` // the generations of its first servers
+}
+
+// Life names a raft group for ever: the first heir of a shard has its parent's id.
+type Life struct {
+	Shard wire.ShardID `json:"shard"`
+	Since uint64       `json:"since,omitempty"`
+}
+
+// Life returns the name of the shard's present raft group.
+func (s *Shard) Life() Life {
+	if s.Origin == nil {
+		return Life{Shard: s.ID}
+	}
+	return Life{Shard: s.ID, Since: s.Origin.Since}
+}
+
+// Reshaping returns the split or merge that is under way, or nil.
+func Reshaping(t *Table) *Reshape { return t.rec.Reshape }
+
+// Ends tells whether a shard is one of the parents. Nil has none.
+func (c *Reshape) Ends(id wire.ShardID) bool { return c != nil && slices.Contains(c.Parents, id) }
+
+func (Reshape) kind() string { return "reshape" }
+
+func (c Reshape) apply(t *Table) Result {
+	if c.Epoch != t.rec.Epoch || t.rec.Reshape != nil {
+		return refuse(RefusedConflict, "another split or merge was first")
+	}
+	if err := c.check(t.rec.Shards); err != nil {
+		return refuse(RefusedInvalid, "%v", err)
+	}
+	first, _ := t.Shard(c.Parents[0])
+	for _, id := range c.Parents {
+		if s, _ := t.Shard(id); s.Placement.moves() || !slices.Equal(s.Placement.Voters, first.Placement.Voters) {
+			return refuse(RefusedConflict, "shard %d is moving, or is not on the nodes of shard %d", id, first.ID)
+		}
+	}
+	t.rec.Reshape = &c
+	return Result{}
+}
+
+// check says why these shards cannot be reshaped so. Nil is fine.
+func (c *Reshape) check(shards []Shard) error {
+	if c == nil {
+		return nil
+	}
+	i := slices.IndexFunc(shards, func(s Shard) bool { return slices.Index(c.Parents, s.ID) == 0 })
+	switch {
+	case i < 0 || len(c.Parents) > 2:
+		return fmt.Errorf("shards %v: want one or two that are there", c.Parents)
+	case len(c.Parents) == 2:
+		if i+1 == len(shards) || shards[i+1].ID != c.Parents[1] {
+			return fmt.Errorf("the slots of shards %d and %d do not touch: only neighbours are merged", c.Parents[0], c.Parents[1])
+		}
+	case c.At <= shards[i].First || c.At > shards[i].Last:
+		return fmt.Errorf("shard %d has the slots %s, and cannot be split at %d", shards[i].ID, shards[i].Slots(), c.At)
+	case len(shards) >= MaxShards:
+		return fmt.Errorf("there are %d shards already", MaxShards)
+	}
+	return nil
+}
+
+// halve returns the command that splits a shard in the middle of its slots.
+func halve(t *Table, s *Shard) Reshape {
+	return Reshape{Epoch: t.Epoch(), Parents: []wire.ShardID{s.ID}, At: s.First + (s.Last-s.First)/2 + 1}
+}
+
+// Succeed ends the [Reshape] of an epoch.
+type Succeed struct {
+	Epoch uint64 `json:"epoch"`
+	// Sealed are the nodes that have all parents sealed on their disks, with the generations of these.
+	Sealed map[wire.NodeID]uint32 `json:"sealed"`
+}
+
+func (Succeed) kind() string { return "succeed" }
+
+func (c Succeed) apply(t *Table) Result {
+	r := t.rec.Reshape
+	if r == nil || r.Epoch != c.Epoch {
+		return refuse(RefusedConflict, "no split or merge of epoch %d is under way", c.Epoch)
+	}
+	i := t.shards[r.Parents[0]]
+	parents := t.rec.Shards[i : i+len(r.Parents)]
+	voters := parents[0].Placement.Voters
+	sealed := those(voters, func(id wire.NodeID) bool {
+		_, _, store := t.rec.storeOf(id)
+		return c.Sealed[id] == store.Generation
+	})
+	if len(sealed) <= len(voters)/2 {
+		return refuse(RefusedConflict, "only %v of %v have the sealed rows", sealed, voters)
+	}
+	t.rec.Epoch++
+	for j := range t.rec.Shards {
+		t.rec.LastShard = max(t.rec.LastShard, t.rec.Shards[j].ID)
+	}
+	heirs := []Shard{t.rec.heir(parents, sealed)}
+	if len(parents) == 1 {
+		t.rec.LastShard++
+		second := heirs[0]
+		heirs[0].Last, second.First, second.ID = r.At-1, r.At, t.rec.LastShard
+		second.Placement.Preferred = least(sealed, t.rec.preferences())
+		heirs = append(heirs, second)
+	} else {
+		t.rec.WantShards = 0 // the operator wants fewer
+	}
+	t.rec.Shards, t.rec.Reshape = slices.Concat(t.rec.Shards[:i], heirs, t.rec.Shards[i+len(parents):]), nil
+	*t = *newTable(&t.rec)
+	return Result{}
+}
+
+// heir returns a shard with all slots of the parents, and new servers on their nodes.
+func (r *record) heir(parents []Shard, sealed []wire.NodeID) Shard {
+	first, last := &parents[0], &parents[len(parents)-1]
+	p := Placement{Version: max(first.Placement.Version, last.Placement.Version) + 1, Voters: first.Placement.Voters, Preferred: first.Placement.Preferred}
+	if !slices.Contains(sealed, p.Preferred) {
+		p.Preferred = sealed[0] // it stands for election at once
+	}
+	origin := &Origin{Since: r.Epoch, Founders: map[wire.NodeID]uint32{}}
+	for i := range parents {
+		origin.Parents = append(origin.Parents, parents[i].Life())
+	}
+	for _, id := range p.Voters {
+		p.seat(id)
+		_, _, store := r.storeOf(id)
+		origin.Founders[id] = p.Server(id, store.Generation).Generation
+	}
+	return Shard{ID: first.ID, First: first.First, Last: last.Last, Bootstrap: p.Voters, Placement: p, Origin: origin}
+}
+
+// preferences counts the shards that each node should lead.
+func (r *record) preferences() map[wire.NodeID]int {
+	led := map[wire.NodeID]int{}
+	for i := range r.Shards {
+		led[r.Shards[i].Placement.Preferred]++
+	}
+	return led
+}
+
+// least returns the first of the nodes with the lowest count.
+func least(nodes []wire.NodeID, count map[wire.NodeID]int) wire.NodeID {
+	return slices.MinFunc(nodes, func(a, b wire.NodeID) int { return count[a] - count[b] })
+}

@@ -1,0 +1,252 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+type backupCmd struct {
+	Create  backupCreateCmd  `cmd:"" help:"Save all apps of a running cluster."`
+	List    backupListCmd    `cmd:"" help:"List the backups in a place."`
+	Verify  backupVerifyCmd  `cmd:"" help:"Read all backups in a place, and name what is damaged."`
+	Restore backupRestoreCmd `cmd:"" help:"Put a backup into a cluster that lacks its apps."`
+	Find    backupFindCmd    `cmd:"" help:"Say which backups have something of a user or a conversation."`
+	Prune   backupPruneCmd   `cmd:"" help:"Delete all but the newest backups."`
+}
+
+// archived is the flags that name a place with backups.
+type archived struct {
+	Dir            string `arg:"" help:"A directory, or s3://bucket/prefix with AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment."`
+	PassphraseFile string `type:"existingfile" placeholder:"FILE" env:"QUORATE_PASSPHRASE_FILE" help:"The backups are encrypted with what this file has."`
+	JSON           bool   `name:"json" help:"Print JSON, an object a line."`
+}
+
+func (a *archived) open(ctx context.Context, e *env, create bool) (*backup.Archive, error) {
+	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, backup.Options{Wall: clock.System, Make: create, Say: e.say})
+}
+
+// each calls f with all backups, the oldest first.
+func (a *archived) each(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
+	archive, err := a.open(ctx, e, false)
+	if err != nil {
+		return err
+	}
+	ids, err := archive.IDs(ctx)
+	for i := 0; err == nil && i < len(ids); i++ {
+		var m *backup.Manifest
+		if m, err = archive.Manifest(ctx, ids[i]); err == nil {
+			err = f(archive, m)
+		}
+	}
+	return err
+}
+
+// listedBackup is a backup without its keys.
+type listedBackup struct {
+	ID      string       `json:"id"`
+	Cluster string       `json:"cluster"`
+	Apps    []wire.AppID `json:"apps"`
+	Files   int          `json:"files"`
+	Bytes   int64        `json:"bytes"`
+	Added   int64        `json:"added_bytes"`
+	Base    string       `json:"logs_since,omitempty"`
+}
+
+func listedOf(m *backup.Manifest) listedBackup {
+	l := listedBackup{ID: m.ID, Cluster: m.Cluster, Files: len(m.Files), Bytes: m.Bytes, Added: m.Added, Base: m.Base}
+	for _, app := range m.Apps {
+		l.Apps = append(l.Apps, app.ID)
+	}
+	return l
+}
+
+func (a *archived) print(e *env, all ...listedBackup) error {
+	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tLOGS SINCE", func(b listedBackup) []any {
+		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base}
+	})
+}
+
+type backupCreateCmd struct {
+	archived
+	asking
+}
+
+// Help is what --help adds.
+func (backupCreateCmd) Help() string {
+	return "DIR is on this machine. Each backup is whole, and takes only the room of what has changed. It has all messages and the apps' keys: encrypt it, or keep it as safe as a node.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
+}
+
+// Run makes a backup.
+func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
+	from, err := c.remote(e)
+	if err != nil {
+		return err
+	}
+	archive, err := c.open(ctx, e, true)
+	if err != nil {
+		return err
+	}
+	m, err := archive.Create(ctx, from)
+	if err != nil {
+		return fmt.Errorf("no backup was made: %w", err)
+	}
+	return c.print(e, listedOf(m))
+}
+
+type backupListCmd struct{ archived }
+
+// Help is what --help adds.
+func (backupListCmd) Help() string {
+	return `A backup's id is its time, in UTC. With LOGS SINCE, "restore --until" reaches every moment since that backup.`
+}
+
+// Run lists.
+func (c *backupListCmd) Run(ctx context.Context, e *env) error {
+	var all []listedBackup
+	if err := c.each(ctx, e, func(_ *backup.Archive, m *backup.Manifest) error {
+		all = append(all, listedOf(m))
+		return nil
+	}); err != nil {
+		return err
+	}
+	return c.print(e, all...)
+}
+
+type backupVerifyCmd struct {
+	archived
+	Repair bool `help:"Write damaged files anew from their parity. Delete chunks that are beyond that, so that the next backup writes them again."`
+}
+
+// Run verifies.
+func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
+	archive, err := c.open(ctx, e, false)
+	if err != nil {
+		return err
+	}
+	v, err := archive.Verify(ctx, c.Repair)
+	switch {
+	case err != nil:
+	case c.JSON:
+		err = e.printJSON(v)
+	case len(v.Damaged) == 0:
+		_, err = fmt.Fprintf(e.stdout, "backups: %d, files: %d, all whole\n", v.Backups, v.Files)
+	default:
+		err = printList(e, false, v.Damaged, "FILE\tOF\tSTATE\tBACKUPS", func(d *backup.Damage) []any { return []any{d.File, d.Of, d.State, joined(d.Backups)} })
+	}
+	for _, d := range v.Damaged {
+		switch d.State {
+		case backup.Lost:
+			return fmt.Errorf("%s (%s) is lost: run this with --repair, and then make a new backup", d.File, d.Of)
+		case backup.Repairable:
+			err = fmt.Errorf("%s (%s) is damaged: --repair mends it", d.File, d.Of)
+		}
+	}
+	return err
+}
+
+type backupRestoreCmd struct {
+	archived
+	asking
+	Backup           string              `xor:"when" placeholder:"ID" help:"Which backup. Default: the newest."`
+	Until            time.Time           `xor:"when" placeholder:"TIME" help:"As it was at this time between two backups, such as 2027-01-05T14:30:00Z."`
+	OnlyApp          wire.AppID          `placeholder:"ID" help:"This app alone."`
+	OnlyConversation wire.ConversationID `placeholder:"ID" help:"This conversation alone, without files. Its app may be there already."`
+}
+
+// Help is what --help adds.
+func (backupRestoreCmd) Help() string {
+	return "It fills the cluster of the profile, which may have any number of nodes. The apps come with their ids and keys; nothing is overwritten. If it is interrupted, run it again.\n\nExample: quorate backup restore /mnt/backups"
+}
+
+// Run restores.
+func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
+	to, err := c.remote(e)
+	if err != nil {
+		return err
+	}
+	archive, err := c.open(ctx, e, false)
+	if err != nil {
+		return err
+	}
+	r, err := archive.Restore(ctx, to, backup.Wanted{Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation})
+	if err != nil {
+		return err
+	}
+	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
+}
+
+type backupFindCmd struct {
+	archived
+	User         wire.UserID         `required:"" xor:"what" placeholder:"ID" help:"The user."`
+	Conversation wire.ConversationID `required:"" xor:"what" placeholder:"ID" help:"The conversation."`
+}
+
+// Help is what --help adds.
+func (backupFindCmd) Help() string {
+	return "ROWS is what an erasure would take out. ENTRIES is how many entries of the saved logs have the id anywhere.\n\nExample: quorate backup find /mnt/backups --user jerry"
+}
+
+// heldInBackup is what one backup has of it.
+type heldInBackup struct {
+	Backup  string       `json:"backup"`
+	Apps    []wire.AppID `json:"apps"`
+	Rows    int          `json:"rows"`
+	Entries int          `json:"entries"`
+}
+
+// Run looks into all backups.
+func (c *backupFindCmd) Run(ctx context.Context, e *env) error {
+	var all []*heldInBackup
+	if err := c.each(ctx, e, func(a *backup.Archive, m *backup.Manifest) (err error) {
+		held := &heldInBackup{Backup: m.ID, Apps: []wire.AppID{}}
+		all = append(all, held)
+		if held.Entries, err = a.Mentions(ctx, m, string(c.User)+string(c.Conversation)); err != nil {
+			return err
+		}
+		return a.Rows(ctx, m, func(key, value []byte) error {
+			if o, _ := state.OwnerOf(key); node.Concerns(&state.Erasure{App: o.App, User: c.User, Conversation: c.Conversation}, key, value) {
+				if held.Rows++; !slices.Contains(held.Apps, o.App) {
+					held.Apps = append(held.Apps, o.App)
+				}
+			}
+			return nil
+		})
+	}); err != nil {
+		return err
+	}
+	return printList(e, c.JSON, all, "BACKUP\tROWS\tENTRIES\tAPPS", func(h *heldInBackup) []any { return []any{h.Backup, h.Rows, h.Entries, joined(h.Apps)} })
+}
+
+type backupPruneCmd struct {
+	archived
+	Keep int  `required:"" placeholder:"N" help:"How many stay."`
+	Yes  bool `help:"Really delete."`
+}
+
+// Run deletes.
+func (c *backupPruneCmd) Run(ctx context.Context, e *env) error {
+	if c.Keep < 1 || !c.Yes {
+		return misused("this deletes all but the newest backups: say --keep with 1 or more, and --yes")
+	}
+	archive, err := c.open(ctx, e, false)
+	if err != nil {
+		return err
+	}
+	ids, err := archive.Prune(ctx, c.Keep)
+	if err != nil {
+		return err
+	}
+	if c.JSON {
+		return e.printJSON(map[string][]string{"deleted": ids})
+	}
+	_, err = fmt.Fprintf(e.stdout, "backups deleted: %d\n", len(ids))
+	return err
+}

@@ -1,0 +1,72 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/transport"
+)
+
+type clusterInitCmd struct {
+	Dir string `required:"" type:"path" placeholder:"DIR" help:"Where the first node keeps everything."`
+	whereabouts
+	PlainClients bool `help:"Serve HTTP and WebSocket without TLS: behind a proxy that has it."`
+	JSON         bool `name:"json" help:"Print JSON."`
+}
+
+// Help is what --help adds.
+func (clusterInitCmd) Help() string {
+	return `It writes files and starts nothing. DIR/profile.json has the operator's keys, for the other commands.
+
+Example:
+
+    quorate cluster init --dir /var/lib/quorate --host chat1.example.org
+    quorate serve --dir /var/lib/quorate`
+}
+
+// Run makes the first node's directory.
+func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
+	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
+		return err
+	}
+	name := "q-" + strings.ToLower(rand.Text()[:10])
+	ca, err := transport.NewCA(name, clock.System)
+	if err != nil {
+		return err
+	}
+	app, err := cluster.NewApp(rand.Reader, "operator")
+	if err != nil {
+		return err
+	}
+	c.Name = cmp.Or(c.Name, "n1")
+	first := node.BootstrapApp{ID: app.ID, Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey)}
+	cfg := node.Config{
+		Cluster: name, Node: c.Name, TLS: node.TLS{PlainClients: c.PlainClients}, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
+		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{c.reached()}, Apps: []node.BootstrapApp{first}},
+	}
+	if err := c.settle(c.Dir, cfg, ca.Pair()); err != nil {
+		return err
+	}
+	server := node.BaseURL(map[bool]string{true: "http", false: "https"}[c.PlainClients], c.reached().HTTP)
+	p := profile{Servers: []string{server}, App: string(app.ID), Key: first.Key, MasterKey: first.MasterKey, CA: string(ca.Pair().CertPEM())}
+	path := filepath.Join(c.Dir, "profile.json")
+	if err := p.storeIn(path); err != nil {
+		return err
+	}
+	if c.JSON {
+		return e.printJSON(map[string]any{"cluster": name, "node": c.Name, "app": app.ID, "http": server, "profile": path})
+	}
+	if c.loopback() {
+		e.say("Only this machine can reach the node. For a cluster of several machines, begin again with --host.")
+	}
+	_, err = fmt.Fprintf(e.stdout, "Cluster %s is made, with node %s. Start it:\n\n  quorate serve --dir %s\n\nThen, for each further node:\n\n  export QUORATE_PROFILE=%s\n  quorate cluster token\n",
+		name, c.Name, quoted(c.Dir), quoted(path))
+	return err
+}

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/quorate/quorate/node"
+)
+
+type doctorCmd struct {
+	asking
+	Fix  bool `help:"Mend what is safe to mend: directories that other users may read."`
+	JSON bool `name:"json" help:"Print a line of JSON for each finding."`
+}
+
+// Help is what --help adds.
+func (doctorCmd) Help() string {
+	return "It looks at nodes, shards, versions, certificates, clocks, disks, UDP buffers, limits of open files, directories and backups. It exits with 1 if there is a problem; warnings do not count."
+}
+
+// Run prints the findings.
+func (c *doctorCmd) Run(ctx context.Context, e *env) error {
+	x := node.Examination{Fix: c.Fix}
+	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {
+		return err
+	}
+	problems := 0
+	for _, f := range x.Findings {
+		if f.Level == node.FindingProblem {
+			problems++
+		}
+		if err := c.print(e, f); err != nil {
+			return err
+		}
+	}
+	if problems > 0 {
+		return fmt.Errorf("problems found: %d", problems)
+	}
+	return nil
+}
+
+func (c *doctorCmd) print(e *env, f node.Finding) error {
+	if c.JSON {
+		return e.printJSON(f)
+	}
+	if f.Node != "" {
+		f.Text = fmt.Sprintf("node %s: %s", f.Node, f.Text)
+	}
+	if f.Advice != "" {
+		f.Text += fmt.Sprintf("\n%23s%s", "", "→ "+f.Advice)
+	}
+	_, err := fmt.Fprintln(e.stdout, strings.TrimSpace(fmt.Sprintf("%-8s %-13s %s", f.Level, f.Check, safe(f.Text, "\n"))))
+	return err
+}

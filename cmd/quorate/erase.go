@@ -1,0 +1,104 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// erasing is the flags of a command that erases.
+type erasing struct {
+	connection
+	Yes  bool `help:"Really erase: there is no way back."`
+	JSON bool `name:"json" help:"Print JSON."`
+}
+
+const eraseHelp = `
+
+It reads all rows until none is left, and then each node writes its stores anew, which takes about as long as copying them. Backups keep what they have: "quorate backup find" says which.`
+
+func (c *erasing) erase(ctx context.Context, e *env, what state.Erasure, text string) error {
+	if !c.Yes {
+		return misused("this erases %s, for ever: say --yes", text)
+	}
+	p, err := c.profile()
+	if err != nil {
+		return err
+	}
+	e.say("erasing %s…", text)
+	var proof node.Erased
+	if err := p.ask(ctx, question{method: http.MethodPost, path: "/v1/app/erase", body: what}, &proof); err != nil {
+		return err
+	}
+	if c.JSON {
+		return e.printJSON(proof)
+	}
+	_, err = fmt.Fprintf(e.stdout, "%d rows were erased; none of the %d that are left has anything of it; the stores of %s are written anew\n", proof.Rows, proof.Checked, joined(proof.Purged))
+	e.say(`Backups keep what they have: "quorate backup find" says which.`)
+	return err
+}
+
+type userEraseCmd struct {
+	erasing
+	User wire.UserID `arg:"" help:"The user's id."`
+}
+
+// Help is what --help adds.
+func (userEraseCmd) Help() string {
+	return "Their messages, memberships, read marks, devices and reports go, and the account with their id. Files and objects of the app's own classes are the app's to delete." + eraseHelp +
+		"\n\nExample: quorate user erase jerry --yes"
+}
+
+// Run erases.
+func (c *userEraseCmd) Run(ctx context.Context, e *env) error {
+	return c.erase(ctx, e, state.Erasure{User: c.User}, fmt.Sprintf("user %s and all that they have sent", c.User))
+}
+
+type conversationEraseCmd struct {
+	erasing
+	ID wire.ConversationID `arg:"" help:"The conversation's id."`
+}
+
+// Help is what --help adds.
+func (conversationEraseCmd) Help() string {
+	return "Its id stays, so that it is never used again." + eraseHelp + "\n\nExample: quorate conversation erase CONVERSATION --yes"
+}
+
+// Run erases.
+func (c *conversationEraseCmd) Run(ctx context.Context, e *env) error {
+	return c.erase(ctx, e, state.Erasure{Conversation: c.ID}, fmt.Sprintf("conversation %s and all its messages", c.ID))
+}
+
+type conversationRetainCmd struct {
+	asking
+	ID   string `arg:"" help:"The conversation's id."`
+	Keep string `arg:"" help:"A time such as 90d or 12h, or forever."`
+	Yes  bool   `help:"Really delete what is older."`
+}
+
+// Help is what --help adds.
+func (conversationRetainCmd) Help() string {
+	return "It counts instead of the app's setting messages.retention.\n\nExample: quorate conversation retain CONVERSATION 30d --yes"
+}
+
+// Run sets the retention.
+func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
+	switch keep, err := door.ParseRetention(c.Keep); {
+	case err != nil:
+		return misused("the retention %v", err)
+	case keep > 0 && !c.Yes:
+		return misused("this deletes the messages that are older than %s, now and from now on: say --yes", c.Keep)
+	}
+	r := node.Retention{Keep: c.Keep}
+	if err := c.operate(ctx, e, question{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}, &r); err != nil {
+		return err
+	}
+	e.say("conversation %s keeps its messages: %s", c.ID, c.Keep)
+	return nil
+}

@@ -1,0 +1,102 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/BurntSushi/toml"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+// A node that "cluster init" or "serve --join" has made keeps everything in one directory:
+//
+//	DIR/quorate.toml    its configuration; written last, and never again
+//	DIR/ca.pem          the cluster's authority, with the key; DIR/ca.crt without
+//	DIR/node.pem        what it shows to nodes; client.pem: to clients. It issues both itself
+//	DIR/log, state …    its data
+const nodeConfig = "quorate.toml"
+
+const usualPort = 7400
+
+// whereabouts are the flags that say where a new node is.
+type whereabouts struct {
+	Name wire.NodeID `help:"The new node's name. Default: the next of n1, n2, …"`
+	Host string      `help:"Name or address under which nodes and clients reach this machine. The node then listens on all addresses."`
+	Port int         `placeholder:"P" help:"Clients come to P, nodes to P+1, gossip to P+2; metrics are at P+3, on loopback. Default 7400. Without --host all is on loopback."`
+	Zone string      `help:"What fails together with this node, such as a rack. Replicas are spread over zones."`
+}
+
+func (w whereabouts) check(ctx context.Context) error {
+	if w.Port < 0 || w.Port > 65532 {
+		return misused("--port wants a port with three free ones above it")
+	}
+	if strings.ContainsAny(w.Host, " /") || strings.Contains(w.Host, ":") && net.ParseIP(w.Host) == nil {
+		return misused("--host wants a name or an address, without a scheme or a port")
+	}
+	for plus := range 4 {
+		l, err := new(net.ListenConfig).Listen(ctx, "tcp", w.address("127.0.0.1", plus))
+		if err != nil {
+			return fmt.Errorf("%w: choose other ports with --port", err)
+		}
+		_ = l.Close()
+	}
+	return nil
+}
+
+func (w whereabouts) address(host string, plus int) string {
+	return net.JoinHostPort(host, strconv.Itoa(cmp.Or(w.Port, usualPort)+plus))
+}
+
+func (w whereabouts) loopback() bool {
+	return w.Host == "" || w.Host == "localhost" || net.ParseIP(w.Host).IsLoopback()
+}
+
+// reached says where others find the node.
+func (w whereabouts) reached() node.BootstrapNode {
+	host := cmp.Or(w.Host, "127.0.0.1")
+	return node.BootstrapNode{ID: w.Name, Zone: w.Zone, HTTP: w.address(host, 0), QUIC: w.address(host, 0), Peer: w.address(host, 1), Gossip: w.address(host, 2)}
+}
+
+// settle completes a configuration and writes it, with the authority, into a directory.
+func (w whereabouts) settle(dir string, cfg node.Config, authority *transport.KeyPair) error {
+	host := ""
+	if cfg.SharedMachine = w.loopback(); cfg.SharedMachine {
+		host = cmp.Or(w.Host, "127.0.0.1")
+	}
+	cfg.Dir = "."
+	cfg.Listen.Client, cfg.Listen.Peer, cfg.Listen.Gossip, cfg.Listen.Metrics = w.address(host, 0), w.address(host, 1), w.address(host, 2), w.address("127.0.0.1", 3)
+	cfg.TLS.CA, cfg.TLS.Authority, cfg.TLS.Node, cfg.TLS.Client = "ca.crt", "ca.pem", "node.pem", "client.pem"
+	if err := cfg.Validate(); err != nil {
+		return misused("%v", err)
+	}
+	text := bytes.NewBufferString("# This node's configuration. Changes count from its next start on: see docs/operations.md.\n")
+	if err := errors.Join(
+		toml.NewEncoder(text).Encode(cfg),
+		authority.Store(filepath.Join(dir, cfg.TLS.Authority)),
+		writeSecret(filepath.Join(dir, cfg.TLS.CA), authority.CertPEM()),
+	); err != nil {
+		return err
+	}
+	return writeSecret(filepath.Join(dir, nodeConfig), text.Bytes())
+}
+
+// makeNodeDir makes the directory of a new node, and refuses one that has another's data.
+func makeNodeDir(dir string) error {
+	for _, name := range []string{nodeConfig, "log", "state", "meta"} {
+		if exists(filepath.Join(dir, name)) {
+			return fmt.Errorf("%s has a node already (%s is there): start that one, or choose another --dir", dir, name)
+		}
+	}
+	return os.MkdirAll(dir, 0o700)
+}

@@ -1,0 +1,189 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/node"
+)
+
+// admin asks a node over HTTP with the app's master key, the first of the
+// servers that answers.
+func (c connection) admin(ctx context.Context, method, path string, into any) error {
+	p, err := c.profile()
+	if err != nil {
+		return err
+	}
+	return p.admin(ctx, method, path, into)
+}
+
+func (p profile) admin(ctx context.Context, method, path string, into any) error {
+	return p.ask(ctx, question{method: method, path: path}, into)
+}
+
+// question is what an operator asks a node for.
+type question struct {
+	method, path string
+	body         any  // sent as JSON, which a json.RawMessage is; nil: nothing is
+	once         bool // doing it twice would be wrong
+}
+
+func (p profile) client() (*http.Client, error) {
+	if p.MasterKey == "" {
+		return nil, misused("it wants the app's master key: set QUORATE_MASTER_KEY")
+	}
+	conf, err := p.tls()
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf}}, err
+}
+
+func (p profile) ask(ctx context.Context, q question, into any) error {
+	hc, err := p.client()
+	if err != nil {
+		return err
+	}
+	defer hc.CloseIdleConnections()
+	var errs error
+	for i, server := range p.Servers {
+		base, ok := httpURL(server)
+		if !ok {
+			continue
+		}
+		answer, err := p.call(ctx, hc, base, q, len(p.Servers)-i)
+		if err == nil {
+			if err = json.Unmarshal(answer, into); err == nil {
+				return nil
+			}
+			err = fmt.Errorf("decode the answer of %s: %w", base, err)
+		}
+		if errors.As(err, new(*misuseError)) || errors.As(err, new(*refusedError)) {
+			return err // others would say the same
+		}
+		if q.once && !errors.As(err, new(*undoneError)) {
+			return fmt.Errorf("it may have been done or not, look before you try again: %w", err)
+		}
+		if errs == nil || errs.Error() != err.Error() {
+			errs = errors.Join(errs, err)
+		}
+	}
+	if errs == nil {
+		return misused("none of the servers speaks HTTP: give one as http://host:port")
+	}
+	return errs
+}
+
+func httpURL(server string) (string, bool) {
+	u, err := url.Parse(server)
+	if err != nil {
+		return "", false
+	}
+	switch u.Scheme {
+	case "http", "ws":
+		return "http://" + u.Host, true
+	case "https", "wss":
+		return "https://" + u.Host, true
+	default:
+		return "", false
+	}
+}
+
+// maxAnswer bounds what a node may answer.
+const maxAnswer = 64 << 20
+
+// refusedError is a node's "no", which the others would say too.
+type refusedError struct{ text string }
+
+func (e *refusedError) Error() string { return e.text }
+
+// undoneError is why a node has not begun to do what it was to be asked for.
+type undoneError struct{ error }
+
+func (e *undoneError) Unwrap() error { return e.error }
+
+// call asks one node, of so many that are left to be asked: each gets its share of
+// the time.
+func (p profile) call(ctx context.Context, hc *http.Client, base string, q question, left int) ([]byte, error) {
+	if end, ok := ctx.Deadline(); ok {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, time.Until(end)/time.Duration(left))
+		defer cancel()
+	}
+	body, encoded := q.body.(json.RawMessage)
+	if q.body != nil && !encoded {
+		var err error
+		if body, err = json.Marshal(q.body); err != nil {
+			return nil, fmt.Errorf("encode what is asked: %w", err)
+		}
+	}
+	resp, err := p.send(ctx, hc, base, q, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = resp.Body.Close() }()
+	return p.read(resp, base, q)
+}
+
+// send sends a question, with its body apart.
+func (p profile) send(ctx context.Context, hc *http.Client, base string, q question, body io.Reader) (*http.Response, error) {
+	reached := false
+	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { reached = true }})
+	req, err := http.NewRequestWithContext(ctx, q.method, base+q.path, body)
+	if err != nil {
+		return nil, fmt.Errorf("ask %s: %w", base, err)
+	}
+	req.Header.Set("X-Quorate-App", p.App)
+	req.Header.Set("Authorization", "Bearer "+p.MasterKey)
+	if strings.HasPrefix(q.path, "/1.") { // the REST API has headers of its own
+		req.Header.Set("X-LC-Id", p.App)
+		req.Header.Set("X-LC-Key", p.MasterKey+",master")
+	}
+	req.Header.Set("Content-Type", "application/json")
+	resp, err := hc.Do(req)
+	if err != nil {
+		if err = fmt.Errorf("ask a node: %w", err); !reached {
+			err = &undoneError{err}
+		}
+		return nil, err
+	}
+	return resp, nil
+}
+
+// read returns a good answer, or what is wrong.
+func (p profile) read(resp *http.Response, base string, q question) ([]byte, error) {
+	answer, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("read the answer of %s: %w", base, err)
+	case resp.Header.Get(node.HeaderDone) == "no":
+		return nil, &undoneError{fmt.Errorf("ask %s: %s", base+q.path, reason(answer))}
+	case resp.StatusCode == http.StatusBadRequest:
+		return nil, misused("%s", reason(answer))
+	case resp.StatusCode == http.StatusUnauthorized:
+		return nil, &refusedError{fmt.Sprintf("the nodes know no app %s with this master key", p.App)}
+	case slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusConflict}, resp.StatusCode):
+		return nil, &refusedError{reason(answer)}
+	case resp.StatusCode != http.StatusOK:
+		return nil, fmt.Errorf("ask %s: %s: %s", base+q.path, resp.Status, reason(answer))
+	}
+	return answer, nil
+}
+
+// reason returns the text of a node's refusal.
+func reason(answer []byte) string {
+	var refusal struct {
+		Error string `json:"error"`
+	}
+	if json.Unmarshal(answer, &refusal) != nil || refusal.Error == "" {
+		return fmt.Sprintf("%.200s", answer)
+	}
+	return refusal.Error
+}

@@ -1,0 +1,62 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/backup"
+)
+
+// remote returns the cluster as backups know it. A request that fails is repeated at one server after
+// another, for as long as --timeout says.
+func (a *asking) remote(e *env) (backup.Remote, error) {
+	p, err := a.profile()
+	if err != nil {
+		return nil, err
+	}
+	hc, err := p.client()
+	at := 0 // the server that has answered last
+	return func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error) {
+		var failing time.Time
+		for ; ; at++ {
+			answer, err := p.stream(ctx, hc, p.Servers[at%len(p.Servers)], path, body)
+			if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) || clock.Sleep(ctx, wishEvery) != nil {
+				return answer, err
+			}
+			if failing.IsZero() {
+				failing = time.Now()
+				e.say("trying again for %v (--timeout): %s", a.Timeout, plain(err))
+			}
+			if time.Since(failing) > a.Timeout {
+				return nil, err
+			}
+		}
+	}, err
+}
+
+// stream asks one server, and returns a good answer unread.
+func (p profile) stream(ctx context.Context, hc *http.Client, server, path string, body func(io.Writer) error) (io.ReadCloser, error) {
+	base, ok := httpURL(server)
+	if !ok {
+		return nil, fmt.Errorf("%s does not speak HTTP", server)
+	}
+	r, w := io.Pipe()
+	defer func() { _ = r.Close() }()
+	go func() { _ = w.CloseWithError(body(w)) }() // it ends with the reader
+	q := question{method: http.MethodPost, path: path}
+	resp, err := p.send(ctx, hc, base, q, r)
+	if err != nil {
+		return nil, err
+	}
+	if resp.StatusCode == http.StatusOK {
+		return resp.Body, nil
+	}
+	defer func() { _ = resp.Body.Close() }()
+	_, err = p.read(resp, base, q)
+	return nil, err
+}

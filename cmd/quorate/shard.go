@@ -1,0 +1,124 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
+)
+
+type shardCmd struct {
+	List  shardListCmd  `cmd:"" help:"List the shards, in the order of their slots."`
+	Split shardSplitCmd `cmd:"" help:"Make two shards of one."`
+	Merge shardMergeCmd `cmd:"" help:"Make one shard of two neighbours."`
+	Move  shardMoveCmd  `cmd:"" help:"Give a node a replica of a shard, and the leadership."`
+}
+
+type shardListCmd struct {
+	asking
+	JSON bool `name:"json" help:"Print a line of JSON for each shard."`
+}
+
+// Help is what --help adds.
+func (shardListCmd) Help() string {
+	return "SIZE is on the leader's disk, without the last megabytes, which are in its log. COMMANDS/S is of the last whole minute."
+}
+
+// listedShard is what scripts rely on.
+type listedShard struct {
+	ID       wire.ShardID  `json:"id"`
+	First    wire.Slot     `json:"first_slot"`
+	Last     wire.Slot     `json:"last_slot"`
+	Leader   wire.NodeID   `json:"leader"`
+	Replicas []wire.NodeID `json:"replicas"`
+	Target   []wire.NodeID `json:"target,omitempty"`
+	Healthy  bool          `json:"healthy"`
+	node.Load
+}
+
+// Run lists.
+func (c *shardListCmd) Run(ctx context.Context, e *env) error {
+	s, err := c.status(ctx, e)
+	if err != nil {
+		return err
+	}
+	var all []listedShard
+	for _, sh := range s.Shards {
+		all = append(all, listedShard{sh.ID, sh.First, sh.Last, sh.Leader, sh.Voters, sh.Target, sh.Healthy, sh.Load})
+	}
+	return printList(e, c.JSON, all, "SHARD\tSLOTS\tLEADER\tREPLICAS\tMOVES TO\tSIZE\tCOMMANDS/S", func(s listedShard) []any {
+		return []any{s.ID, fmt.Sprintf("%d-%d", s.First, s.Last), s.Leader, joined(s.Replicas), joined(s.Target), bytesText(s.Bytes), int(s.Commands)}
+	})
+}
+
+// grantFor is grant for the shards that have these ids now.
+func (c *wishing) grantFor(ctx context.Context, e *env, wish cluster.Wish, ids []wire.ShardID, done string) error {
+	s, err := c.status(ctx, e)
+	if err != nil {
+		return err
+	}
+	for _, id := range ids {
+		i := slices.IndexFunc(s.Shards, func(sh node.ShardStatus) bool { return sh.ID == id })
+		if i < 0 {
+			return fmt.Errorf("there is no shard %d: \"quorate shard list\" shows them", id)
+		}
+		wish.Shards = append(wish.Shards, cluster.Life{Shard: id, Since: s.Shards[i].Since})
+	}
+	return c.grant(ctx, e, wish, done)
+}
+
+type shardSplitCmd struct {
+	wishing
+	ID wire.ShardID `arg:"" help:"The shard."`
+}
+
+// Help is what --help adds.
+func (shardSplitCmd) Help() string {
+	return "The first half of the slots keeps the id. Nothing is copied: the shard's commands wait for a moment. A merge undoes it.\n\nExample: quorate shard split 2"
+}
+
+// Run splits.
+func (c *shardSplitCmd) Run(ctx context.Context, e *env) error {
+	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Split}, []wire.ShardID{c.ID}, fmt.Sprintf("shard %d is split", c.ID))
+}
+
+type shardMergeCmd struct {
+	wishing
+	ID    wire.ShardID `arg:"" help:"A shard."`
+	Other wire.ShardID `arg:"" help:"The one before or after it in \"quorate shard list\"."`
+}
+
+// Help is what --help adds.
+func (shardMergeCmd) Help() string {
+	return "The shard with the higher slots first moves to the nodes of the other one, whose id stays.\n\nExample: quorate shard merge 2 4"
+}
+
+// Run merges.
+func (c *shardMergeCmd) Run(ctx context.Context, e *env) error {
+	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Merge}, []wire.ShardID{c.ID, c.Other}, fmt.Sprintf("shards %d and %d are merged", c.ID, c.Other))
+}
+
+type shardMoveCmd struct {
+	wishing
+	ID     wire.ShardID `arg:"" help:"The shard."`
+	To     wire.NodeID  `required:"" xor:"end" placeholder:"NODE" help:"The node that gets it."`
+	From   wire.NodeID  `placeholder:"NODE" help:"The node that gives its replica up. Default: the one that has most."`
+	Cancel bool         `required:"" xor:"end" help:"End the move that is under way."`
+}
+
+// Help is what --help adds.
+func (shardMoveCmd) Help() string {
+	return "The shard stays there until \"quorate cluster rebalance\", or until one of its nodes drains or is lost.\n\nExample: quorate shard move 2 --to n4"
+}
+
+// Run moves.
+func (c *shardMoveCmd) Run(ctx context.Context, e *env) error {
+	done := fmt.Sprintf("node %s has shard %d, and leads it", c.To, c.ID)
+	if c.Cancel {
+		done = fmt.Sprintf("shard %d does not move any more", c.ID)
+	}
+	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Move, Node: c.From, To: c.To, Cancel: c.Cancel}, []wire.ShardID{c.ID}, done)
+}

@@ -1,0 +1,79 @@
+# Alert rules for a Prometheus that asks all nodes of one cluster in the job "quorate".
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateNodeDown
+        expr: up{job="quorate"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} does not answer. Start it, and stop no other node."}
+      - alert: QuorateShardWithoutLeader
+        expr: max by (shard) (quorate_shard_has_leader) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "Shard {{ $labels.shard }} takes no messages. A majority of its nodes has to run."}
+      - alert: QuorateMetaGroupWithoutLeader
+        expr: max(quorate_meta_has_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "Apps, nodes and shards cannot be changed. A majority of the nodes has to run."}
+      - alert: QuorateShardLacksReplica
+        expr: sum by (shard) (quorate_shard_votes) < max by (shard) (quorate_shard_voters)
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "Shard {{ $labels.shard }} has too few copies. Run quorate doctor."}
+      - alert: QuorateShardSealed
+        expr: quorate_shard_sealed == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The split or merge of shard {{ $labels.shard }} waits for a majority of its nodes, or for the meta group."}
+      - alert: QuorateReplicaDiffers
+        expr: quorate_shard_out_of_service == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "Shard {{ $labels.shard }} differs on {{ $labels.instance }}. See quorate cluster status."}
+      - alert: QuorateDataPutAside
+        expr: quorate_stores_put_aside > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} had damaged or old data. Look after its disk."}
+      - alert: QuorateFilesLost
+        expr: quorate_files_lost > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "Files are on no node. The log of {{ $labels.instance }} names them."}
+      - alert: QuorateDiskFull
+        expr: quorate_disk_full == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} takes no commands. Make room."}
+      - alert: QuorateDiskFills
+        expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.15
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Make room on {{ $labels.instance }}, or let a node join."}
+      - alert: QuorateSendsSlow
+        expr: histogram_quantile(0.99, sum by (le) (rate(quorate_command_duration_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "One send in a hundred takes half a second. quorate doctor says whether a disk is slow."}
+      - alert: QuorateCertificateEnds
+        expr: quorate_certificate_end_seconds - time() < 7 * 86400
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A certificate of {{ $labels.instance }} ends within a week."}
+      - alert: QuorateBackupLate
+        expr: time() - quorate_backup_last_seconds > 2 * quorate_backup_every_seconds
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has made no backup. quorate doctor says why."}
+      - alert: QuorateEventsLate
+        expr: sum(quorate_outlets_late) + sum(quorate_outlets_letters) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The server of an app does not take its events."}
+      - alert: QuoratePushDropped
+        expr: rate(quorate_push_notices_total{outcome=~"credentials refused|quota used up"}[15m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A push service drops notices."}

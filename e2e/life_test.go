@@ -1,0 +1,259 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
+)
+
+// join runs one more node, and waits until it is up.
+func (c *Cluster) join(port int) (token string) {
+	c.t.Helper()
+	token = strings.TrimSpace(c.Run(nil, "cluster", "token"))
+	port = room(c.t, port)
+	n := Process{Name: fmt.Sprint("n", len(c.Nodes)+1), Dir: filepath.Join(c.t.TempDir(), "node"), HTTP: fmt.Sprint("http://127.0.0.1:", port)}
+	c.Nodes, c.logDir = append(c.Nodes, n), filepath.Dir(c.profile)
+	c.serve(len(c.Nodes)-1, "--join", token, "--dir", n.Dir, "--port", fmt.Sprint(port))
+	c.t.Cleanup(c.Stop) // before its directory goes
+	c.await(n.Name+" is up", func() bool {
+		return strings.Contains(c.Run(nil, "node", "list", "--json"), `"name":"`+n.Name+`","state":"up"`)
+	})
+	return token
+}
+
+func (c *Cluster) await(what string, so func() bool) {
+	c.t.Helper()
+	for began := time.Now(); !so(); time.Sleep(250 * time.Millisecond) { // between two looks at real processes
+		if time.Since(began) > 90*time.Second {
+			c.t.Fatalf("it does not come true: %s", what)
+		}
+	}
+}
+
+func (c *Cluster) healthy() bool {
+	_, err := c.Try(nil, "cluster", "status")
+	return err == nil
+}
+
+// steady is 200 sends a second over 32 conversations, whatever the answers do.
+type steady struct {
+	c     *Cluster
+	stop  func()
+	mu    sync.Mutex
+	took  []time.Duration
+	acked map[string]map[uint64]Message
+}
+
+func (c *Cluster) steady() *steady {
+	s := &steady{c: c, acked: map[string]map[uint64]Message{}}
+	tom := must[*client.Client](c.t)(client.Dial(c.t.Context(), client.Options{Servers: []string{c.HTTP(0)}, App: wire.AppID(c.App.ID), Key: c.App.Key, User: "tom"}))
+	var all []*client.Conversation
+	for range 32 {
+		info := must[*client.Info](c.t)(tom.Create(c.t.Context(), client.NewConversation{Members: []wire.UserID{"jerry"}}))
+		all, s.acked[string(info.ID)] = append(all, tom.Conversation(info.ID)), map[uint64]Message{}
+	}
+	ctx, cancel := context.WithCancel(c.t.Context())
+	var sends sync.WaitGroup
+	sends.Go(func() {
+		for i, tick := 0, time.Tick(5*time.Millisecond); ctx.Err() == nil; i++ {
+			due := <-tick
+			sends.Go(func() { s.send(all[i%len(all)], fmt.Sprint(i), due) })
+		}
+	})
+	s.stop = sync.OnceFunc(func() {
+		cancel()
+		sends.Wait()
+		_ = tom.Close()
+	})
+	return s
+}
+
+func (s *steady) send(v *client.Conversation, text string, due time.Time) {
+	ctx, cancel := context.WithTimeout(s.c.t.Context(), time.Minute)
+	defer cancel()
+	sent, err := v.Send(ctx, client.Text(text))
+	if err != nil {
+		s.c.t.Errorf("send %s: %v", text, err)
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.took = append(s.took, time.Since(due))
+	s.acked[string(v.ID())][uint64(sent.Seq)] = Message{ID: string(sent.ID), Text: text}
+}
+
+// say logs how long sends have taken since the last time. "make life" shows it; no test depends on it.
+func (s *steady) say(phase string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if slices.Sort(s.took); len(s.took) > 0 {
+		at := func(percent int) time.Duration {
+			return s.took[(len(s.took)-1)*percent/100].Round(100 * time.Microsecond)
+		}
+		s.c.t.Logf("%s: %d sends, p50 %v, p99 %v, longest %v", phase, len(s.took), at(50), at(99), at(100))
+	}
+	s.took = nil
+}
+
+func (s *steady) quiet() {
+	time.Sleep(4 * time.Second) // to compare with
+	s.say("quiet")
+}
+
+// check ends the load, and reads all of it at one node.
+func (s *steady) check(at Process) {
+	s.stop()
+	one := *s.c
+	one.Nodes = []Process{at}
+	for id, acked := range s.acked {
+		checkAll(s.c.t, &one, id, acked)
+	}
+}
+
+// TestLifeGrowsAndShrinks: 1, 3, 5 and 3 nodes under load, and then a backup in a cluster of 2.
+func TestLifeGrowsAndShrinks(t *testing.T) {
+	c := Start(t, 28300, "--nodes=1")
+	load := c.steady()
+	defer load.stop()
+	load.quiet()
+	for range 2 {
+		c.join(28340)
+		c.join(28340)
+		c.Run(nil, "cluster", "rebalance")
+		load.say(fmt.Sprint("growing to ", len(c.Nodes)))
+		load.quiet()
+	}
+	c.Run(nil, "shard", "split", "1")
+	c.Run(nil, "shard", "move", "6", "--to", "n5")
+	c.Run(nil, "shard", "merge", "1", "6")
+	load.say("split, move and merge")
+	c.Run(nil, "node", "remove", "n4")
+	c.Run(nil, "node", "remove", "n5")
+	load.say("shrinking to 3")
+	load.quiet()
+	backups := t.TempDir()
+	c.Run(nil, "backup", "create", backups)
+	load.check(c.Nodes[2])
+	c.Run(nil, "backup", "create", backups)
+	c.Run(nil, "backup", "verify", backups)
+	c.Stop()
+
+	other := Start(t, 28500, "--nodes=2")
+	other.Run(nil, "backup", "restore", backups)
+	load.check(other.Nodes[1])
+	agree(t, other)
+}
+
+func TestLifeRollingRestart(t *testing.T) {
+	c := Start(t, 28600)
+	load := c.steady()
+	defer load.stop()
+	load.quiet()
+	c.Run(nil, "cluster", "rotate-key")
+	for i := range c.Nodes {
+		_ = syscall.Kill(c.Nodes[i].PID, syscall.SIGTERM)
+		c.Restart(i)
+		c.await("all are back", c.healthy)
+	}
+	load.say("restarts")
+	load.check(c.Nodes[0])
+}
+
+// TestReplaceAndRefuse replaces a node, and then those come who must not.
+func TestReplaceAndRefuse(t *testing.T) {
+	c := Start(t, 28700)
+	load := c.steady()
+	defer load.stop()
+	c.Kill(2)
+	used := c.join(28740)
+	c.Run(nil, "node", "replace", "n3", "--with", "n4")
+
+	stranger := must[node.Token](t)(node.ParseToken(c.Run(nil, "cluster", "token")))
+	stranger.Authority[0]++
+	for token, want := range map[string]string{used: "has used this token", stranger.Text(): "authority"} {
+		_, err := c.Try(nil, "serve", "--join", token, "--dir", filepath.Join(t.TempDir(), "node"), "--port", fmt.Sprint(room(t, 28800)))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v, want %q", err, want)
+		}
+	}
+	c.Restart(2) // with a certificate that has not ended
+	if c.awaitEnd(2); !strings.Contains(c.lastLine(2), "was removed") {
+		t.Errorf("the removed node says %q", c.lastLine(2))
+	}
+	logs, _ := os.ReadFile(c.log(3))
+	for _, n := range c.Nodes[:2] {
+		logs = append(logs, must[[]byte](t)(os.ReadFile(filepath.Join(n.Dir, "quorate.log")))...)
+	}
+	for text, want := range map[string]bool{"wants to join is refused": true, "was removed is refused": true, used: false, c.App.Key: false, c.App.MasterKey: false} {
+		if bytes.Contains(logs, []byte(text)) != want {
+			t.Errorf("%q is in the logs: %v", text, !want)
+		}
+	}
+	c.Kill(1)
+	load.check(c.Nodes[3])
+}
+
+// TestFlippedByteInAStore: the node names the file, and gets its data anew by itself.
+func TestFlippedByteInAStore(t *testing.T) {
+	c := Start(t, 28900)
+	load := c.steady()
+	defer load.stop()
+	for _, pattern := range []string{"state/*.sst", "log/MANIFEST-*"} {
+		_ = syscall.Kill(c.Nodes[2].PID, syscall.SIGTERM)
+		c.awaitEnd(2)
+		file := slices.Max(must[[]string](t)(filepath.Glob(filepath.Join(c.Nodes[2].Dir, "data", pattern))))
+		data := must[[]byte](t)(os.ReadFile(file))
+		data[20] ^= 1
+		if err := os.WriteFile(file, data, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		c.Restart(2)
+		c.await(file+" is named", func() bool {
+			_, _ = c.Try(nil, "cluster", "scrub")
+			return bytes.Contains(must[[]byte](t)(os.ReadFile(c.log(2))), []byte(filepath.Base(file)))
+		})
+		c.await("it is repaired", func() bool {
+			_, err := c.Try(nil, "cluster", "scrub")
+			return err == nil && c.healthy()
+		})
+	}
+	load.check(c.Nodes[2])
+}
+
+// TestRollingUpgrade goes from the program of a release, in QUORATE_RELEASED, to this one under load.
+func TestRollingUpgrade(t *testing.T) {
+	program := os.Getenv("QUORATE_RELEASED")
+	if program == "" {
+		t.Skip(`no QUORATE_RELEASED: "make upgrade" builds one`)
+	}
+	c := StartIn(t, program, t.TempDir(), 29000, "--shards=4")
+	c.binary = binary(t)
+	load := c.steady()
+	defer load.stop()
+	for i := range c.Nodes {
+		if _, err := c.Try([]string{c.HTTP(0)}, "shard", "merge", "1", "2"); err == nil {
+			t.Fatal("shards are merged beside an old node")
+		}
+		_ = syscall.Kill(c.Nodes[i].PID, syscall.SIGTERM)
+		c.Restart(i)
+		c.await("all are back", c.healthy)
+		load.quiet()
+	}
+	c.Run(nil, "shard", "merge", "1", "2")
+	load.check(c.Nodes[0])
+	agree(t, c)
+}

@@ -1,0 +1,164 @@
+package backup
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	manifestsDir = "backups"
+	idLayout     = "20060102T150405.000Z"
+)
+
+// Manifest is one backup.
+type Manifest struct {
+	ID string `json:"id"` // when it began, so that ids sort as times do
+	Catalog
+	Files []File `json:"files,omitempty"`
+	Base  string `json:"base,omitempty"` // the backup at which the shards' Entries begin; empty: some lack them
+	Bytes int64  `json:"bytes"`          // of rows, entries and files
+	Added int64  `json:"added"`          // bytes that the place did not have yet
+}
+
+// Catalog is what a cluster says of itself before its rows.
+type Catalog struct {
+	Cluster string        `json:"cluster"`
+	Level   uint32        `json:"level"` // the format level that reads all of it
+	Time    time.Time     `json:"time"`
+	Apps    []cluster.App `json:"apps"`
+	Shards  []Shard       `json:"shards"`
+}
+
+// Shard is the rows of one shard at an entry of its log.
+type Shard struct {
+	cluster.Life
+	First wire.Slot `json:"first"`
+	Last  wire.Slot `json:"last"`
+	Index uint64    `json:"index"`
+
+	Rows    []Chunk `json:"rows,omitempty"`
+	Entries []Chunk `json:"entries,omitempty"` // of its log, since the backup before
+}
+
+// File is one that somebody has sent.
+type File struct {
+	App   wire.AppID `json:"app"`
+	ID    string     `json:"id"` // of its object
+	Sum   Chunk      `json:"sum"`
+	Size  int64      `json:"size"`
+	Parts []Chunk    `json:"parts,omitempty"`
+	Lost  bool       `json:"lost,omitempty"` // no node had it
+}
+
+// chunks yields all chunks, each with what it is a part of.
+func (m *Manifest) chunks(yield func(Chunk, string) bool) {
+	for _, s := range m.Shards {
+		for _, c := range slices.Concat(s.Rows, s.Entries) {
+			if !yield(c, fmt.Sprintf("shard %d", s.Shard)) {
+				return
+			}
+		}
+	}
+	for _, f := range m.Files {
+		for _, c := range f.Parts {
+			if !yield(c, fmt.Sprintf("file %s of app %s", f.ID, f.App)) {
+				return
+			}
+		}
+	}
+}
+
+// TimeOf returns when a backup began; the zero time for what is no id.
+func TimeOf(id string) time.Time {
+	t, _ := time.Parse(idLayout, id)
+	return t
+}
+
+// IDs returns the ids of all backups, the oldest first.
+func (a *Archive) IDs(ctx context.Context) (ids []string, _ error) {
+	names, err := a.place.List(ctx, manifestsDir)
+	if err != nil {
+		return nil, fmt.Errorf("list the backups: %w", err)
+	}
+	for _, name := range names {
+		if id := path.Base(name); !TimeOf(id).IsZero() {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	return ids, nil
+}
+
+// Manifest reads a backup's; without an id that of the newest one.
+func (a *Archive) Manifest(ctx context.Context, id string) (*Manifest, error) {
+	ids, err := a.IDs(ctx)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(ids) == 0:
+		return nil, ErrNone
+	case id != "" && !slices.Contains(ids, id):
+		return nil, fmt.Errorf("%w %s: \"quorate backup list\" shows them", ErrNone, id)
+	}
+	text, err := a.read(ctx, manifestsDir+"/"+cmp.Or(id, ids[len(ids)-1]))
+	if err != nil {
+		return nil, err
+	}
+	return decodeManifest(text)
+}
+
+func decodeManifest(text []byte) (*Manifest, error) {
+	m := new(Manifest)
+	if err := json.Unmarshal(text, m); err != nil {
+		return nil, fmt.Errorf("decode a manifest: %w", err)
+	}
+	if m.Level > cluster.FormatLevel {
+		return nil, fmt.Errorf("backup %s: %w", m.ID, errNewer)
+	}
+	return m, nil
+}
+
+// Rows calls f with the rows of a backup, in the order of their keys.
+func (a *Archive) Rows(ctx context.Context, m *Manifest, f func(key, value []byte) error) error {
+	for _, s := range m.Shards {
+		if err := a.rowsIn(ctx, s.Rows, f); err != nil {
+			return fmt.Errorf("shard %d: %w", s.Shard, err)
+		}
+	}
+	return nil
+}
+
+// Mentions counts the entries in a backup's logs that have an id anywhere.
+func (a *Archive) Mentions(ctx context.Context, m *Manifest, id string) (count int, err error) {
+	for i := 0; err == nil && i < len(m.Shards); i++ {
+		err = a.rowsIn(ctx, m.Shards[i].Entries, func(_, entry []byte) error {
+			if bytes.Contains(entry, []byte(id)) {
+				count++
+			}
+			return nil
+		})
+	}
+	return count, err
+}
+
+func (a *Archive) rowsIn(ctx context.Context, chunks []Chunk, f func(key, value []byte) error) error {
+	for _, c := range chunks {
+		data, err := a.read(ctx, c.name())
+		if err == nil {
+			err = EachRow(data, f)
+		}
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,74 @@
+package backup
+
+import (
+	"crypto/subtle"
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+	"slices"
+)
+
+// Each file is 17 stripes of one size, each followed by its CRC-32. The first 16 have
+//
+//	| version, 1 | length, 4 | content | zeros |
+//
+// and the last one is their XOR, so that any one of them can be made of the others.
+const (
+	stripes     = 16
+	fileVersion = 1
+	fileHead    = 5
+)
+
+var errDamaged = errors.New("it is damaged beyond repair")
+
+func protect(content []byte) []byte {
+	size := (fileHead + len(content) + stripes - 1) / stripes
+	plain := make([]byte, size*(stripes+1))
+	plain[0] = fileVersion
+	binary.BigEndian.PutUint32(plain[1:], uint32(len(content)))
+	copy(plain[fileHead:], content)
+	rebuild(plain, size, stripes)
+	file := make([]byte, 0, (size+crc32.Size)*(stripes+1))
+	for stripe := range slices.Chunk(plain, size) {
+		file = binary.BigEndian.AppendUint32(append(file, stripe...), crc32.ChecksumIEEE(stripe))
+	}
+	return file
+}
+
+// rebuild makes one stripe of all others.
+func rebuild(plain []byte, size, which int) {
+	made := plain[which*size:][:size]
+	clear(made)
+	for i := range stripes + 1 {
+		if i != which {
+			subtle.XORBytes(made, made, plain[i*size:][:size])
+		}
+	}
+}
+
+// unprotect returns a file's content, and whether it had to be mended.
+func unprotect(file []byte) (content []byte, mended bool, _ error) {
+	size := len(file)/(stripes+1) - crc32.Size
+	if size < 1 || len(file)%(stripes+1) != 0 {
+		return nil, false, errDamaged
+	}
+	plain := make([]byte, 0, len(file))
+	var bad []int
+	for stripe := range slices.Chunk(file, size+crc32.Size) {
+		if crc32.ChecksumIEEE(stripe[:size]) != binary.BigEndian.Uint32(stripe[size:]) {
+			bad = append(bad, len(plain)/size)
+		}
+		plain = append(plain, stripe[:size]...)
+	}
+	if len(bad) == 1 {
+		rebuild(plain, size, bad[0])
+	}
+	switch length := int(binary.BigEndian.Uint32(plain[1:])); {
+	case len(bad) > 1 || length > size*stripes-fileHead:
+		return nil, false, errDamaged
+	case plain[0] != fileVersion:
+		return nil, false, errNewer
+	default:
+		return plain[fileHead:][:length], len(bad) > 0, nil
+	}
+}

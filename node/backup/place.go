@@ -1,0 +1,117 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"strings"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
+
+// Place is where backups are kept. Names have slashes.
+type Place interface {
+	// Put returns when the whole object would survive a power cut.
+	Put(ctx context.Context, name string, data []byte) error
+	// Get fails with fs.ErrNotExist for an object that is not there.
+	Get(ctx context.Context, name string) ([]byte, error)
+	// List returns the names under a directory.
+	List(ctx context.Context, dir string) ([]string, error)
+	Delete(ctx context.Context, name string) error
+}
+
+// maxObjectBytes bounds what is read into memory; a manifest is the large one.
+const maxObjectBytes = 1 << 30
+
+// At returns the place with a name: a directory, or s3://bucket/prefix with AWS's variables of the environment.
+func At(name string, getenv func(string) string) (Place, error) {
+	if rest, ok := strings.CutPrefix(name, "s3://"); ok {
+		return newBucket(rest, getenv)
+	}
+	if strings.Contains(name, "://") {
+		return nil, fmt.Errorf("%q is no place for backups: want a directory, or s3://bucket/prefix", name)
+	}
+	return Directory{vfs.Default, name}, nil
+}
+
+// Directory is a place on a file system.
+type Directory struct {
+	FS   vfs.FS
+	Path string
+}
+
+// unfinished ends the name of a file while it is written.
+const unfinished = ".new"
+
+// Put implements Place.
+func (d Directory) Put(_ context.Context, name string, data []byte) error {
+	target := d.FS.PathJoin(d.Path, name)
+	if err := d.makeDir(d.FS.PathDir(target)); err != nil {
+		return err
+	}
+	next := target + "." + rand.Text()[:8] + unfinished
+	f, err := d.FS.Create(next, vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(data)
+	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
+		err = d.FS.Rename(next, target)
+	}
+	if err != nil {
+		return errors.Join(err, d.FS.Remove(next))
+	}
+	return d.sync(d.FS.PathDir(target))
+}
+
+func (d Directory) makeDir(dir string) error {
+	if _, err := d.FS.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), d.sync(d.FS.PathDir(dir)))
+}
+
+func (d Directory) sync(dir string) error {
+	f, err := d.FS.OpenDir(dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
+}
+
+// Get implements Place.
+func (d Directory) Get(_ context.Context, name string) ([]byte, error) {
+	f, err := d.FS.Open(d.FS.PathJoin(d.Path, name))
+	if err != nil {
+		return nil, err
+	}
+	data, err := io.ReadAll(io.LimitReader(f, maxObjectBytes))
+	return data, errors.Join(err, f.Close())
+}
+
+// List implements Place.
+func (d Directory) List(ctx context.Context, dir string) (all []string, _ error) {
+	names, err := d.FS.List(d.FS.PathJoin(d.Path, dir))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	for _, name := range names {
+		below := []string{dir + "/" + name}
+		if info, err := d.FS.Stat(d.FS.PathJoin(d.Path, below[0])); err == nil && info.IsDir() {
+			if below, err = d.List(ctx, below[0]); err != nil {
+				return nil, err
+			}
+		}
+		all = append(all, below...)
+	}
+	return all, nil
+}
+
+// Delete implements Place.
+func (d Directory) Delete(_ context.Context, name string) error {
+	return d.FS.Remove(d.FS.PathJoin(d.Path, name))
+}

@@ -1,0 +1,73 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/url"
+
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/wire"
+)
+
+// Remote is a cluster over HTTP: a [Source] and a [Target]. It asks some node with the operator's key,
+// and returns the body of a good answer. It may ask again, and so call body again.
+type Remote func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error)
+
+// The paths, all for POST.
+const (
+	PathCopy  = "/v1/cluster/backup"
+	PathFile  = "/v1/cluster/backup/file" // answers | 1 | content |, or | 0 | if no node has it
+	PathStep  = "/v1/cluster/restore"
+	PathRows  = "/v1/cluster/restore/rows"
+	PathStore = "/v1/cluster/restore/file"
+)
+
+func asJSON(v any) func(io.Writer) error {
+	return func(w io.Writer) error { return json.NewEncoder(w).Encode(v) }
+}
+
+func done(answer io.ReadCloser, err error) error {
+	if err != nil {
+		return err
+	}
+	_, _ = io.Copy(io.Discard, answer) // so that the connection is used again
+	return answer.Close()
+}
+
+// Copy implements Source.
+func (r Remote) Copy(ctx context.Context, after []Shard) (io.ReadCloser, error) {
+	return r(ctx, PathCopy, asJSON(Catalog{Shards: after}))
+}
+
+// File implements Source.
+func (r Remote) File(ctx context.Context, f File) (io.ReadCloser, error) {
+	answer, err := r(ctx, PathFile, asJSON(f))
+	if err != nil {
+		return nil, err
+	}
+	var there bool
+	if err := binary.Read(answer, binary.BigEndian, &there); !there {
+		return nil, errors.Join(cmp.Or(err, files.ErrAbsent), answer.Close())
+	}
+	return answer, nil
+}
+
+// Step implements Target.
+func (r Remote) Step(ctx context.Context, s Step) error { return done(r(ctx, PathStep, asJSON(s))) }
+
+// Rows implements Target.
+func (r Remote) Rows(ctx context.Context, app wire.AppID, rows []byte) error {
+	return done(r(ctx, PathRows+"?app="+url.QueryEscape(string(app)), func(w io.Writer) error {
+		_, err := w.Write(rows)
+		return err
+	}))
+}
+
+// Store implements Target.
+func (r Remote) Store(ctx context.Context, f File, write func(io.Writer) error) error {
+	return done(r(ctx, PathStore+"?"+url.Values{"app": {string(f.App)}, "id": {f.ID}}.Encode(), write))
+}

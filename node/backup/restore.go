@@ -1,0 +1,203 @@
+package backup
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Target is a cluster that a backup is put into. Each call may be repeated.
+type Target interface {
+	// Step checks, begins or ends the restore of an app.
+	Step(ctx context.Context, s Step) error
+	Rows(ctx context.Context, app wire.AppID, rows []byte) error
+	// Store stores a file; write writes its content, perhaps more than once.
+	Store(ctx context.Context, f File, write func(io.Writer) error) error
+}
+
+// Step is said to a cluster before and after the rows of an app.
+type Step struct {
+	Do           string              `json:"do"`
+	Name         string              `json:"name"` // of what is restored: only the same one may finish what it has begun
+	Level        uint32              `json:"level"`
+	App          cluster.App         `json:"app"`
+	Conversation wire.ConversationID `json:"conversation,omitempty"`
+}
+
+// The steps.
+const (
+	StepCheck = "check"
+	StepBegin = "begin"
+	StepEnd   = "end"
+)
+
+// Wanted says what is to be restored. Its zero value is all of the newest backup.
+type Wanted struct {
+	Backup       string
+	Until        time.Time // instead: as it was then
+	App          wire.AppID
+	Conversation wire.ConversationID
+}
+
+// Restored is what was.
+type Restored struct {
+	Backup string       `json:"backup"`
+	Apps   []wire.AppID `json:"apps"`
+	Rows   int          `json:"rows"`
+	Files  int          `json:"files"`
+}
+
+// restoration is a restore that is under way.
+type restoration struct {
+	*Archive
+	Wanted
+	to   Target
+	m    *Manifest
+	rows func(f func(key, value []byte) error) error
+	done Restored
+}
+
+// Restore puts a backup into a cluster. One that was interrupted is finished by the same call.
+func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored, err error) {
+	r := &restoration{Archive: a, Wanted: w, to: to}
+	if w.Until.IsZero() {
+		r.m, err = a.Manifest(ctx, w.Backup)
+		r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, r.m, f) }
+	} else {
+		then := &moment{Archive: a, until: w.Until}
+		defer then.close()
+		r.m, err = then.open(ctx)
+		r.rows = then.rows
+	}
+	for _, step := range []func(context.Context) error{r.choose, r.step(StepCheck), r.step(StepBegin), r.files, r.passes, r.step(StepEnd)} {
+		if err == nil {
+			err = step(ctx)
+		}
+	}
+	return r.done, err
+}
+
+// choose finds the apps. It reads all rows, so that a backup which cannot be read changes nothing.
+func (r *restoration) choose(context.Context) error {
+	r.done.Backup = r.m.ID
+	has := map[wire.AppID]bool{}
+	if err := r.rows(func(key, _ []byte) error {
+		if o, _ := state.OwnerOf(key); o.Conversation == r.Conversation {
+			has[o.App] = true
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	for _, app := range r.m.Apps {
+		if (r.App == "" || r.App == app.ID) && (r.Conversation == "" || has[app.ID]) {
+			r.done.Apps = append(r.done.Apps, app.ID)
+		}
+	}
+	switch {
+	case len(r.done.Apps) == 0:
+		return fmt.Errorf("backup %s has no such app or conversation", r.m.ID)
+	case len(r.done.Apps) > 1 && r.Conversation != "":
+		return fmt.Errorf("the apps %v all have such a conversation: name one of them", r.done.Apps)
+	}
+	return nil
+}
+
+func (r *restoration) step(do string) func(context.Context) error {
+	return func(ctx context.Context) error {
+		name := "backup " + r.m.ID
+		if !r.Until.IsZero() {
+			name = "the state at " + r.Until.UTC().Format(time.RFC3339Nano)
+		}
+		if r.Conversation != "" {
+			name = fmt.Sprintf("conversation %s of %s", r.Conversation, name)
+		}
+		for _, app := range r.m.Apps {
+			if !slices.Contains(r.done.Apps, app.ID) {
+				continue
+			}
+			if err := r.to.Step(ctx, Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation}); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func (r *restoration) files(ctx context.Context) error {
+	for _, f := range r.m.Files {
+		if f.Lost || r.Conversation != "" || !slices.Contains(r.done.Apps, f.App) {
+			continue
+		}
+		if err := r.to.Store(ctx, f, func(w io.Writer) error { return r.writeFile(ctx, w, f.Parts) }); err != nil {
+			return fmt.Errorf("file %s of app %s: %w", f.ID, f.App, err)
+		}
+		if r.done.Files++; r.done.Files%1000 == 0 {
+			r.opts.Say("%d files restored", r.done.Files)
+		}
+	}
+	return nil
+}
+
+func (r *restoration) writeFile(ctx context.Context, w io.Writer, parts []Chunk) error {
+	for _, c := range parts {
+		data, err := r.read(ctx, c.name())
+		if err == nil {
+			_, err = w.Write(data)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *restoration) passes(ctx context.Context) error {
+	for pass := 1; pass <= state.RestorePasses; pass++ {
+		if err := r.pass(ctx, pass); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// pass sends the rows whose turn it is, each app's in their order.
+func (r *restoration) pass(ctx context.Context, pass int) error {
+	waiting, size, said := map[wire.AppID][]byte{}, 0, time.Now()
+	send := func() error {
+		for _, app := range slices.Sorted(maps.Keys(waiting)) {
+			if err := r.to.Rows(ctx, app, waiting[app]); err != nil {
+				return err
+			}
+		}
+		clear(waiting)
+		if size = 0; time.Since(said) > sayEvery {
+			said = time.Now()
+			r.opts.Say("%d rows restored", r.done.Rows)
+		}
+		return nil
+	}
+	err := r.rows(func(key, value []byte) error {
+		o, ok := state.OwnerOf(key)
+		if _, chosen := slices.BinarySearch(r.done.Apps, o.App); !ok || !chosen || o.Pass() != pass || r.Conversation != "" && o.Conversation != r.Conversation {
+			return nil
+		}
+		waiting[o.App] = AppendRow(waiting[o.App], key, value)
+		r.done.Rows++
+		if size += len(key) + len(value); size < MaxFrameBytes/4 {
+			return nil
+		}
+		return send()
+	})
+	if err != nil {
+		return err
+	}
+	return send()
+}

@@ -1,0 +1,65 @@
+package backup
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// What a cluster hands over is frames, | length, 4 | kind, 1 | content |: the catalog, and then for each
+// of its shards rows, entries and an end.
+const (
+	FrameCatalog = 'C' // JSON
+	FrameRows    = 'R' // see AppendRow
+	FrameEntries = 'L' // as rows whose key is the index
+	FrameEnd     = 'E' // | 1 if the entries are all that were asked for |
+	FrameError   = 'X' // text, in place of any other
+)
+
+// MaxFrameBytes bounds a frame, and the rows of one request of a restore.
+const MaxFrameBytes = 4 << 20
+
+// WriteFrame writes a frame, whose first byte is its kind.
+func WriteFrame(w io.Writer, frame []byte) error {
+	_, err := w.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(frame))), frame...))
+	return err
+}
+
+func readFrame(r io.Reader) (kind byte, content []byte, _ error) {
+	var length uint32
+	err := binary.Read(r, binary.BigEndian, &length)
+	if err == nil && (length == 0 || length > MaxFrameBytes) {
+		return 0, nil, fmt.Errorf("the node has sent a frame of %d bytes", length)
+	}
+	frame := make([]byte, length)
+	if err == nil {
+		_, err = io.ReadFull(r, frame)
+	}
+	switch {
+	case err != nil:
+		return 0, nil, fmt.Errorf("the node has stopped in the middle: %w", err)
+	case frame[0] == FrameError:
+		return 0, nil, errors.New(string(frame[1:]))
+	}
+	return frame[0], frame[1:], nil
+}
+
+// AppendRow appends | length | key | length | value |.
+func AppendRow(b, key, value []byte) []byte { return bin.AppendString(bin.AppendString(b, key), value) }
+
+// EachRow calls f with what AppendRow wrote.
+func EachRow(b []byte, f func(key, value []byte) error) error {
+	for in := bin.NewReader(b); in.Len() > 0; {
+		key, value := in.Bytes(), in.Bytes()
+		if in.Err() != nil || len(key) < 3 {
+			return errors.New("the rows are malformed")
+		}
+		if err := f(key, value); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,81 @@
+package node
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// traces returns the files of all nodes, and the rows, that have a text.
+func (c *testCluster) traces(text string) (found []string) {
+	for _, n := range c.nodes {
+		disk := backup.Directory{FS: n.fs.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: 100, RNG: rand.New(rand.NewPCG(1, 1))})}
+		names, _ := disk.List(c.t.Context(), "data")
+		for _, name := range names {
+			if data, _ := disk.Get(c.t.Context(), name); bytes.Contains(data, []byte(text)) {
+				found = append(found, string(n.id)+"/"+name)
+			}
+		}
+		for _, h := range n.node.shards.all() { // tables are compressed
+			view, err := h.state.View()
+			if err != nil {
+				c.t.Fatal(err)
+			}
+			start, end := kernel.Bounds(h.slots)
+			view.Scan(start, end, func(key, value []byte) bool {
+				if bytes.Contains(slices.Concat(key, value), []byte(text)) {
+					found = append(found, fmt.Sprintf("%q", key))
+				}
+				return true
+			})
+			_ = view.Close()
+		}
+	}
+	return found
+}
+
+func TestErasureLeavesNothing(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.teaAndCake()
+		c.say("mallory", "SECRET", "tea")
+		c.say("tom", "stays", "tea")
+		c.say("tom", "RECIPE", "cake")
+		for text, e := range map[string]state.Erasure{"SECRET": {User: "mallory"}, "RECIPE": {Conversation: "cake"}} {
+			before := c.traces(text)
+			var proof Erased
+			c.operate(http.MethodPost, "/v1/app/erase", e, &proof)
+			if after := c.traces(text); len(before) == 0 || len(after) > 0 || len(proof.Purged) != 3 {
+				t.Errorf("%+v: %s was in %v, and is in %v", proof, text, before, after)
+			}
+		}
+		// The store's list of its tables names the first and last key that each has had.
+		if left := slices.DeleteFunc(c.traces("mallory"), func(name string) bool { return strings.Contains(name, "MANIFEST") }); len(left) > 0 {
+			t.Errorf("the id is in %v", left)
+		}
+		c.crashAll()
+		c.startAll()
+		expect(t, "what is left", c.texts("tea")+", "+c.texts("cake"), "2:stays, refused")
+	})
+}
+
+func TestRetention(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		c.teaAndCake()
+		c.say("tom", "old", "tea", "cake")
+		c.do("", &state.Retain{Conversation: "cake", Own: true})
+		c.settings(`{"messages.retention":"20s"}`)
+		c.eventually("the old message is gone", func() bool { return c.texts("tea") == "" })
+		c.say("tom", "new", "tea")
+		expect(t, "what is kept", c.texts("tea")+", "+c.texts("cake"), "2:new, 1:old")
+	})
+}

@@ -1,0 +1,134 @@
+package holding
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/outlet"
+	"github.com/quorate/quorate/wire"
+)
+
+// Commit has the stores hold what a ledger says, and returns it as it is then. The replicas that end are
+// closed, and those with heirs flushed.
+func Commit(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
+	if err := write(stores, l); err != nil {
+		return nil, err
+	}
+	return finish(stores, l)
+}
+
+// Open reads the ledger, and finishes what a crash has interrupted.
+func Open(stores *raftlog.Stores) (*Ledger, error) {
+	l, err := Read(stores)
+	if err != nil {
+		return nil, err
+	}
+	return finish(stores, l)
+}
+
+func write(stores *raftlog.Stores, l *Ledger) error {
+	text, err := json.Marshal(l)
+	if err != nil {
+		return fmt.Errorf("encode which replicas this node holds: %w", err)
+	}
+	var ended []uint32
+	for _, r := range l.Ended {
+		ended = append(ended, uint32(r.Shard))
+	}
+	return stores.SetLedger(text, ended...)
+}
+
+func finish(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
+	if len(l.Ended) == 0 {
+		return l, nil
+	}
+	if err := changeRows(stores.State(), l); err != nil && !errors.Is(err, errInherited) {
+		return nil, fmt.Errorf("hand on the rows of shards that have ended here: %w", err)
+	}
+	err := stores.Flush()
+	for _, h := range l.Heirs {
+		var group *raftlog.Group
+		if err == nil {
+			group, err = stores.Group(uint32(h.Shard))
+		}
+		if err == nil {
+			err = group.Reach(kernel.HeirTerm)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	done := &Ledger{Version: l.Version, Index: l.Index, Replicas: l.Replicas}
+	return done, write(stores, done)
+}
+
+// errInherited says that the rows were changed before a crash: the parents' records are gone.
+var errInherited = errors.New("holding: the heirs have their rows")
+
+// changeRows deletes what no heir gets, and writes what each heir has of its own.
+func changeRows(db *pebble.DB, l *Ledger) (err error) {
+	b := db.NewBatch()
+	defer func() { err = errors.Join(err, b.Close()) }()
+	drop := func(start, end []byte) { err = errors.Join(err, b.DeleteRange(start, end, nil)) }
+	for _, r := range l.Ended {
+		err = errors.Join(err, b.Delete(kernel.RecordKey(r.Slots()), nil))
+		drop(outlet.Bounds(r.Slots()))
+		for _, slots := range unclaimed(r.Slots(), l.Heirs) {
+			drop(kernel.Bounds(slots))
+		}
+	}
+	for _, h := range l.Heirs {
+		err = errors.Join(err, inherit(db, b, h))
+	}
+	if err != nil {
+		return err
+	}
+	return b.Commit(pebble.NoSync)
+}
+
+// unclaimed returns the slots of a range that none of the heirs has, which are in the order of theirs.
+func unclaimed(slots wire.SlotRange, heirs []Heir) (rest []wire.SlotRange) {
+	for _, h := range heirs {
+		if h.Last < slots.First || h.First > slots.Last {
+			continue
+		}
+		if h.First > slots.First {
+			rest = append(rest, wire.SlotRange{First: slots.First, Last: h.First - 1})
+		}
+		if h.Last >= slots.Last {
+			return rest
+		}
+		slots.First = h.Last + 1
+	}
+	return append(rest, slots)
+}
+
+func inherit(db *pebble.DB, b *pebble.Batch, h Heir) (err error) {
+	var views []*kernel.View
+	defer func() {
+		for _, v := range views {
+			err = errors.Join(err, v.Close())
+		}
+	}()
+	var records []kernel.Record
+	var parents []outlet.Parent
+	for _, p := range h.Parents {
+		v, err := kernel.ViewOf(db, p.Slots())
+		if err != nil {
+			return err
+		}
+		if views = append(views, v); v.Record().Sealed == 0 {
+			return errInherited
+		}
+		records, parents = append(records, v.Record()), append(parents, outlet.Parent{Slots: p.Slots(), Rows: v})
+	}
+	put := func(key, value []byte) { err = errors.Join(err, b.Set(key, value, nil)) }
+	put(kernel.RecordKey(h.Slots()), kernel.AppendRecord(nil, kernel.Heir(h.Configuration, records...)))
+	outlet.Inherit(h.Slots(), parents, put)
+	return err
+}

@@ -1,0 +1,97 @@
+package holding
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/wire"
+)
+
+const ledgerVersion = 1
+
+// Ledger is what a node's stores hold.
+type Ledger struct {
+	Version  int       `json:"v"`
+	Index    uint64    `json:"index"` // of the table that it follows
+	Replicas []Replica `json:"replicas"`
+
+	// What is still to be done to the state store.
+	Ended []Replica `json:"ended,omitempty"`
+	Heirs []Heir    `json:"heirs,omitempty"`
+}
+
+// Replica is one raft server on this node.
+type Replica struct {
+	cluster.Life
+	First      wire.Slot `json:"first"`
+	Last       wire.Slot `json:"last"`
+	Generation uint32    `json:"generation"` // see [raftnet.Server]
+}
+
+// Slots returns the slots that it has.
+func (r Replica) Slots() wire.SlotRange { return wire.SlotRange{First: r.First, Last: r.Last} }
+
+// Heir is a replica that begins with the rows of others.
+type Heir struct {
+	Replica
+	Parents       []Replica `json:"parents"`
+	Configuration []byte    `json:"configuration"` // raft's
+}
+
+// Next returns what the stores of a node should hold by a table, and whether that is a change.
+// The store is the node and its generation; sealed tells whether one of its replicas is.
+func (l *Ledger) Next(table *cluster.Table, store raftnet.Server, sealed func(Replica) bool) (*Ledger, bool) {
+	if table.Index() <= l.Index {
+		return l, false
+	}
+	next := &Ledger{Version: ledgerVersion, Index: table.Index()}
+	for _, sh := range table.Shards() {
+		if !sh.Placement.Holds(store.Node) {
+			continue
+		}
+		r := Replica{Life: sh.Life(), First: sh.First, Last: sh.Last, Generation: sh.Placement.Server(store.Node, store.Generation).Generation}
+		next.Replicas = append(next.Replicas, r)
+		if sh.Origin == nil || sh.Origin.Founders[store.Node] != r.Generation {
+			continue
+		}
+		parents := slices.DeleteFunc(slices.Clone(l.Replicas), func(p Replica) bool { return !slices.Contains(sh.Origin.Parents, p.Life) || !sealed(p) })
+		if len(parents) == len(sh.Origin.Parents) {
+			next.Heirs = append(next.Heirs, Heir{Replica: r, Parents: parents, Configuration: founding(sh.Origin)})
+		}
+	}
+	if l.Index > 0 && slices.Equal(l.Replicas, next.Replicas) {
+		return l, false
+	}
+	next.Ended = slices.DeleteFunc(slices.Clone(l.Replicas), func(r Replica) bool { return slices.Contains(next.Replicas, r) })
+	return next, true
+}
+
+func founding(o *cluster.Origin) []byte {
+	var voters []raftnet.Server
+	for _, node := range slices.Sorted(maps.Keys(o.Founders)) {
+		voters = append(voters, raftnet.Server{Node: node, Generation: o.Founders[node]})
+	}
+	return raftnet.Founding(voters)
+}
+
+// Read returns the ledger of some stores. Those from before there were ledgers have an empty one:
+// they hold what the cluster began with, which any table of theirs says.
+func Read(stores *raftlog.Stores) (*Ledger, error) {
+	l := &Ledger{Version: ledgerVersion}
+	text, err := stores.Ledger()
+	if err == nil && text != nil {
+		err = json.Unmarshal(text, l)
+	}
+	if err == nil && l.Version != ledgerVersion {
+		err = fmt.Errorf("its version is %d, this program reads %d", l.Version, ledgerVersion)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read which replicas this node holds: %w", err)
+	}
+	return l, nil
+}

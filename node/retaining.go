@@ -1,0 +1,89 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// retaining is the part of a node that gives conversations the retention of their app, in the shards
+// that it leads: at once when that has changed, and to new ones well before anything in them is due.
+type retaining struct{ *Node }
+
+func (n retaining) run(ctx context.Context) error {
+	type look struct {
+		app   wire.AppID
+		keep  time.Duration
+		shard cluster.Life
+	}
+	looked := map[look]time.Time{}
+	for clock.Sleep(ctx, idleLook) == nil {
+		before := looked
+		looked = map[look]time.Time{}
+		for _, app := range n.table().Apps() {
+			if app.Settings[door.SettingRetention] == "" || !cluster.KnowsLife(n.table()) {
+				continue
+			}
+			keep := door.ParseSettings(app.Settings).Time.Retention
+			for _, h := range n.shards.all() {
+				l := look{app.ID, keep, h.life.Life}
+				if looked[l] = before[l]; keep < 0 || !h.leads.Load() || time.Since(looked[l]) < min(idleEvery, cmp.Or(keep/10, idleEvery)) {
+					continue
+				}
+				if n.give(ctx, h, app.ID, keep.Milliseconds()) == nil { // else with the next look
+					looked[l] = time.Now()
+				}
+			}
+		}
+	}
+	return nil
+}
+
+func (n retaining) give(ctx context.Context, h *hosted, app wire.AppID, millis int64) error {
+	for after := wire.ConversationID(""); ; {
+		ids, err := h.state.RetainOtherwise(app, after, millis, timerRows)
+		if err != nil || len(ids) == 0 {
+			return err
+		}
+		if err := onAll(ids, func(_ int, id wire.ConversationID) error {
+			_, err := n.host().Change(ctx, kernel.Header{App: app}, &state.Retain{Conversation: id, Millis: millis})
+			return err
+		}); err != nil {
+			return err
+		}
+		after = ids[len(ids)-1]
+	}
+}
+
+// Retention is for how long one conversation keeps its messages.
+type Retention struct {
+	Keep string `json:"keep"` // as door.ParseRetention reads it
+}
+
+func (w clusterWeb) retain(rw http.ResponseWriter, r *http.Request) {
+	var wanted Retention
+	if !readBody(rw, r, &wanted) {
+		return
+	}
+	keep, err := door.ParseRetention(wanted.Keep)
+	if err != nil {
+		refuseWeb(rw, http.StatusBadRequest, fmt.Errorf("the retention %w", err))
+		return
+	}
+	c := &state.Retain{Conversation: wire.ConversationID(r.PathValue("id")), Millis: keep.Milliseconds(), Own: true}
+	result, err := w.n.host().Change(r.Context(), kernel.Header{App: w.asker(r).ID}, c)
+	if result.Refusal != kernel.None {
+		refuseWeb(rw, http.StatusNotFound, fmt.Errorf("conversation %s: %v", c.Conversation, result.Refusal))
+		return
+	}
+	conclude(rw, wanted, err)
+}

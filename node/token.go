@@ -1,0 +1,61 @@
+package node
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Token lets one node join: it says where the cluster is, how to recognise it, and a secret.
+// As text it is "quorate1." and, in base64url,
+//
+//	| secret, 16 | fingerprint, 32 | count | address | address | ...
+type Token struct {
+	Secret    [16]byte
+	Authority transport.Fingerprint
+	Peers     []string
+}
+
+const (
+	tokenPrefix = "quorate1."
+	tokenPeers  = 3
+)
+
+func newToken() (t Token) {
+	_, _ = rand.Read(t.Secret[:]) // never fails
+	return t
+}
+
+// Text returns the token as it is handed on.
+func (t *Token) Text() string {
+	b := bin.AppendUvarint(slices.Concat(t.Secret[:], t.Authority[:]), uint64(len(t.Peers)))
+	for _, peer := range t.Peers {
+		b = bin.AppendString(b, peer)
+	}
+	return tokenPrefix + base64.RawURLEncoding.EncodeToString(b)
+}
+
+// ParseToken reads what Text wrote.
+func ParseToken(text string) (t Token, _ error) {
+	rest, ok := strings.CutPrefix(strings.TrimSpace(text), tokenPrefix)
+	b, err := base64.RawURLEncoding.DecodeString(rest)
+	in := bin.NewReader(b)
+	copy(t.Secret[:], in.Take(len(t.Secret)))
+	copy(t.Authority[:], in.Take(len(t.Authority)))
+	for range in.Count(tokenPeers) {
+		t.Peers = append(t.Peers, in.String())
+	}
+	if !ok || err != nil || in.Close() != nil || len(t.Peers) == 0 {
+		return Token{}, errors.New("this is no token, or not all of one: \"quorate cluster token\" prints one")
+	}
+	return t, nil
+}
+
+func ticketOf(secret []byte) string { return fmt.Sprintf("%x", sha256.Sum256(secret)) }

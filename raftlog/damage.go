@@ -1,0 +1,107 @@
+package raftlog
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/sstable"
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
+
+// DamageError says that a file of a store is not what was written.
+type DamageError struct {
+	Path   string
+	Shards []uint32 // that have something in it, as far as they are open
+	Err    error
+
+	keys KeyRange // the last one included
+}
+
+// Error implements error.
+func (e *DamageError) Error() string {
+	return fmt.Sprintf("%s is damaged, with data of the shards %v: %v", e.Path, e.Shards, e.Err)
+}
+
+// Unwrap returns what the store has said.
+func (e *DamageError) Unwrap() error { return e.Err }
+
+// IsDamage tells whether an error is about what is on the disk, so that it would come again.
+func IsDamage(err error) bool {
+	if joined, ok := errors.AsType[interface {
+		error
+		Unwrap() []error
+	}](err); ok && slices.ContainsFunc(joined.Unwrap(), IsDamage) {
+		return true
+	}
+	return errors.As(err, new(*DamageError)) || pebble.IsCorruptionError(err) || errors.Is(err, errEntry) || errors.Is(err, errVote) || errors.Is(err, ErrHole)
+}
+
+// Explain names the shards in an error about a damaged table, and returns any other as it is.
+func (s *Stores) Explain(err error) error {
+	e, ok := errors.AsType[*DamageError](err)
+	if info := pebble.ExtractDataCorruptionInfo(err); !ok && info != nil {
+		e = damageIn(*info)
+	} else if !ok {
+		return err
+	}
+	named := &DamageError{Path: e.Path, Err: e.Err, keys: e.keys}
+	for _, p := range s.allSnapshots() {
+		own := []KeyRange{p.bounds}
+		if s.fs.PathBase(s.fs.PathDir(e.Path)) == "log" {
+			lower, upper := entryBounds(p.shard)
+			own = []KeyRange{{lower, upper}, {stableKey(p.shard, nil), stableKey(p.shard+1, nil)}}
+		}
+		if slices.ContainsFunc(own, func(r KeyRange) bool {
+			return bytes.Compare(r.Start, e.keys.End) <= 0 && bytes.Compare(e.keys.Start, r.End) < 0
+		}) {
+			named.Shards = append(named.Shards, p.shard)
+		}
+	}
+	slices.Sort(named.Shards)
+	return named
+}
+
+func damageIn(info pebble.DataCorruptionInfo) *DamageError {
+	return &DamageError{Path: info.Path, Err: info.Details, keys: KeyRange{info.Bounds.Start, info.Bounds.End.Key}}
+}
+
+// Check reads every table of both stores from its file, past the cache, and returns a [*DamageError] for the
+// first one that is damaged. Pace is told the size of each, and may wait or end it.
+func (s *Stores) Check(ctx context.Context, pace func(bytes uint64) error) error {
+	for i, db := range []*pebble.DB{s.log, s.state} {
+		levels, err := db.SSTables()
+		if err != nil {
+			return fmt.Errorf("list the tables of a store: %w", err)
+		}
+		for _, t := range slices.Concat(levels...) {
+			path := s.fs.PathJoin(s.fs.PathDir(s.stage), []string{"log", "state"}[i], t.BackingSSTNum.String()+".sst")
+			f, err := s.fs.Open(path)
+			if err != nil {
+				continue // it was compacted meanwhile
+			}
+			if err := checkTable(ctx, s, f); err != nil {
+				return s.Explain(&DamageError{Path: path, Err: err, keys: KeyRange{t.Smallest.UserKey, t.Largest.UserKey}})
+			}
+			if err := pace(t.Size); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func checkTable(ctx context.Context, s *Stores, f vfs.File) error {
+	readable, err := sstable.NewSimpleReadable(f)
+	if err != nil {
+		return errors.Join(err, f.Close())
+	}
+	table, err := sstable.NewReader(context.WithoutCancel(ctx), readable, s.stateOpts.MakeReaderOptions())
+	if err != nil {
+		return errors.Join(err, readable.Close())
+	}
+	return errors.Join(table.ValidateBlockChecksums(), table.Close())
+}

@@ -1,0 +1,118 @@
+package raftnet
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// Change is one change of a group's members.
+type Change struct {
+	Do     Step
+	Server Server
+}
+
+// Step is what a change does.
+type Step uint8
+
+// The steps.
+const (
+	Nothing Step = iota
+	Remove       // a server whose data are gone
+	Admit        // a new one, to be sent everything, without a vote
+	Promote      // to a voter
+	Demote       // a voter, who keeps its data for now
+)
+
+// String returns the step's name.
+func (s Step) String() string {
+	return [...]string{"nothing", "remove", "admit", "promote", "demote"}[min(s, Demote)]
+}
+
+// Toward returns the next change that brings a group closer to the members that it should
+// have. Each is right whenever it is made, and again, so the leader may change between any two.
+// This is the way of a node that has lost its disk:
+//
+//	{n1 n2 n3}  Remove  {n1 n2}  Admit  {n1 n2 (n3·2)}  Promote  {n1 n2 n3·2}
+//
+// Ready tells whether a server answers and has caught up. Only such a one gets a vote, and
+// a vote is taken only while a majority of the other voters is ready.
+func Toward(members, want []Member, ready func(Server) bool) Change {
+	for _, m := range members {
+		i := slices.IndexFunc(want, func(w Member) bool { return w.Node == m.Node })
+		switch {
+		case i >= 0 && m.Generation > want[i].Generation:
+			return Change{} // what is wanted is out of date
+		case i >= 0 && m.Generation < want[i].Generation, i < 0 && !m.Voter:
+			return Change{Remove, m.Server}
+		}
+	}
+	if c := grow(members, want, ready); c.Do != Nothing {
+		return c
+	}
+	for _, m := range Surplus(members, want) {
+		if canSpare(members, m, ready) {
+			return Change{Demote, m.Server}
+		}
+	}
+	return Change{}
+}
+
+// grow returns the next admission or promotion.
+func grow(members, want []Member, ready func(Server) bool) Change {
+	for _, w := range want {
+		switch i := slices.IndexFunc(members, func(m Member) bool { return m.Server == w.Server }); {
+		case i < 0:
+			return Change{Admit, w.Server}
+		case w.Voter && !members[i].Voter && ready(w.Server):
+			return Change{Promote, w.Server}
+		}
+	}
+	return Change{}
+}
+
+// Surplus returns the members that have a vote and should have none.
+func Surplus(members, want []Member) []Member {
+	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Voter || slices.Contains(want, m) })
+}
+
+func canSpare(members []Member, one Member, ready func(Server) bool) bool {
+	voters, there := 0, 0
+	for _, m := range members {
+		if m.Voter && m != one {
+			voters++
+			if ready(m.Server) {
+				there++
+			}
+		}
+	}
+	return there > voters/2
+}
+
+// changeTimeout bounds how long a change waits for the one before it.
+const changeTimeout = 5 * time.Second
+
+// Make has the change committed by a leader. It does not hang: a leader that
+// loses its majority steps down and answers.
+func (c Change) Make(r *raft.Raft) error {
+	s := c.Server.Raft(raft.Voter)
+	var future raft.IndexFuture
+	switch c.Do {
+	case Remove:
+		future = r.RemoveServer(s.ID, 0, changeTimeout)
+	case Admit:
+		future = r.AddNonvoter(s.ID, s.Address, 0, changeTimeout)
+	case Promote:
+		future = r.AddVoter(s.ID, s.Address, 0, changeTimeout)
+	case Demote:
+		future = r.DemoteVoter(s.ID, 0, changeTimeout)
+	default:
+		return nil
+	}
+	if err := future.Error(); err != nil {
+		return fmt.Errorf("change the members of a raft group: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,112 @@
+package state
+
+import (
+	"math"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Erase takes a user or a conversation out of rows that [Erasure.Concerns]. It may make new such rows, as the
+// entry that removes a member: who erases goes on until none is left.
+type Erase struct {
+	User         wire.UserID
+	Conversation wire.ConversationID
+	Rows         []Row // without their values
+}
+
+func (*Erase) Kind() kernel.Kind { return kindErase }
+
+func (c *Erase) Subject() kernel.Subject { return ofRows(c.Rows) }
+
+func (c *Erase) Append(b []byte) []byte {
+	return appendRows(bin.AppendString(bin.AppendString(b, c.User), c.Conversation), c.Rows)
+}
+
+func (c *Erase) Decode(in *bin.Reader) {
+	*c = Erase{User: kernel.ReadID[wire.UserID](in), Conversation: kernel.ReadID[wire.ConversationID](in), Rows: readRows(in)}
+}
+
+func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
+	result := checkRows(t, h, c.Rows)
+	if result.Refusal != kernel.None {
+		return result
+	}
+	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation}
+	for _, r := range c.Rows {
+		o, _ := OwnerOf(r.Key)
+		// What is in the outbox is told first: somebody waits for it.
+		if r.Value = t.Get(r.Key); r.Value == nil || o.Outbox || !e.Concerns(r.Key, r.Value) {
+			continue
+		}
+		result.Count++
+		switch conv := (roster{t.conversation(conversationScope(o.App, o.Conversation)), t}); {
+		case e.User == "":
+			eraseOf(conv, r.Key)
+		case o.User == e.User && !o.Timer:
+			eraseUser(t, userScope(o.App, o.User))
+		case e.owns(&o):
+			eraseIn(conv, e.User, r.Key)
+		default:
+			e.unname(conv, &o, r)
+		}
+	}
+	return result
+}
+
+// eraseOf destroys a conversation, and deletes a row of it once its members were told.
+func eraseOf(c roster, key []byte) {
+	switch {
+	case c.conversation != nil && c.head.flags&headGone == 0:
+		c.destroy(c.t, false) // if it is refused, the next command does it
+	case kernel.KeyTable(key) == tableHead, c.conversation != nil && c.head.members > 0:
+	default:
+		c.t.Discard(key)
+	}
+}
+
+// eraseUser deletes all of a user's own rows at once: they refer to each other.
+func eraseUser(t *txn, s kernel.Scope) {
+	for table := tableUser; table < tableUser+0x10; table++ {
+		lo := s.Key(nil, table)
+		for _, key := range keysOf(t, lo, kernel.PrefixEnd(lo), math.MaxInt) {
+			t.Discard(key)
+		}
+	}
+}
+
+// eraseIn deletes a row that is the user's, and keeps the counts of its conversation right.
+func eraseIn(c roster, user wire.UserID, key []byte) {
+	switch table := kernel.KeyTable(key); {
+	case c.conversation == nil:
+		c.t.Discard(key)
+		return
+	case table == tableMember && c.head.flags&headGone != 0: // a timer lets go of them
+	case table == tableMember:
+		c.update(c.t)
+		c.removeMembers([]wire.UserID{user})
+	case table == tableBanned:
+		c.unban(user)
+	case table == tableMuted:
+		c.muteUser(user, mutedRow{}, false)
+	default:
+		c.t.Discard(key)
+	}
+	c.t.members.Drop(c.scope.Name(nil, tableMember, string(user)))
+}
+
+// unname takes the user's id out of a row. Of a message that they have sent only the place is left.
+func (e *Erasure) unname(c roster, o *RowOwner, r Row) {
+	c.t.Put(r.Key, e.without(o, r.Value))
+	switch {
+	case c.conversation == nil:
+	case o.table == tableInfo:
+		c.info.Creator = Erased
+		c.tellChanged(c.t)
+	case o.table == tableMessage:
+		if m := loadMessage(c.t, c.scope, wire.Seq(kernel.LastNumber(r.Key))); m != nil && m.From == Erased && !m.Deleted {
+			takeAway(c.t, c.conversation, m)
+		}
+	}
+}

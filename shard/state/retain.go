@@ -1,0 +1,63 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Retain says for how long a conversation keeps its messages, also those that it has. Only the app may.
+type Retain struct {
+	Conversation wire.ConversationID
+	Millis       int64 // 0: for ever
+	Own          bool  // else it is the app's, which changes nothing where the conversation has its own
+}
+
+// MaxRetentionMillis is a hundred years.
+const MaxRetentionMillis = 36500 * dayMillis
+
+func (*Retain) Kind() kernel.Kind { return kindRetain }
+
+func (c *Retain) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+
+func (c *Retain) Append(b []byte) []byte {
+	return bin.AppendBool(bin.AppendVarint(bin.AppendString(b, c.Conversation), c.Millis), c.Own)
+}
+
+func (c *Retain) Decode(in *bin.Reader) {
+	*c = Retain{Conversation: kernel.ReadID[wire.ConversationID](in), Millis: in.Varint(), Own: in.Bool()}
+}
+
+func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv := t.conversation(conversationScope(h.App, c.Conversation))
+	switch r := conv.live(t.Stamp); {
+	case r != kernel.None:
+		return kernel.Refuse(r, "")
+	case h.Actor != "":
+		return kernel.Refuse(kernel.Forbidden, "only the app says for how long messages are kept")
+	case c.Millis < 0 || c.Millis > MaxRetentionMillis:
+		return kernel.Refuse(kernel.Invalid, "messages are kept for up to a hundred years, or for ever")
+	case c.Own:
+		conv.head.flags |= headRetains
+		conv.touch(t)
+	case conv.head.flags&headRetains != 0:
+		return kernel.Result{Existed: true}
+	}
+	conv.info.Policy.RetentionMillis = c.Millis
+	conv.writeInfo(t)
+	if first := loadMessage(t, conv.scope, conv.head.floorSeq+1); first != nil && c.Millis > 0 {
+		t.SetTimer(first.Timestamp+c.Millis, timerRetention, conv.scope.Key(nil, tableHead))
+	}
+	return kernel.Result{Conversation: c.Conversation}
+}
+
+// RetainOtherwise returns conversations of an app, after one, that have no retention of their own and not this one.
+func (s *Listings) RetainOtherwise(app wire.AppID, after wire.ConversationID, millis int64, limit int) (found []wire.ConversationID, err error) {
+	err = s.each(app, after, func(c reading) bool {
+		if c.live(c.v.Now()) == kernel.None && c.head.flags&headRetains == 0 && c.info.Policy.RetentionMillis != millis {
+			found = append(found, c.id())
+		}
+		return len(found) < limit
+	})
+	return found, err
+}
