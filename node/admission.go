@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -15,7 +16,6 @@ import (
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -48,7 +48,7 @@ type early struct {
 	company    atomic.Pointer[identity.Company]
 	turnedAway rate.Sometimes
 	backups    atomic.Pointer[BackupStatus] // nil: it has not tried yet, or makes none
-	stores     atomic.Pointer[raftlog.Stores]
+	damaged    sync.Once
 }
 
 // admission is the part of a node that sees to it that the node has the data

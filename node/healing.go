@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -32,9 +33,7 @@ func (n healing) note(err error) error {
 	if !raftlog.IsDamage(err) && !errors.Is(err, cluster.ErrDamaged) || errors.Is(err, ErrDamaged) {
 		return err
 	}
-	if stores := n.early.stores.Load(); stores != nil {
-		err = stores.Explain(err)
-	}
+	err = n.explain(err)
 	if !errors.As(err, new(*raftlog.DamageError)) {
 		err = fmt.Errorf("a file that all shards of this node need is damaged: %w", err)
 	}
@@ -44,7 +43,20 @@ func (n healing) note(err error) error {
 	case len(aside) >= maxAside:
 		return fmt.Errorf("%w; its data were put aside %d times: replace the disk, or delete %s", err, len(aside), strings.Join(aside, ", "))
 	}
-	return fmt.Errorf("%w; %w", err, cmp.Or(identity.NoteDamage(n.env.FS, n.cfg.Dir, err.Error()), ErrDamaged))
+	var unwritten error
+	n.early.damaged.Do(func() { unwritten = identity.NoteDamage(n.env.FS, n.cfg.Dir, err.Error()) }) // many readers find it at once
+	return fmt.Errorf("%w; %w", err, cmp.Or(unwritten, ErrDamaged))
+}
+
+// explain names the shards in an error about a damaged table.
+func (n healing) explain(err error) error {
+	held := map[uint32]raftlog.KeyRange{}
+	for _, sh := range n.table().Shards() {
+		if start, end := kernel.Bounds(sh.Slots()); sh.Placement.Holds(n.cfg.Node) {
+			held[uint32(sh.ID)] = raftlog.KeyRange{Start: start, End: end}
+		}
+	}
+	return raftlog.Explain(err, held)
 }
 
 // open puts damaged data aside, when the cluster can spare them.
@@ -68,6 +80,31 @@ func (n healing) open(ctx context.Context) error {
 	n.env.Logger.Warn("the damaged data are put aside", "dir", aside)
 	n.cfg.Start.DiskLost = true
 	n.early.unseen = time.Now().Add(-lostAfter) // this machine has the disk: no other is about to start with it
+	return err
+}
+
+// compareSums finds what has happened to files while the node was stopped. They are summed up again before its
+// port is free, so that no next process has begun with them.
+func (n healing) compareSums(context.Context) error {
+	fs, dir := n.env.FS, n.cfg.Dir
+	path, err := identity.Changed(fs, dir)
+	if path != "" {
+		return &raftlog.DamageError{Path: path, Err: err}
+	}
+	n.parts.push("sums of files", func() error {
+		if n.meta == nil || n.stores.Err() != nil && !errors.Is(n.stores.Err(), raftlog.ErrClosed) {
+			return nil
+		}
+		paths := append(raftlog.Ends(fs, dir), fs.PathJoin(dir, "meta", "raft.db"))
+		snapshots, _ := fs.List(fs.PathJoin(dir, "meta", "snapshots")) // there may be none
+		for _, name := range snapshots {
+			paths = append(paths, fs.PathJoin(dir, "meta", "snapshots", name, "state.bin"), fs.PathJoin(dir, "meta", "snapshots", name, "meta.json"))
+		}
+		if err := identity.WriteSums(fs, dir, paths); err != nil {
+			n.env.Logger.Warn("the sums of files were not written", "error", err)
+		}
+		return nil
+	})
 	return err
 }
 

@@ -116,7 +116,8 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 // by the caller.
 func (n *Node) open(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		porch{n}.open, marking{n}.open, company{n}.open, n.openMux, healing{n}.open, admission{n}.admit, healing{n}.admitted, n.openStores, n.openMeta, n.awaitCluster, n.openShards, n.openEdge, fileNodes{n}.open, n.openChores, n.awaitLeaders, n.openDoors, watching{n}.open, gossiping{n}.open, welcoming{n}.open,
+		porch{n}.open, marking{n}.open, company{n}.open, n.openMux, healing{n}.open, healing{n}.compareSums,
+		admission{n}.admit, healing{n}.admitted, n.openStores, n.openMeta, n.awaitCluster, n.openShards, n.openEdge, fileNodes{n}.open, n.openChores, n.awaitLeaders, n.openDoors, watching{n}.open, gossiping{n}.open, welcoming{n}.open,
 	} {
 		if err := step(ctx); err != nil {
 			return err
@@ -156,7 +157,7 @@ func (n *Node) openStores(context.Context) error {
 		return fmt.Errorf("open the stores in %s: %w", n.cfg.Dir, err)
 	}
 	n.stores = stores
-	n.early.stores.Store(stores)
+
 	n.parts.push("stores", stores.Close)
 	n.parts.run("room of deleted entries", n.reclaim)
 	return nil

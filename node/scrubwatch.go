@@ -82,7 +82,7 @@ func (n scrubbing) check(ctx context.Context, r checkRequest) (string, error) {
 			n.parts.fail(err)
 		})
 	}
-	return fmt.Sprintf("node %s: %v", n.cfg.Node, err), nil
+	return fmt.Sprintf("node %s: %v", n.cfg.Node, healing(n).explain(err)), nil
 }
 
 // blame takes the replica out of service that has read other rows than all others, at the same entry.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -15,7 +16,7 @@ import (
 // DamageError says that a file of a store is not what was written.
 type DamageError struct {
 	Path   string
-	Shards []uint32 // that have something in it, as far as they are open
+	Shards []uint32 // that have something in it
 	Err    error
 
 	keys KeyRange // the last one included
@@ -23,6 +24,9 @@ type DamageError struct {
 
 // Error implements error.
 func (e *DamageError) Error() string {
+	if len(e.Shards) == 0 {
+		return fmt.Sprintf("%s is damaged, and all shards of this node need it: %v", e.Path, e.Err)
+	}
 	return fmt.Sprintf("%s is damaged, with data of the shards %v: %v", e.Path, e.Shards, e.Err)
 }
 
@@ -40,25 +44,28 @@ func IsDamage(err error) bool {
 	return errors.As(err, new(*DamageError)) || pebble.IsCorruptionError(err) || errors.Is(err, errEntry) || errors.Is(err, errVote) || errors.Is(err, ErrHole)
 }
 
-// Explain names the shards in an error about a damaged table, and returns any other as it is.
-func (s *Stores) Explain(err error) error {
+// Explain names those of some shards, given by their rows, in an error about a damaged table, and returns any other as it is.
+func Explain(err error, shards map[uint32]KeyRange) error {
 	e, ok := errors.AsType[*DamageError](err)
 	if info := pebble.ExtractDataCorruptionInfo(err); !ok && info != nil {
 		e = damageIn(*info)
 	} else if !ok {
 		return err
 	}
+	if e.keys.End == nil { // no table
+		return e
+	}
 	named := &DamageError{Path: e.Path, Err: e.Err, keys: e.keys}
-	for _, p := range s.allSnapshots() {
-		own := []KeyRange{p.bounds}
-		if s.fs.PathBase(s.fs.PathDir(e.Path)) == "log" {
-			lower, upper := entryBounds(p.shard)
-			own = []KeyRange{{lower, upper}, {stableKey(p.shard, nil), stableKey(p.shard+1, nil)}}
+	for shard, rows := range shards {
+		own := []KeyRange{rows}
+		if filepath.Base(filepath.Dir(e.Path)) == "log" {
+			lower, upper := entryBounds(shard)
+			own = []KeyRange{{lower, upper}, {stableKey(shard, nil), stableKey(shard+1, nil)}}
 		}
 		if slices.ContainsFunc(own, func(r KeyRange) bool {
 			return bytes.Compare(r.Start, e.keys.End) <= 0 && bytes.Compare(e.keys.Start, r.End) < 0
 		}) {
-			named.Shards = append(named.Shards, p.shard)
+			named.Shards = append(named.Shards, shard)
 		}
 	}
 	slices.Sort(named.Shards)
@@ -84,7 +91,7 @@ func (s *Stores) Check(ctx context.Context, pace func(bytes uint64) error) error
 				continue // it was compacted meanwhile
 			}
 			if err := checkTable(ctx, s, f); err != nil {
-				return s.Explain(&DamageError{Path: path, Err: err, keys: KeyRange{t.Smallest.UserKey, t.Largest.UserKey}})
+				return &DamageError{Path: path, Err: err, keys: KeyRange{t.Smallest.UserKey, t.Largest.UserKey}}
 			}
 			if err := pace(t.Size); err != nil {
 				return err

@@ -21,12 +21,12 @@ import (
 // one, which makes syncs cheaper, and leaves old entries behind the new ones.
 type recycling struct {
 	vfs.FS
-	off atomic.Int32 // while above 0, old files are deleted instead
+	off atomic.Bool // old files are deleted instead
 }
 
 // ReuseForWrite implements vfs.FS.
 func (r *recycling) ReuseForWrite(oldname, newname string, category vfs.DiskWriteCategory) (vfs.File, error) {
-	if r.off.Load() == 0 {
+	if !r.off.Load() {
 		return r.FS.ReuseForWrite(oldname, newname, category)
 	}
 	if err := r.Remove(oldname); err != nil {
@@ -44,8 +44,12 @@ const recycledLogs = 8
 // Purge writes both stores anew, so that no file has what was deleted or replaced before the
 // call. It takes as long as that does, and must return before Close is called.
 func (s *Stores) Purge(ctx context.Context) error {
-	s.fs.off.Add(1)
-	defer s.fs.off.Add(-1)
+	for !s.fs.off.CompareAndSwap(false, true) { // one at a time
+		if err := clock.Sleep(ctx, time.Second); err != nil {
+			return err
+		}
+	}
+	defer s.fs.off.Store(false)
 	for range recycledLogs {
 		if err := errors.Join(s.log.Set(formatKey(), []byte{formatVersion}, pebble.NoSync), s.log.Flush()); err != nil {
 			return fmt.Errorf("begin a new write-ahead log: %w", err)

@@ -95,6 +95,11 @@ func (s *side) init(name string, stores *Stores) {
 
 func (s *Stores) open(dir string) (err error) {
 	logDir, stateDir := s.fs.PathJoin(dir, "log"), s.fs.PathJoin(dir, "state")
+	if !s.opts.ReadOnly { // who only reads gets what there is
+		if err := checkEnds(s.fs, dir); err != nil {
+			return err
+		}
+	}
 	// Pebble makes dir, and syncs the directories above what it makes, so it
 	// must come before anything of ours.
 	s.log, err = pebble.Open(logDir, s.logOptions(s.fs))

@@ -79,7 +79,7 @@ func Look(fs vfs.FS, dir string) (Directory, error) {
 			return d, fmt.Errorf("look for data: %w", err)
 		}
 		names = slices.DeleteFunc(names, func(name string) bool {
-			return strings.HasPrefix(name, fileName) || strings.HasPrefix(name, marksName)
+			return strings.HasPrefix(name, fileName) || strings.HasPrefix(name, marksName) || strings.HasPrefix(name, sumsName)
 		})
 		if len(names) > 0 {
 			d.Data = append(d.Data, part)

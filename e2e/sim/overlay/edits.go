@@ -16,13 +16,6 @@ type edit struct {
 //
 //nolint:gochecknoglobals // a table
 var edits = map[string][]edit{
-	"runtime/mem_linux.go": {
-		{
-			why: "for speed alone: a heap that is never collected is all new pages, so let them be large",
-			old: "\tif debug.disablethp != 0 {\n",
-			new: "\tsysHugePageOS(v, n)\n\tif debug.disablethp != 0 {\n",
-		},
-	},
 	"runtime/rand.go": {
 		{
 			why: "strconv reads the seed",

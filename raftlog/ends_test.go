@@ -1,0 +1,38 @@
+package raftlog
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
+
+// TestFlippedByteIsNoTornWrite: after a crash, Pebble alone would open the store without what follows the byte.
+func TestFlippedByteIsNoTornWrite(t *testing.T) {
+	fs := vfs.NewCrashableMem()
+	s, err := Open("data", fs, Options{})
+	for i := 0; i < 300 && err == nil; i++ {
+		if err = s.log.Set(fmt.Appendf(nil, "\xffkey %d.", i), make([]byte, 900), pebble.Sync); i < 3 {
+			err = s.log.Flush()
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = s.Close() }()
+	for text, file := range map[string]int{"leveldb.BytewiseComparator": 0, "key 5.": 2, "key 150.": 2, "key 296.": 2} {
+		disk := fs.CrashClone(vfs.CrashCloneCfg{})
+		path := Ends(disk, "data")[file]
+		data, err := disk.UnsafeGetFileDataBuffer(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		data[bytes.Index(data, []byte(text))]++
+		if _, err := Open("data", disk, Options{}); !IsDamage(err) || !strings.Contains(err.Error(), path) {
+			t.Errorf("%s in %s: %v", text, path, err)
+		}
+	}
+}
