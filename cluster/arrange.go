@@ -32,7 +32,7 @@ func Arrange(w World) []Command {
 	switch {
 	case len(commands) > 0 || a.moving > 0 || Reshaping(w.Table) != nil:
 		return commands
-	case a.calm():
+	case a.unwell() == "":
 		return a.improve()
 	default:
 		return nil
@@ -215,7 +215,8 @@ func (a *arrangement) changeVoter(s *Shard, view ShardView) Command {
 	}
 	if len(p.Voters) > len(p.Target) {
 		id := slices.Concat(without(leaving, view.Ready...), leaving)[0]
-		if len(without(view.Ready, id)) <= (len(p.Voters)-1)/2 {
+		// One that is well stays while another is not.
+		if rest := len(without(view.Ready, id)); rest <= (len(p.Voters)-1)/2 || slices.Contains(view.Ready, id) && rest < len(p.Target) {
 			return nil
 		}
 		return s.place(func(p *Placement) { p.demote(id) })

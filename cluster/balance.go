@@ -10,10 +10,14 @@ import (
 // more goroutines of apply gain.
 const shardsPerNode = 4
 
-// calm tells whether all is well enough for what is merely better: each node that counts is there
-// with all its files.
-func (a *arrangement) calm() bool {
-	return !slices.ContainsFunc(a.Table.rec.nodesIn(NodeJoined), func(n Node) bool { return !a.Nodes[n.ID].Up || a.Nodes[n.ID].LacksFiles })
+// unwell returns a node that counts and is down or lacks files. Until there is none, what is merely better waits.
+func (a *arrangement) unwell() wire.NodeID {
+	for _, n := range a.Table.rec.nodesIn(NodeJoined) {
+		if !a.Nodes[n.ID].Up || a.Nodes[n.ID].LacksFiles {
+			return n.ID
+		}
+	}
+	return ""
 }
 
 // steady tells whether a shard is where it should be, with all its voters.

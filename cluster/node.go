@@ -58,6 +58,8 @@ type Join struct {
 	Now   int64  `json:"now"`
 	Node  Node   `json:"node"` // without an id it gets the next free one of n1, n2 …
 	Store string `json:"store"`
+	// Lost says that the node is one of the cluster which has lost its directory. Only the ticket changes.
+	Lost bool `json:"lost,omitempty"`
 }
 
 func (Join) kind() string { return "join" }
@@ -73,8 +75,23 @@ func (c Join) apply(t *Table) Result {
 		}
 		return refuse(RefusedConflict, "node %s has used this token: make another with \"quorate cluster token\"", n.ID)
 	}
+	c.Node.ID = cmp.Or(c.Node.ID, t.rec.freeName())
+	res := c.add(t)
+	if res.Refusal == "" {
+		t.rec.Tickets = put(t.rec.Tickets, slices.Index(t.rec.Tickets, ticket), true, Ticket{Hash: c.Hash, Until: ticket.Until, Node: c.Node.ID})
+	}
+	return res
+}
+
+func (c Join) add(t *Table) Result {
 	n := c.Node
-	n.ID, n.State = cmp.Or(n.ID, t.rec.freeName()), NodeJoining
+	if c.Lost {
+		if known, ok := t.Node(n.ID); !ok || known.State == NodeRemoved {
+			return refuse(RefusedNotFound, "the cluster has no node %s: say with --name whose disk is lost, or join without --disk-lost", n.ID)
+		}
+		return Result{}
+	}
+	n.State = NodeJoining
 	store := Store{Node: n.ID, ID: c.Store, Generation: JoinedGeneration}
 	if err := errors.Join(store.check(), t.rec.checkNewcomer(&n)); err != nil {
 		return refuse(RefusedInvalid, "%v", err)
@@ -84,7 +101,7 @@ func (c Join) apply(t *Table) Result {
 	}
 	i, _ := findStore(t.rec.Stores, n.ID)
 	t.rec.Stores = put(t.rec.Stores, i, false, store)
-	t.rec.Tickets = put(t.rec.Tickets, slices.Index(t.rec.Tickets, ticket), true, Ticket{Hash: c.Hash, Until: ticket.Until, Node: n.ID})
+
 	t.rec.WantShards = len(t.rec.nodesIn(NodeJoined, NodeJoining))
 	return Result{}
 }
@@ -101,7 +118,7 @@ func (r *record) freeName() wire.NodeID {
 // checkNewcomer refuses a name that any node ever had, and a program that reads less than all others do.
 func (r *record) checkNewcomer(n *Node) error {
 	if _, taken := findNode(r.Nodes, n.ID); taken {
-		return fmt.Errorf("there is a node %s, or was: choose another name", n.ID)
+		return fmt.Errorf("there is a node %s, or was: choose another name, or say --disk-lost if this is that node", n.ID)
 	}
 	if !slices.ContainsFunc(r.Nodes, func(o Node) bool { return o.State != NodeRemoved && o.FormatMax <= n.FormatMax }) {
 		return errors.New("this program is older than the cluster's: upgrade it")

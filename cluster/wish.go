@@ -36,11 +36,12 @@ const (
 
 // Progress is how far a wish is.
 type Progress struct {
-	Done  bool   `json:"done"`
-	Begun bool   `json:"begun,omitempty"` // the table knows of it
-	Doing string `json:"doing,omitempty"` // for people
-	Left  int    `json:"left,omitempty"`  // shards that still move
-	Bytes uint64 `json:"bytes,omitempty"` // of those
+	Done  bool           `json:"done"`
+	Begun bool           `json:"begun,omitempty"` // the table knows of it
+	Doing string         `json:"doing,omitempty"` // for people
+	Left  int            `json:"left,omitempty"`  // shards that still move
+	Bytes uint64         `json:"bytes,omitempty"` // of those
+	Heirs []wire.ShardID `json:"heirs,omitempty"` // of a split or merge that is done
 
 	Commands []Command `json:"-"` // to be proposed now
 }
@@ -136,8 +137,12 @@ func (g granting) drained() (Progress, error) {
 		return g.moves(left)
 	}
 	for _, n := range g.a.Table.rec.nodesIn(NodeJoined) {
-		if g.a.Nodes[n.ID].LacksFiles && g.a.Nodes[g.Node].Up {
+		switch {
+		case !g.a.Nodes[n.ID].LacksFiles:
+		case g.a.Nodes[g.Node].Up:
 			return waiting("node %s copies files", n.ID)
+		case !g.Fewer:
+			return waiting("node %s copies files; \"node remove --fewer-copies\" gives up those that only node %s has", n.ID, g.Node)
 		}
 	}
 	switch {
@@ -198,12 +203,12 @@ func (g granting) balanced(unsteady []Shard) (Progress, error) {
 		return waiting("shard %d is split or merged", Reshaping(g.a.Table).Parents[0])
 	case g.a.moving > 0:
 		return g.moves(unsteady)
-	case !g.a.calm():
-		return waiting("waiting until all nodes are up and have their files")
+	case g.a.unwell() != "":
+		return waiting("waiting until node %s is up and has its files", g.a.unwell())
 	case len(unsteady) > 0:
 		return waiting("shard %d waits for its replicas", unsteady[0].ID)
 	case len(Arrange(g.a.World))+len(Plan(g.a.World)) > 0:
-		return waiting("replicas and leaders are spread")
+		return waiting("spreading replicas and leaders")
 	}
 	return Progress{Done: true}, nil
 }

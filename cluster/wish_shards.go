@@ -33,20 +33,20 @@ func (g granting) ofShards() (Progress, error) {
 
 // succeeded looks for the heirs of shards that are not there any more.
 func (g granting) succeeded() (Progress, error) {
-	found := false
+	var heirs []wire.ShardID
 	for s := range g.a.shards() {
 		if s.Origin == nil || len(s.Origin.Parents) != len(g.Shards) ||
 			slices.ContainsFunc(g.Shards, func(l Life) bool { return !slices.Contains(s.Origin.Parents, l) }) {
 			continue
 		}
-		if found = true; g.a.Shards[s.ID].Leader == "" {
+		if heirs = append(heirs, s.ID); g.a.Shards[s.ID].Leader == "" {
 			return waiting("shard %d elects its leader", s.ID)
 		}
 	}
-	if !found || g.Do == Move {
+	if len(heirs) == 0 || g.Do == Move {
 		return Progress{}, errors.New("the shards have changed meanwhile: \"quorate shard list\" shows them")
 	}
-	return Progress{Done: true}, nil
+	return Progress{Done: true, Heirs: heirs}, nil
 }
 
 // reshape brings the parents onto the same nodes, and has them sealed.

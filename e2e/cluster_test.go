@@ -112,31 +112,36 @@ func sendMany(t *testing.T, c *Cluster, servers []string, conv string, count int
 // and that all replicas agree.
 func checkAll(t *testing.T, c *Cluster, conv string, acked map[uint64]Message) {
 	t.Helper()
-	for i := range c.Nodes {
-		all, err := Messages(c.Run([]string{c.HTTP(i)}, "message", "list", "--as", "jerry", conv, "--limit", "0", "--json"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if len(all) < len(acked) {
-			t.Errorf("%s has %d messages, %d were acknowledged", c.Nodes[i].Name, len(all), len(acked))
-		}
-		texts := map[string]bool{}
-		for j, m := range all {
-			if m.Seq != uint64(j+1) {
-				t.Fatalf("%s has sequence %d in place %d", c.Nodes[i].Name, m.Seq, j+1)
-			}
-			if texts[m.Text] {
-				t.Errorf("%q is there twice", m.Text)
-			}
-			texts[m.Text] = true
-			if a, ok := acked[m.Seq]; ok && (a.ID != m.ID || a.Text != m.Text) {
-				t.Errorf("sequence %d is %s %q, acknowledged was %s %q", m.Seq, m.ID, m.Text, a.ID, a.Text)
-			}
-		}
+	for _, n := range c.Nodes {
+		checkAt(t, c, n, conv, acked)
 	}
 	agree(t, c)
 	if out, err := c.Try(nil, "cluster", "scrub"); err != nil {
 		t.Errorf("scrub: %v\n%s", err, out)
+	}
+}
+
+func checkAt(t *testing.T, c *Cluster, n Process, conv string, acked map[uint64]Message) {
+	t.Helper()
+	all, err := Messages(c.Run([]string{n.HTTP}, "message", "list", "--as", "jerry", conv, "--limit", "0", "--json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(all) < len(acked) {
+		t.Errorf("%s has %d messages, %d were acknowledged", n.Name, len(all), len(acked))
+	}
+	texts := map[string]bool{}
+	for j, m := range all {
+		if m.Seq != uint64(j+1) {
+			t.Fatalf("%s has sequence %d in place %d", n.Name, m.Seq, j+1)
+		}
+		if texts[m.Text] {
+			t.Errorf("%q is there twice", m.Text)
+		}
+		texts[m.Text] = true
+		if a, ok := acked[m.Seq]; ok && (a.ID != m.ID || a.Text != m.Text) {
+			t.Errorf("sequence %d is %s %q, acknowledged was %s %q", m.Seq, m.ID, m.Text, a.ID, a.Text)
+		}
 	}
 }
 

@@ -117,10 +117,9 @@ func (s *steady) quiet() {
 // check ends the load, and reads all of it at one node.
 func (s *steady) check(at Process) {
 	s.stop()
-	one := *s.c
-	one.Nodes = []Process{at}
+
 	for id, acked := range s.acked {
-		checkAll(s.c.t, &one, id, acked)
+		checkAt(s.c.t, s.c, at, id, acked)
 	}
 }
 
@@ -148,6 +147,7 @@ func TestLifeGrowsAndShrinks(t *testing.T) {
 	backups := t.TempDir()
 	c.Run(nil, "backup", "create", backups)
 	load.check(c.Nodes[2])
+	c.Run(nil, "cluster", "scrub")
 	c.Run(nil, "backup", "create", backups)
 	c.Run(nil, "backup", "verify", backups)
 	c.Stop()
@@ -184,7 +184,7 @@ func TestReplaceAndRefuse(t *testing.T) {
 
 	stranger := must[node.Token](t)(node.ParseToken(c.Run(nil, "cluster", "token")))
 	stranger.Authority[0]++
-	for token, want := range map[string]string{used: "has used this token", stranger.Text(): "authority"} {
+	for token, want := range map[string]string{used: "has used this token", stranger.Text(): "another cluster"} {
 		_, err := c.Try(nil, "serve", "--join", token, "--dir", filepath.Join(t.TempDir(), "node"), "--port", fmt.Sprint(room(t, 28800)))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
@@ -212,7 +212,7 @@ func TestFlippedByteInAStore(t *testing.T) {
 	c := Start(t, 28900)
 	load := c.steady()
 	defer load.stop()
-	for _, pattern := range []string{"state/*.sst", "log/MANIFEST-*"} {
+	for _, pattern := range []string{"state/*.sst", "meta/raft.db"} {
 		_ = syscall.Kill(c.Nodes[2].PID, syscall.SIGTERM)
 		c.awaitEnd(2)
 		file := slices.Max(must[[]string](t)(filepath.Glob(filepath.Join(c.Nodes[2].Dir, "data", pattern))))
@@ -256,4 +256,18 @@ func TestRollingUpgrade(t *testing.T) {
 	c.Run(nil, "shard", "merge", "1", "2")
 	load.check(c.Nodes[0])
 	agree(t, c)
+}
+
+// TestWholeDirectoryIsLost, with configuration and certificates: one command brings the node back, at another address.
+func TestWholeDirectoryIsLost(t *testing.T) {
+	c := Start(t, 29200)
+	load := c.steady()
+	defer load.stop()
+	c.Kill(2)
+	port := fmt.Sprint(room(t, 29240))
+	c.serve(2, "--disk-lost", "--join", c.Run(nil, "cluster", "token"), "--name", "n3", "--dir", c.Nodes[2].Dir+"-new", "--port", port)
+	c.Nodes[2].HTTP = "http://127.0.0.1:" + port
+	c.await("it is back", c.healthy)
+	c.Kill(1)
+	load.check(c.Nodes[2])
 }

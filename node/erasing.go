@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -33,7 +34,7 @@ type erasing struct{ *Node }
 type Erased struct {
 	state.Erasure
 	Rows    int           `json:"rows"`    // that were deleted or changed
-	Checked int           `json:"checked"` // rows that were read at the end, none of which was concerned
+	Checked int           `json:"checked"` // rows of the app that were read at the end, none of which was concerned
 	Purged  []wire.NodeID `json:"purged"`  // nodes that have written their stores anew since
 }
 
@@ -127,10 +128,12 @@ func (n erasing) sweep(ctx context.Context, s sweep) (_ sweep, err error) {
 	}
 	start, end := kernel.Bounds(h.slots)
 	view.Scan(start, end, func(key, value []byte) bool {
-		s.Read++
+		if o, _ := state.OwnerOf(key); o.App == s.App {
+			s.Read++
+		}
 		if at, ok := objectOf(&s.Erasure, key, value); ok {
 			s.Found++
-			view.Fail(n.host().Objects().Delete(ctx, at, data.Asker{Node: true}, nil))
+			view.Fail(eraseObject(ctx, n.host().Objects(), at, s.User))
 		} else if s.Concerns(key, value) {
 			c.Rows = append(c.Rows, state.Row{Key: bytes.Clone(key)})
 		}
@@ -141,6 +144,25 @@ func (n erasing) sweep(ctx context.Context, s sweep) (_ sweep, err error) {
 	})
 	flush()
 	return s, cmp.Or(view.Close(), ctx.Err())
+}
+
+// eraseObject deletes an object, but for a device that has other channels than the user's.
+func eraseObject(ctx context.Context, objects data.Store, at data.Place, user wire.UserID) error {
+	by := data.Asker{Node: true}
+	if at.Class != classes.InstallationClass {
+		return objects.Delete(ctx, at, by, nil)
+	}
+	device, err := objects.Get(ctx, at, by)
+	if err != nil {
+		return err
+	}
+	own, _ := json.Marshal([]wire.UserID{user}) // never fails
+	var channels []wire.UserID
+	if _ = json.Unmarshal(device.Columns["channels"], &channels); len(channels) < 2 {
+		return objects.Delete(ctx, at, by, nil)
+	}
+	_, err = objects.Save(ctx, &data.Save{Place: at, By: by, Mode: data.Update, Changes: []data.Change{{Path: "channels", Op: jsonop.Remove, Value: own}}})
+	return err
 }
 
 // Concerns tells whether an erasure would delete or change a row.

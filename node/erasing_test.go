@@ -12,6 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 )
@@ -50,6 +52,13 @@ func TestErasureLeavesNothing(t *testing.T) {
 		c.say("mallory", "SECRET", "tea")
 		c.say("tom", "stays", "tea")
 		c.say("tom", "RECIPE", "cake")
+		c.do("", &state.BanUser{User: "mallory"})
+		device := func(id string) data.Place { return data.Place{App: testApp, Class: classes.InstallationClass, ID: id} }
+		for id, channels := range map[string]string{"phone": `["mallory"]`, "tablet": `["mallory","tom"]`} {
+			if _, err := c.nodes[0].objects().Save(t.Context(), &data.Save{Place: device(id), By: data.Asker{Node: true}, Mode: data.Create, Changes: []data.Change{set("channels", channels)}}); err != nil {
+				t.Fatal(err)
+			}
+		}
 		for text, e := range map[string]state.Erasure{"SECRET": {User: "mallory"}, "RECIPE": {Conversation: "cake"}} {
 			before := c.traces(text)
 			var proof Erased
@@ -64,6 +73,15 @@ func TestErasureLeavesNothing(t *testing.T) {
 		}
 		c.crashAll()
 		c.startAll()
+		if q, err := c.tryDial("mallory", c.nodes[0], nil); err == nil {
+			c.shut(q)
+			t.Error("the ban is lifted")
+		}
+		for id, stays := range map[string]bool{"phone": false, "tablet": true} {
+			if _, err := c.nodes[0].objects().Get(t.Context(), device(id), data.Asker{Node: true}); (err == nil) != stays {
+				t.Errorf("the %s: %v", id, err)
+			}
+		}
 		expect(t, "what is left", c.texts("tea")+", "+c.texts("cake"), "2:stays, refused")
 	})
 }

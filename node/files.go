@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/route"
@@ -61,7 +62,8 @@ func (n fileNodes) Of(at files.Place) []wire.NodeID {
 func (n fileNodes) Others(at files.Place) (others []wire.NodeID) {
 	voters := n.Of(at)
 	for _, p := range n.mux.Peers() {
-		if p.Connected && !slices.Contains(voters, p.Node) {
+		// A node that drains may have the only copy: while it is away, nothing counts as lost.
+		if o, _ := n.table().Node(p.Node); (p.Connected || o.State == cluster.NodeDraining) && !slices.Contains(voters, p.Node) {
 			others = append(others, p.Node)
 		}
 	}

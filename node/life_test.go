@@ -294,3 +294,15 @@ func TestDoctor(t *testing.T) {
 		}
 	})
 }
+
+// TestMetaGroupKeepsThreeVotes while the node that is to get one is down.
+func TestMetaGroupKeepsThreeVotes(t *testing.T) {
+	bubbleOf(t, 4, func(t *testing.T, c *testCluster) {
+		c.crash(c.nodes[3])
+		c.operate(http.MethodPost, "/v1/cluster/work", cluster.Wish{Do: cluster.Drain, Node: "n3"}, nil)
+		time.Sleep(20 * time.Second) // of the bubble's clock
+		if members, err := c.nodes[0].node.meta.Members(); votes(members) != 3 {
+			t.Errorf("%+v, %v", members, err)
+		}
+	})
+}

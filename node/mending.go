@@ -100,7 +100,9 @@ func (n mending) mend(ctx context.Context, g ledGroup, ready func(raftnet.Server
 		change := raftnet.Toward(members, want, ready)
 		switch {
 		case change.Do == raftnet.Nothing:
-			return len(members) == len(want) && len(raftnet.Surplus(want, members))+len(raftnet.Surplus(members, want)) == 0
+			return sameMembers(members, want)
+		case g.hosted == nil && change.Do == raftnet.Demote && votes(members) <= min(votes(want), cluster.DefaultReplicas):
+			return false // the new voter comes first, as the planner has it for shards: two would not survive a lost disk
 		case fresh:
 			err = n.make(ctx, g, change)
 		default:
@@ -111,6 +113,12 @@ func (n mending) mend(ctx context.Context, g ledGroup, ready func(raftnet.Server
 			return false
 		}
 	}
+}
+
+func votes(members []raftnet.Member) int { return len(raftnet.Surplus(members, nil)) }
+
+func sameMembers(a, b []raftnet.Member) bool {
+	return len(a) == len(b) && len(raftnet.Surplus(a, b))+len(raftnet.Surplus(b, a)) == 0
 }
 
 var errOwnVote = errors.New("the next leader takes this node's vote")

@@ -74,6 +74,7 @@ func TestRestoreInAnotherCluster(t *testing.T) {
 		}
 		c.teaAndCake()
 		c.say("tom", "a", "tea", "cake")
+		c.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: "mallory"}, nil)
 		first := save()
 		c.say("tom", "b", "tea", "cake")
 		between := time.Now().Add(-time.Second / 2)

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -21,7 +22,8 @@ type JoinRequest struct {
 	Secret []byte        `json:"secret"` // of its token
 	Node   BootstrapNode `json:"node"`   // without an id it is given one
 	Store  string        `json:"store"`
-	Level  uint32        `json:"level"` // cluster.FormatLevel of its program
+	Level  uint32        `json:"level"`          // cluster.FormatLevel of its program
+	Lost   bool          `json:"lost,omitempty"` // see [cluster.Join]
 }
 
 // Welcome is the answer.
@@ -72,6 +74,9 @@ func (n welcoming) answer(ctx context.Context, question []byte) (w Welcome, err 
 
 // invite makes a token.
 func (n welcoming) invite(ctx context.Context, life time.Duration) (Token, error) {
+	if err := n.meta.Refresh(ctx); err != nil { // which waits for a leader that lives
+		return Token{}, err
+	}
 	t := newToken()
 	own, _ := n.table().Node(n.cfg.Node)
 	for _, o := range append([]cluster.Node{own}, n.present()...) {
@@ -85,7 +90,7 @@ func (n welcoming) invite(ctx context.Context, life time.Duration) (Token, error
 
 // admit uses a token up, and returns the new node's configuration but for its paths and where it listens.
 func (n welcoming) admit(ctx context.Context, r *JoinRequest) (Config, error) {
-	c := cluster.Join{Hash: ticketOf(r.Secret), Now: n.env.Wall.Millis(), Node: r.Node.node(), Store: r.Store}
+	c := cluster.Join{Hash: ticketOf(r.Secret), Now: n.env.Wall.Millis(), Node: r.Node.node(), Store: r.Store, Lost: r.Lost}
 	c.Node.FormatMin, c.Node.FormatMax = 1, r.Level
 	if err := n.meta.Refresh(ctx); err != nil {
 		return Config{}, err
@@ -102,7 +107,13 @@ func (n welcoming) admit(ctx context.Context, r *JoinRequest) (Config, error) {
 	cfg := n.cfg
 	cfg.Node, cfg.Dir, cfg.Web, cfg.Start, cfg.Bootstrap = ticket.Node, "", "", Start{}, Bootstrap{}
 	cfg.Backup, cfg.Listen, cfg.TLS = Backup{}, Listen{PerAddress: n.cfg.Listen.PerAddress}, TLS{PlainClients: n.cfg.TLS.PlainClients}
+	if n.table().Setting(settingOperator) == "" { // then the configuration says which app that is
+		cfg.Bootstrap.Apps = n.cfg.Bootstrap.Apps
+	}
 	for _, o := range n.present() {
+		if o.ID == cfg.Node {
+			o.Addresses, o.Zone = c.Node.Addresses, cmp.Or(c.Node.Zone, o.Zone)
+		}
 		a := o.Addresses
 		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, BootstrapNode{ID: o.ID, Peer: a.Peer, Gossip: a.Gossip, HTTP: a.HTTP, QUIC: a.QUIC, Zone: o.Zone})
 	}

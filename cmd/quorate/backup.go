@@ -180,6 +180,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	e.say("The apps have their old ids and keys. To use one here, put these into QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY.")
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
 }
 

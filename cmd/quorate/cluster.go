@@ -66,6 +66,7 @@ func (c *clusterStatusCmd) Run(ctx context.Context, e *env) error {
 
 func (a *asking) status(ctx context.Context, e *env) (s node.Status, err error) {
 	err = a.operate(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status"}, &s)
+	a.follow(&s)
 	return s, err
 }
 

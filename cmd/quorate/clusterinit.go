@@ -55,7 +55,7 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	server := node.BaseURL(map[bool]string{true: "http", false: "https"}[c.PlainClients], c.reached().HTTP)
-	p := profile{Servers: []string{server}, App: string(app.ID), Key: first.Key, MasterKey: first.MasterKey, CA: string(ca.Pair().CertPEM())}
+	p := profile{Servers: []string{server}, Follows: true, App: string(app.ID), Key: first.Key, MasterKey: first.MasterKey, CA: string(ca.Pair().CertPEM())}
 	path := filepath.Join(c.Dir, "profile.json")
 	if err := p.storeIn(path); err != nil {
 		return err

@@ -36,7 +36,7 @@ type devCmd struct {
 func (devCmd) Help() string {
 	return `Each node is a process of its own, with its data in DIR/n1, DIR/n2, …; Ctrl-C stops all of them. An app with keys is made for you, and the profile is written, so that the other commands find the cluster that was started last. A profile that you have made with "quorate profile save" stays: then name DIR/profile.json in QUORATE_PROFILE, as you do to have several clusters.
 
-A node that dies is not started again by itself. "quorate serve --config DIR/n2/quorate.toml" does that.`
+A node that dies is not started again by itself. "quorate serve --config DIR/n2/quorate.toml" does that. Nodes that have joined with a token are yours to start.`
 }
 
 // devReadyTimeout bounds how long the nodes may take to serve.
@@ -282,9 +282,15 @@ func (d *devCluster) announce(profile string) error {
 	app := d.layout.App
 	ready := devReady{App: app}
 	for _, n := range d.nodes {
+		if n.removed() {
+			continue
+		}
 		ready.Nodes = append(ready.Nodes, devReadyNode{
 			Name: n.place.name, PID: n.cmd.Process.Pid, HTTP: "http://" + n.place.client, QUIC: n.place.client, Dir: n.place.dir,
 		})
+	}
+	if len(ready.Nodes) == 0 {
+		return errors.New(`all nodes that dev has made were removed: start the others with "quorate serve"`)
 	}
 	if d.cmd.JSON {
 		return d.e.printJSON(ready)

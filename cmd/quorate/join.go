@@ -48,7 +48,10 @@ func (c *serveCmd) join(ctx context.Context, e *env) error {
 		return fmt.Errorf("read the cluster's authority: %w", err)
 	}
 	w.Config.Dir = c.Dir
-	if err := node.NameStore(w.Config, string(store)); err != nil {
+	if !c.DiskLost { // else the node names it, once it knows that no other process is this node
+		err = node.NameStore(w.Config, string(store))
+	}
+	if err != nil {
 		return err
 	}
 	if err := c.settle(c.Dir, w.Config, authority); err != nil {
@@ -90,5 +93,5 @@ func (c *serveCmd) request(token *node.Token, store, local string) ([]byte, erro
 	if c.loopback() && !net.ParseIP(local).IsLoopback() {
 		return nil, misused("the cluster's nodes would not reach this one on loopback: add --host %s", local)
 	}
-	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.reached(), Store: store, Level: cluster.FormatLevel})
+	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.reached(), Store: store, Level: cluster.FormatLevel, Lost: c.DiskLost})
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -27,6 +28,8 @@ type profile struct {
 	Key       string   `json:"key"`
 	MasterKey string   `json:"master_key"`
 	CA        string   `json:"ca,omitempty"` // PEM
+	// Follows says that Servers are the cluster's nodes, and change with them.
+	Follows bool `json:"follows,omitempty"`
 }
 
 // profilePath is where the profile is kept.
@@ -130,7 +133,7 @@ func (c connection) profile() (profile, error) {
 		if p.isDev() && !shareHost(given, p.Servers) {
 			p.CA = "" // that of "quorate dev" is for its own cluster
 		}
-		p.Servers = given
+		p.Servers, p.Follows = given, false
 	}
 	// A file of variables that was saved on Windows leaves "\r" behind the values.
 	if app := strings.TrimSpace(c.App); app != "" {
@@ -164,6 +167,25 @@ func (c connection) profile() (profile, error) {
 		}
 	}
 	return p, nil
+}
+
+// follow has a profile that "cluster init" has made name the nodes of a status.
+func (c connection) follow(s *node.Status) {
+	p, err := loadProfile()
+	if err != nil || !p.Follows || len(c.Server) > 0 {
+		return
+	}
+	var servers []string
+	for i := range s.Nodes {
+		if url := s.Nodes[i].URL; url != "" {
+			servers = append(servers, url)
+		}
+	}
+	// The one that has answered stays: the others' names may mean nothing here.
+	if shareHost(servers, p.Servers) && !slices.Equal(servers, p.Servers) {
+		p.Servers = servers
+		_, _ = p.store() // one that cannot be written stays as it is
+	}
 }
 
 // shareHost tells whether two lists of servers have one in common.

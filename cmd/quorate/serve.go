@@ -91,6 +91,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 // and needs no supervisor for that.
 func again(e *env, cause error) {
 	if exe, err := os.Executable(); err == nil && errors.Is(cause, node.ErrDamaged) {
+		e.say("quorate: it starts again")
 		e.say("quorate: start this node again: %v", syscall.Exec(exe, os.Args, os.Environ()))
 	}
 }
@@ -110,6 +111,8 @@ func (c *serveCmd) config(ctx context.Context, e *env) (node.Config, error) {
 		if c.whereabouts != (whereabouts{}) && c.Join == "" {
 			e.say("--name, --host, --port and --zone are for joining: what counts now is in %s", path)
 		}
+	case c.Join == "" && c.DiskLost:
+		return node.Config{}, misused(`the certificates were in %s too: add --join TOKEN, from "quorate cluster token", and the node's --name and --host`, c.Dir)
 	case c.Join == "":
 		return node.Config{}, misused(`%s has no node: mount its disk, name another with --dir or --config, or make one with "quorate cluster init" or "quorate serve --join TOKEN"`, c.Dir)
 	default:

@@ -28,6 +28,7 @@ const (
 // has answered for as long as --timeout says.
 func (c *wishing) grant(ctx context.Context, e *env, wish cluster.Wish, done string) error {
 	told := progressTeller{began: time.Now()}
+	_, _ = c.status(ctx, e) // so that the profile knows other nodes than one that is about to go
 	for answered := time.Now(); ctx.Err() == nil; _ = clock.Sleep(ctx, wishEvery) {
 		var p cluster.Progress
 		err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/work", body: wish}, &p)
@@ -37,8 +38,11 @@ func (c *wishing) grant(ctx context.Context, e *env, wish cluster.Wish, done str
 		case err != nil:
 			told.tell(e, cluster.Progress{Doing: "no node can answer now: " + plain(err)})
 		case p.Done && c.JSON:
-			return e.printJSON(map[string]any{"do": wish.Do, "done": true, "seconds": time.Since(told.began).Round(time.Millisecond).Seconds()})
+			return e.printJSON(map[string]any{"do": wish.Do, "done": true, "cancel": wish.Cancel, "shards": p.Heirs, "seconds": time.Since(told.began).Round(time.Millisecond).Seconds()})
 		case p.Done:
+			if len(p.Heirs) > 0 {
+				done += fmt.Sprint(" into ", p.Heirs)
+			}
 			e.say("%s", done)
 			return nil
 		default:

@@ -78,13 +78,24 @@ func (m *moment) replay(ctx context.Context, s *Shard) error {
 	}
 	over := false
 	err = m.rowsIn(ctx, s.Entries, func(key, entry []byte) error {
-		stamp, _, err := kernel.DecodeEntry(entry)
-		if over = over || stamp > m.until.UnixMilli(); err == nil && !over {
+		stamp, commands, err := kernel.DecodeEntry(entry)
+		// Each shard stops by its own clock, so a row that one has delivered may not have arrived at the other.
+		if stamp > m.until.Add(-time.Minute).UnixMilli() {
+			commands = slices.DeleteFunc(commands, endsDelivery)
+			entry = kernel.AppendEntry(nil, stamp, commands)
+		}
+		if over = over || stamp > m.until.UnixMilli(); err == nil && !over && len(commands) > 0 {
 			_, err = shard.Apply([]kernel.LogEntry{{Index: bin.NewReader(key).Uint64(), Data: entry}})
 		}
 		return err
 	})
 	return errors.Join(err, shard.Settle())
+}
+
+func endsDelivery(command []byte) bool {
+	_, c, _ := state.DecodeCommand(command) // apply tells
+	_, ends := c.(*kernel.AckOutbox)
+	return ends
 }
 
 func (m *moment) rows(f func(key, value []byte) error) error {

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"math"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -66,14 +68,24 @@ func eraseOf(c roster, key []byte) {
 	}
 }
 
-// eraseUser deletes all of a user's own rows at once: they refer to each other.
+// eraseUser deletes all of a user's own rows at once: they refer to each other. The numbers of the head stay under
+// a hash of the id: else old tokens would be good again, a ban lifted, and offsets used twice.
 func eraseUser(t *txn, s kernel.Scope) {
+	head := loadUserHead(t, s)
+	head.Floor, head.Blocks = head.Last, 0
+	t.Put(erasedHeadKey(s), head.encode(nil))
 	for table := tableUser; table < tableUser+0x10; table++ {
 		lo := s.Key(nil, table)
 		for _, key := range keysOf(t, lo, kernel.PrefixEnd(lo), math.MaxInt) {
 			t.Discard(key)
 		}
 	}
+}
+
+func erasedHeadKey(s kernel.Scope) []byte {
+	sum := sha256.Sum256([]byte(s.Root))
+	s.Root = string(Erased) + hex.EncodeToString(sum[:16])
+	return s.Key(nil, tableUser)
 }
 
 // eraseIn deletes a row that is the user's, and keeps the counts of its conversation right.

@@ -2,6 +2,7 @@ package state
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -99,6 +100,9 @@ func checkRows(t *txn, h *kernel.Header, rows []Row) kernel.Result {
 	for _, r := range rows {
 		o, ok := OwnerOf(r.Key)
 		slot, root := kernel.KeySlot(r.Key), string(o.Conversation)+string(o.User)
+		if strings.HasPrefix(root, string(Erased)) { // in the slot of the id that is gone
+			root = ""
+		}
 		switch {
 		case !t.Owns(slot):
 			return kernel.Refuse(kernel.Moved, "a row's slot is another shard's")

@@ -27,6 +27,9 @@ func (t *txn) user(app wire.AppID, id wire.UserID) *user {
 func loadUserHead(r kernel.Reader, s kernel.Scope) userHead {
 	b := r.Get(s.Key(nil, tableUser))
 	if b == nil {
+		b = r.Get(erasedHeadKey(s))
+	}
+	if b == nil {
 		var h userHead
 		h.skip(beginOf(r, s.Slot))
 		return h
