@@ -131,6 +131,11 @@ func (r *record) nodesIn(states ...NodeState) []Node {
 	return slices.DeleteFunc(slices.Clone(r.Nodes), func(n Node) bool { return !slices.Contains(states, n.State) })
 }
 
+// beside counts the other nodes that have replicas or may get some.
+func (r *record) beside(id wire.NodeID) int {
+	return len(slices.DeleteFunc(r.nodesIn(NodeJoined, NodeLost), func(n Node) bool { return n.ID == id }))
+}
+
 // Announce says where a node is now and what its program reads. Unlike [PutNode] it leaves
 // alone what others have decided about the node.
 type Announce struct {
@@ -153,10 +158,11 @@ func (c Announce) apply(t *Table) Result {
 
 // SetNodeState takes a node from one state to another. Only one without replicas is removed.
 type SetNodeState struct {
-	Node wire.NodeID `json:"node"`
-	From NodeState   `json:"from"`
-	To   NodeState   `json:"to"`
-	Heir wire.NodeID `json:"heir,omitempty"`
+	Node   wire.NodeID `json:"node"`
+	From   NodeState   `json:"from"`
+	To     NodeState   `json:"to"`
+	Heir   wire.NodeID `json:"heir,omitempty"`
+	Others int         `json:"others,omitempty"` // so many nodes must be left for replicas
 }
 
 func (SetNodeState) kind() string { return "set_node_state" }
@@ -168,6 +174,8 @@ func (c SetNodeState) apply(t *Table) Result {
 		return refuse(RefusedNotFound, "there is no node %q", c.Node)
 	case n.State != c.From:
 		return refuse(RefusedConflict, "node %s is %s, not %s", n.ID, n.State, c.From)
+	case t.rec.beside(n.ID) < c.Others:
+		return refuse(RefusedConflict, "another node has begun to drain")
 	case c.To == NodeRemoved && len(t.rec.shardsOf(n.ID)) > 0:
 		return refuse(RefusedConflict, "node %s still has replicas", n.ID)
 	case n.State == NodeJoined && len(t.rec.nodesIn(NodeJoined)) == 1:

@@ -106,7 +106,7 @@ func (g granting) drain() (Progress, error) {
 	if err := g.checkDrain(); err != nil {
 		return Progress{}, err
 	}
-	return proposing(SetNodeState{Node: n.ID, From: n.State, To: NodeDraining, Heir: g.To})
+	return proposing(SetNodeState{Node: n.ID, From: n.State, To: NodeDraining, Heir: g.To, Others: g.needed()})
 }
 
 // checkDrain says why the cluster cannot do without the node.
@@ -117,14 +117,20 @@ func (g granting) checkDrain() error {
 	if g.To != "" && !g.a.takes(g.To) {
 		return g.unfit()
 	}
-	others := slices.DeleteFunc(g.a.Table.rec.nodesIn(NodeJoined), func(n Node) bool { return n.ID == g.Node })
-	for _, s := range g.a.Table.rec.shardsOf(g.Node) {
-		if len(others) < len(s.Placement.goal()) && !g.Fewer && g.To == "" {
-			return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: let another node join first, or say --fewer-copies",
-				g.Node, len(others), len(s.Placement.goal()))
-		}
+	if others := g.a.Table.rec.beside(g.Node); others < g.needed() {
+		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: let another node join first, or say --fewer-copies", g.Node, others, g.needed())
 	}
 	return nil
+}
+
+// needed is how many nodes have to stay. It goes by all shards: those of a node that drains already count on this one.
+func (g granting) needed() (copies int) {
+	for s := range g.a.shards() {
+		if !g.Fewer {
+			copies = max(copies, len(s.Placement.goal()))
+		}
+	}
+	return copies
 }
 
 func (g granting) unfit() error {

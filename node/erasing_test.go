@@ -24,7 +24,7 @@ func (c *testCluster) traces(text string) (found []string) {
 		disk := backup.Directory{FS: n.fs.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: 100, RNG: rand.New(rand.NewPCG(1, 1))})}
 		names, _ := disk.List(c.t.Context(), "data")
 		for _, name := range names {
-			if data, _ := disk.Get(c.t.Context(), name); bytes.Contains(data, []byte(text)) {
+			if file, _ := disk.Get(c.t.Context(), name); bytes.Contains(file, []byte(text)) {
 				found = append(found, string(n.id)+"/"+name)
 			}
 		}

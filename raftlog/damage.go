@@ -78,7 +78,7 @@ func damageIn(info pebble.DataCorruptionInfo) *DamageError {
 
 // Check reads every table of both stores from its file, past the cache, and returns a [*DamageError] for the
 // first one that is damaged. Pace is told the size of each, and may wait or end it.
-func (s *Stores) Check(ctx context.Context, pace func(bytes uint64) error) error {
+func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error {
 	for i, db := range []*pebble.DB{s.log, s.state} {
 		levels, err := db.SSTables()
 		if err != nil {

@@ -15,7 +15,7 @@ func TestFlippedByteIsNoTornWrite(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	s, err := Open("data", fs, Options{})
 	for i := 0; i < 300 && err == nil; i++ {
-		if err = s.log.Set(fmt.Appendf(nil, "\xffkey %d.", i), make([]byte, 900), pebble.Sync); i < 3 {
+		if err = s.log.Set(fmt.Appendf(nil, "\xffkey %d.", i), make([]byte, 300), pebble.Sync); i < 3 {
 			err = s.log.Flush()
 		}
 	}
@@ -23,7 +23,7 @@ func TestFlippedByteIsNoTornWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = s.Close() }()
-	for text, file := range map[string]int{"leveldb.BytewiseComparator": 0, "key 5.": 2, "key 150.": 2, "key 296.": 2} {
+	for text, file := range map[string]int{"key 1.": 0, "key 5.": 2, "key 150.": 2, "key 296.": 2} {
 		disk := fs.CrashClone(vfs.CrashCloneCfg{})
 		path := Ends(disk, "data")[file]
 		data, err := disk.UnsafeGetFileDataBuffer(path)

@@ -177,8 +177,8 @@ func (c connection) follow(s *node.Status) {
 	}
 	var servers []string
 	for i := range s.Nodes {
-		if url := s.Nodes[i].URL; url != "" {
-			servers = append(servers, url)
+		if at := s.Nodes[i].URL; at != "" {
+			servers = append(servers, at)
 		}
 	}
 	// The one that has answered stays: the others' names may mean nothing here.

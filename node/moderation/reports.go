@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// ReportClass is the class of objects that reports are.
 const ReportClass = "_Report"
 
 // MaxReasonBytes bounds what somebody says of a report.
@@ -75,6 +76,7 @@ type Reports struct {
 }
 
 const (
+	// ColumnReport has the report itself.
 	ColumnReport   = "report"
 	columnDecision = "decision"
 	columnOpen     = "open"
