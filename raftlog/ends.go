@@ -24,6 +24,7 @@ const (
 	chunkBlock            = 32 << 10
 	manifestHead, walHead = 7, 19
 	firstChunk            = 2 // types up to this one begin a record of a manifest
+	syncChunk             = 9 // those from here on have an offset: all but the ones in the first log of a store
 )
 
 // Ends returns the files of both stores that are appended to.
@@ -97,7 +98,7 @@ func (r *chunkReader) damaged(f io.Reader) bool {
 
 func (r *chunkReader) good(chunk []byte) bool {
 	sum := bits.RotateLeft32(crc32.Checksum(chunk[6:], crc32.MakeTable(crc32.Castagnoli)), -15) + 0xa282ead8
-	return sum == binary.LittleEndian.Uint32(chunk) && (r.log == 0 || r.log == binary.LittleEndian.Uint32(chunk[7:]))
+	return sum == binary.LittleEndian.Uint32(chunk) && (r.log == 0 || chunk[6] >= syncChunk && r.log == binary.LittleEndian.Uint32(chunk[7:]))
 }
 
 // proves tells whether a good chunk was written after the bad one was synced. Each record of a manifest is synced before the

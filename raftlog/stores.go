@@ -139,7 +139,8 @@ func (s *Stores) checkFormat(stateDir string) error {
 	if names, err := s.fs.List(stateDir); err == nil && len(names) > 0 || s.opts.ReadOnly {
 		return ErrLogMissing
 	}
-	return s.log.Set(formatKey(), []byte{formatVersion}, pebble.Sync)
+	// The flush ends the first write-ahead log, whose older form cannot show damage.
+	return errors.Join(s.log.Set(formatKey(), []byte{formatVersion}, pebble.Sync), s.log.Flush())
 }
 
 // clearStage makes the stage directory and deletes what an earlier process has

@@ -26,6 +26,9 @@ type plan struct {
 	restored      bool // a backup of another cluster is restored
 }
 
+// Seeds above operatorSeeds all have an operator, and fewer clients, which cost most of a run.
+const operatorSeeds = 1_000_000
+
 // drawPlan draws the plan of a seed.
 func drawPlan(seed uint64) plan {
 	d := newDice(seed, 1)
@@ -66,10 +69,14 @@ func drawPlan(seed uint64) plan {
 	if d.chance(40) { // the same
 		p.kinds = append(p.kinds, oldCopy)
 	}
-	p.outside = d.chance(50)                   // the same
-	if p.operated = d.chance(70); p.operated { // the same
+	p.outside = d.chance(50)                                           // the same
+	if p.operated = d.chance(70) || seed > operatorSeeds; p.operated { // the same
 		p.nodes = max(p.nodes, pick(d, 3, 4, 4, 5))
 	}
 	p.restored = d.chance(30) // the same
+	if seed > operatorSeeds {
+		p.shards = min(p.shards, 3)
+		p.load.Users, p.load.Pause, p.load.Keeping, p.load.Filing = 4, 500*time.Millisecond, 2*time.Second, 4*time.Second
+	}
 	return p
 }
