@@ -215,11 +215,10 @@ func (a *arrangement) changeVoter(s *Shard, view ShardView) Command {
 	}
 	if len(p.Voters) > len(p.Target) {
 		id := slices.Concat(without(leaving, view.Ready...), leaving)[0]
-		// One that is well stays while another is not.
-		if rest := len(without(view.Ready, id)); rest <= (len(p.Voters)-1)/2 || slices.Contains(view.Ready, id) && rest < len(p.Target) {
-			return nil
+		// Only those count who say that they vote: one that died before it got its vote leaves two.
+		if rest := len(without(view.Ready, id)); rest >= len(p.Target) && rest > (len(p.Voters)-1)/2 {
+			return s.place(func(p *Placement) { p.demote(id) })
 		}
-		return s.place(func(p *Placement) { p.demote(id) })
 	}
 	if coming := those(p.Nonvoters, func(id wire.NodeID) bool { return slices.Contains(view.CaughtUp, id) }); len(coming) > 0 {
 		return s.place(func(p *Placement) { p.promote(coming[0]) })

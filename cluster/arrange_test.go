@@ -199,3 +199,16 @@ func TestWhatMakesAShardSplit(t *testing.T) {
 		}
 	}
 }
+
+// TestNoVoteGoesBeforeTheNewOneIsThere, not even that of a node that is down.
+func TestNoVoteGoesBeforeTheNewOneIsThere(t *testing.T) {
+	m := newModel(t, 4, 1)
+	m.grant(Wish{Do: Drain, Node: "n1"}, 3) // the table has promoted n4, and raft has not
+	m.down = map[wire.NodeID]time.Duration{"n1": time.Second, "n4": time.Second}
+	w := m.world()
+	p := w.Table.Shards()[0].Placement
+	w.Shards[1] = ShardView{Leader: "n2", Ready: []wire.NodeID{"n2", "n3"}, Follows: p.Version}
+	if got := Arrange(w); len(p.Voters) != 4 || len(got) > 0 {
+		t.Errorf("after %+v comes %+v", p, got)
+	}
+}
