@@ -67,6 +67,9 @@ func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 // AppendEntries sends an append, and waits while too many are under way. It
 // may shorten it: what is left in args is what was sent.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+	if p.t.demoted.holds(p.to, args) {
+		return nil, errUncommitted
+	}
 	select {
 	case <-p.ended:
 		return nil, errPipeline

@@ -28,6 +28,7 @@ type Transport struct {
 	server  *server
 	pending pending
 	hurry   atomic.Int64 // strong reads that wait
+	demoted demotions
 }
 
 var (
@@ -118,6 +119,9 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 		})
 	}
 	cut(args, t.opts.MaxAppendBytes)
+	if t.demoted.holds(wire.NodeID(target), args) {
+		return errUncommitted
+	}
 	return t.call(&call{
 		to: wire.NodeID(target), answer: kindAppendAnswer, decode: decode,
 		repeat: t.opts.Round / 3, timeout: t.opts.Timeout, term: args.Term,
