@@ -25,6 +25,10 @@ func (c *Certificates) openAuthority() error {
 		return nil
 	}
 	pair, err := transport.LoadKeyPair(c.cfg.TLS.Authority)
+	if errors.Is(err, fs.ErrNotExist) { // its certificates are all that it needs to serve
+		c.logger.Warn("tls.authority is missing: this node renews no certificate, and lets nobody join", "file", c.cfg.TLS.Authority)
+		return nil
+	}
 	if err == nil {
 		c.authority, err = transport.OpenCA(pair, c.wall)
 	}
