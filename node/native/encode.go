@@ -138,7 +138,7 @@ var codes = map[kernel.Refusal]wire.Code{
 	kernel.NotFound: wire.CodeNotFound, kernel.NotMember: wire.CodeNotMember, kernel.Forbidden: wire.CodeForbidden,
 	kernel.Exists: wire.CodeExists, kernel.Gone: wire.CodeGone, kernel.Limit: wire.CodeLimit, kernel.TooOld: wire.CodeTooOld,
 	kernel.Conflict: wire.CodeConflict, kernel.Muted: wire.CodeMuted, kernel.Invalid: wire.CodeInvalid,
-	kernel.StartOver: wire.CodeStartOver, kernel.Moved: wire.CodeStaleRoute, kernel.Blocked: wire.CodeForbidden,
+	kernel.StartOver: wire.CodeStartOver, kernel.Moved: wire.CodeStaleRoute, kernel.Sealed: wire.CodeStaleRoute, kernel.Blocked: wire.CodeForbidden,
 	kernel.Backlogged: wire.CodeUnavailable, kernel.SignedOut: wire.CodeUnauthenticated,
 	kernel.NeedOwner: wire.CodeForbidden, kernel.Banned: wire.CodeForbidden, kernel.BannedUser: wire.CodeForbidden,
 	kernel.BlockListFull: wire.CodeLimit, kernel.MuteListFull: wire.CodeLimit, kernel.MutedForNow: wire.CodeMuted,

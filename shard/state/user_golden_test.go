@@ -141,7 +141,7 @@ func TestUserRowsRoundTrip(t *testing.T) {
 func TestUserCommandsRoundTrip(t *testing.T) {
 	seen := map[kernel.Kind]bool{}
 	h := kernel.Header{App: "app", Actor: "ann"}
-	for _, c := range userCommands() {
+	for _, c := range append(userCommands(), conversationCommands()...) {
 		seen[c.Kind()] = true
 		b := kernel.EncodeCommand(nil, h, c)
 		_, got, err := DecodeCommand(b)
