@@ -78,19 +78,21 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	if err != nil {
 		return nil, err
 	}
+	covered, err := checkSnapshots(snaps, filepath.Join(dir, "snapshots"))
+	if err != nil {
+		return nil, err
+	}
 	path := filepath.Join(dir, "raft.db")
-	store, err := raftboltdb.New(raftboltdb.Options{
-		Path: path,
-		BoltOptions: &bbolt.Options{
-			Timeout:        lockTimeout,
-			NoFreelistSync: true,
-			FreelistType:   bbolt.FreelistMapType,
-		},
+	var store *raftboltdb.BoltStore
+	err = reading(path, func() (err error) {
+		// The list of free pages is written: to make it anew, bolt would read the file in a goroutine whose panic nobody catches.
+		store, err = raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: &bbolt.Options{Timeout: lockTimeout, FreelistType: bbolt.FreelistMapType}})
+		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	if err := syncDir(dir); err != nil {
+	if err := errors.Join(reading(path, func() error { return summedLog{store}.check(covered) }), syncDir(dir)); err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
 	b := &Bolt{store: store, snapshots: snaps, dog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
@@ -105,7 +107,7 @@ const lockTimeout = 2 * time.Second
 
 // Stores returns what Open takes.
 func (b *Bolt) Stores() Stores {
-	return Stores{Log: watchedLog{LogStore: b.store, dog: b.dog}, Stable: b.stable, Snapshots: b.snapshots}
+	return Stores{Log: watchedLog{LogStore: summedLog{b.store}, dog: b.dog}, Stable: b.stable, Snapshots: b.snapshots}
 }
 
 // Close closes the file.
