@@ -118,17 +118,18 @@ func (g granting) checkDrain() error {
 		return g.unfit()
 	}
 	if others := g.a.Table.rec.beside(g.Node); others < g.needed() {
-		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: let another node join first, or say --fewer-copies", g.Node, others, g.needed())
+		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: let another node join first, or drain or remove it with --fewer-copies", g.Node, others, g.needed())
 	}
 	return nil
 }
 
 // needed is how many nodes have to stay. It goes by all shards: those of a node that drains already count on this one.
 func (g granting) needed() (copies int) {
+	if g.Fewer {
+		return 0
+	}
 	for s := range g.a.shards() {
-		if !g.Fewer {
-			copies = max(copies, len(s.Placement.goal()))
-		}
+		copies = max(copies, len(s.Placement.goal()))
 	}
 	return copies
 }

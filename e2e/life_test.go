@@ -51,11 +51,12 @@ func (c *Cluster) healthy() bool {
 
 // steady is 200 sends a second over 32 conversations, whatever the answers do.
 type steady struct {
-	c     *Cluster
-	stop  func()
-	mu    sync.Mutex
-	took  []time.Duration
-	acked map[string]map[uint64]Message
+	c           *Cluster
+	stop        func()
+	mu          sync.Mutex
+	took        []time.Duration
+	calm, moves []time.Duration // of the phases that are over
+	acked       map[string]map[uint64]Message
 }
 
 func (c *Cluster) steady() *steady {
@@ -100,13 +101,22 @@ func (s *steady) send(v *client.Conversation, text string, due time.Time) {
 func (s *steady) say(phase string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if slices.Sort(s.took); len(s.took) > 0 {
-		at := func(percent int) time.Duration {
-			return s.took[(len(s.took)-1)*percent/100].Round(100 * time.Microsecond)
-		}
-		s.c.t.Logf("%s: %d sends, p50 %v, p99 %v, longest %v", phase, len(s.took), at(50), at(99), at(100))
+	s.log(phase, s.took)
+	if phase == "quiet" {
+		s.calm = append(s.calm, s.took...)
+	} else {
+		s.moves = append(s.moves, s.took...)
 	}
 	s.took = nil
+}
+
+func (s *steady) log(phase string, took []time.Duration) {
+	if slices.Sort(took); len(took) > 0 {
+		at := func(percent int) time.Duration {
+			return took[(len(took)-1)*percent/100].Round(100 * time.Microsecond)
+		}
+		s.c.t.Logf("%s: %d sends, p50 %v, p99 %v, longest %v", phase, len(took), at(50), at(99), at(100))
+	}
 }
 
 func (s *steady) quiet() {
@@ -144,6 +154,9 @@ func TestLifeGrowsAndShrinks(t *testing.T) {
 	c.Run(nil, "node", "remove", "n5")
 	load.say("shrinking to 3")
 	load.quiet()
+	load.log("all quiet phases", load.calm)
+	load.log("all moves", load.moves)
+
 	backups := t.TempDir()
 	c.Run(nil, "backup", "create", backups)
 	load.check(c.Nodes[2])
@@ -212,7 +225,7 @@ func TestFlippedByteInAStore(t *testing.T) {
 	c := Start(t, 28900)
 	load := c.steady()
 	defer load.stop()
-	for _, pattern := range []string{"state/*.sst", "meta/raft.db"} {
+	for _, pattern := range []string{"state/*.sst", "meta/raft.db", "meta/marks.json"} {
 		_ = syscall.Kill(c.Nodes[2].PID, syscall.SIGTERM)
 		c.awaitEnd(2)
 		file := slices.Max(must[[]string](t)(filepath.Glob(filepath.Join(c.Nodes[2].Dir, "data", pattern))))

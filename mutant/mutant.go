@@ -44,6 +44,14 @@ const (
 	ClaimForEver          Mutant = 34 // an object says that it has a value, though it only claimed it
 	NotedBeforeTold       Mutant = 35 // the place of an outlet moves on before anybody outside was told
 	LonelyFile            Mutant = 36 // a file counts as stored when one node has it
+	AnswerBeforeSync      Mutant = 37 // a follower answers an append before its sync
+	ApplyBeforeSync       Mutant = 38 // a replica applies entries that its own disk lacks
+	CommitBeforeSync      Mutant = 39 // a leader tells of a commit that counts its unsynced entries
+	EagerConfiguration    Mutant = 40 // raft's own entries are not waited for
+	LateRider             Mutant = 41 // what is written during a sync counts as synced
+	LazyTruncation        Mutant = 42 // the end of a log is deleted without a sync
+	OnlyInRing            Mutant = 43 // unsynced entries are not found once they have left the ring
+	OpenGate              Mutant = 44 // heartbeats pass raft's main goroutine after a write has returned
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -89,6 +97,14 @@ var catalog = []struct {
 	{ClaimForEver, "ClaimForEver", "an object says that it has a value it only claimed"},
 	{NotedBeforeTold, "NotedBeforeTold", "an outlet's place moves on before it was told"},
 	{LonelyFile, "LonelyFile", "a file counts as stored when one node has it"},
+	{AnswerBeforeSync, "AnswerBeforeSync", "a follower answers an append before its sync"},
+	{ApplyBeforeSync, "ApplyBeforeSync", "a replica applies entries that its own disk lacks"},
+	{CommitBeforeSync, "CommitBeforeSync", "a leader tells of a commit that counts its unsynced entries"},
+	{EagerConfiguration, "EagerConfiguration", "raft's own entries are not waited for"},
+	{LateRider, "LateRider", "what is written during a sync counts as synced"},
+	{LazyTruncation, "LazyTruncation", "the end of a log is deleted without a sync"},
+	{OnlyInRing, "OnlyInRing", "unsynced entries are not found once they have left the ring"},
+	{OpenGate, "OpenGate", "heartbeats pass raft's main goroutine after a write has returned"},
 }
 
 // All returns every mutant, by number.

@@ -4,12 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/jsonop"
@@ -186,5 +188,18 @@ func TestUploadsEnd(t *testing.T) {
 		if _, err := host.Objects().Get(t.Context(), at("late"), data.Asker{Node: true}); !errors.Is(err, data.ErrNotFound) {
 			t.Errorf("the late one: %v", err)
 		}
+	})
+}
+
+// TestFilesOfARemovedNode: it was the only one when they were stored.
+func TestFilesOfARemovedNode(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		first := c.nodes[0]
+		want := c.storeFiles(first, 20)
+		next := c.newcomer(c.token())
+		slices.Reverse(c.nodes) // the operator speaks to the one that stays
+		c.wish(cluster.Wish{Do: cluster.Remove, Node: first.id, Fewer: true})
+		next.wantFiles(t, want)
+		c.wantRemoved(first)
 	})
 }

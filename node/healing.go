@@ -143,7 +143,7 @@ func (n healing) canSpare(ctx context.Context, id wire.NodeID) error {
 	return nil
 }
 
-// compareMeta finds damage to this node's copy of the meta group, whose log has no checksums: two others
+// compareMeta finds damage to this node's copy of the meta group, beyond what checksums show: two others
 // have another table than it at the same entry, and none has the same.
 func (n healing) compareMeta(nodes []ProcessStatus) error {
 	own, err := n.meta.Status()

@@ -51,6 +51,9 @@ func (n marking) open(context.Context) (err error) {
 	m := &n.early.marks
 	m.calls, m.writing = make(chan wire.NodeID, 64), make(chan struct{}, 1)
 	m.mu.kept, err = identity.ReadMarks(n.env.FS, n.cfg.Dir)
+	if errors.Is(healing(n).note(err), ErrDamaged) {
+		return nil // healing comes next
+	}
 	return err
 }
 

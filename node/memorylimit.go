@@ -23,6 +23,10 @@ const minIndexBytes = 128 << 20
 
 func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
 
+// batchBytes is how many bytes of rows each of a node's replicas gathers for the store. The more, the
+// fewer rows are written twice, and the more lie side by side in the memtable.
+func batchBytes(replicas int) int { return min(max(2<<20/max(replicas, 1), 64<<10), 512<<10) }
+
 func cacheFor(memory uint64) int64 {
 	return int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
 }

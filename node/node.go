@@ -116,7 +116,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 // by the caller.
 func (n *Node) open(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		porch{n}.open, marking{n}.open, company{n}.open, n.openMux, healing{n}.open, healing{n}.compareSums,
+		porch{n}.open, company{n}.open, marking{n}.open, n.openMux, healing{n}.open, healing{n}.compareSums,
 		admission{n}.admit, healing{n}.admitted, n.openStores, n.openMeta, n.awaitCluster, n.openShards, n.openEdge, fileNodes{n}.open, n.openChores, n.awaitLeaders, n.openDoors, watching{n}.open, gossiping{n}.open, welcoming{n}.open,
 	} {
 		if err := step(ctx); err != nil {
@@ -168,11 +168,7 @@ func (n *Node) makeDir() error {
 	if err := n.env.FS.MkdirAll(n.cfg.Dir, 0o700); err != nil {
 		return err
 	}
-	parent, err := n.env.FS.OpenDir(n.env.FS.PathDir(n.cfg.Dir))
-	if err != nil {
-		return err
-	}
-	return errors.Join(parent.Sync(), parent.Close())
+	return raftlog.SyncDir(n.env.FS, n.env.FS.PathDir(n.cfg.Dir))
 }
 
 // stalled hands leaderships away: a store holds back writes for too long.
@@ -184,7 +180,7 @@ func (n *Node) stalled() {
 	n.backend.tasks.Go(func() {
 		ctx, cancel := context.WithTimeout(n.backend.ctx, handOverTimeout)
 		defer cancel()
-		n.shards.handOver(ctx)
+		n.shards.handOver(ctx, n.mux.Peers())
 	})
 }
 
@@ -412,7 +408,7 @@ func (n *Node) openChores(context.Context) error {
 	n.parts.push("leaderships", func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), handOverTimeout)
 		defer cancel()
-		n.shards.handOver(ctx)
+		n.shards.handOver(ctx, n.mux.Peers())
 		_ = n.meta.Resign() // the others elect one if this fails
 		return nil
 	})

@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -34,7 +33,7 @@ type shards struct {
 	net     raftnet.Network
 	full    func() bool
 	limit   *raftnet.Limiter
-	pacer   *shard.Pacer
+	beat    *shard.Beat
 	indexes *columns.Room
 	tries   *people.Counter // of those whose shards this node leads
 	logger  *slog.Logger
@@ -55,15 +54,15 @@ type shards struct {
 	}
 }
 
-// roundsPerProcessor is how many entries a node proposes a second and processor.
+// calmPerProcessor is up to how many commands a second and processor a node gives each its own round.
 // A round takes its leader and two followers together some 0.5 ms of processor
-// time: so at most about a third of it goes into rounds.
-const roundsPerProcessor = 200
+// time: so at most about a third of it goes into such rounds.
+const calmPerProcessor = 200
 
 func newShards(self raftnet.Server, env *Env, stores *raftlog.Stores, net raftnet.Network, full func() bool) *shards {
 	s := &shards{
 		self: self, env: env, stores: stores, net: net, full: full,
-		limit: raftnet.NewLimiter(2), pacer: shard.NewPacer(roundsPerProcessor * cmp.Or(env.Processors, runtime.GOMAXPROCS(0))), logger: env.Logger,
+		limit: raftnet.NewLimiter(2), beat: shard.NewBeat(calmPerProcessor * cmp.Or(env.Processors, runtime.GOMAXPROCS(0))), logger: env.Logger,
 		indexes: columns.NewRoom(indexBytes(env.Memory)), tries: people.NewCounter(env.Wall.Millis),
 	}
 	s.changing, s.leads = make(chan struct{}, 1), make(chan struct{}, 1)
@@ -135,7 +134,7 @@ func (s *shards) open(r holding.Replica) (err error) {
 		}
 	}()
 	h.hub, h.pushes = tail.NewHub(h.access), s.outside.pushes
-	h.state, err = state.Open(s.stores.State(), h.slots, state.Options{Applied: h.applied, ScrubAt: h.scrubs.Start, Logger: s.logger})
+	h.state, err = state.Open(s.stores.State(), h.slots, state.Options{BatchBytes: batchBytes(len(s.ledger.Replicas)), Applied: h.applied, ScrubAt: h.scrubs.Start, Logger: s.logger})
 	if err != nil {
 		return fmt.Errorf("open the state of shard %d: %w", r.Shard, err)
 	}
@@ -151,8 +150,8 @@ func (s *shards) open(r holding.Replica) (err error) {
 	if err := s.survive(r, raftnet.Stores{Log: group, Stable: group, Snapshots: snapshots}); err != nil {
 		return err
 	}
-	gate := &raftnet.Gate{}
-	log, err := gate.Log(group)
+	gate, eager := &raftnet.Gate{}, raftlog.Eager{Group: group}
+	log, err := gate.Log(eager)
 	if err != nil {
 		return fmt.Errorf("find the end of the raft log of shard %d: %w", r.Shard, err)
 	}
@@ -162,12 +161,12 @@ func (s *shards) open(r holding.Replica) (err error) {
 	}
 	h.net = raftnet.New(s.self.Node, r.Shard, net, raftnet.Options{
 		Generation: r.Generation,
-		Gate:       gate,
-		Applied:    func() uint64 { return h.state.Record().Applied }, Installs: s.limit, Logger: s.logger,
+		Gate:       gate, Disk: eager,
+		Applied: func() uint64 { return h.state.Record().Applied }, Installs: s.limit, Logger: s.logger,
 	})
 	h.replica, err = shard.Open(
 		s.place(r),
-		shard.Stores{Log: log, Stable: group, Snapshots: snapshots},
+		shard.Stores{Log: log, Await: eager.Await, Stable: group, Snapshots: snapshots},
 		h.state, h.net, s.options(h))
 	if err != nil {
 		return errors.Join(err, h.net.Close())
@@ -196,7 +195,7 @@ func (s *shards) place(r holding.Replica) shard.Place {
 // options returns the options of a shard's replica.
 func (s *shards) options(h *hosted) shard.Options {
 	o := s.env.Replicas
-	o.Pacer = s.pacer
+	o.Beat = s.beat
 	o.Clock, o.Full, o.Fatal, o.Scrubs, o.Logger = s.env.Wall, s.full, s.env.Fatal, h.scrubs, s.logger
 	o.LeaderChanged = func(l shard.Leadership) {
 		h.lead(l.Leads && l.Ready)
@@ -232,23 +231,6 @@ func (s *shards) led() bool {
 
 // close closes all replicas.
 func (s *shards) close() error { return closeAll(s.all()) }
-
-// handOver gives the leadership of all shards to other nodes, before this one
-// stops.
-func (s *shards) handOver(ctx context.Context) {
-	var all sync.WaitGroup
-	for _, h := range s.all() {
-		if !h.leads.Load() {
-			continue
-		}
-		all.Go(func() {
-			if err := h.replica.TransferLeadership(ctx, ""); err != nil {
-				s.logger.Debug("leadership was not handed over", "shard", h.id, "error", err)
-			}
-		})
-	}
-	all.Wait()
-}
 
 func keyRange(slots wire.SlotRange) raftlog.KeyRange {
 	start, end := kernel.Bounds(slots)

@@ -17,7 +17,7 @@ type Usage struct {
 	Sessions    int              `json:"sessions"`
 	CPUSeconds  float64          `json:"cpu_seconds"`
 	DiskWritten uint64           `json:"disk_written_bytes"` // that reached the disk or will; 0 where the system does not tell
-	Appends     uint64           `json:"appends"`            // synced writes of the raft logs
+	Appends     uint64           `json:"appends"`            // writes of the raft logs
 	Entries     uint64           `json:"entries"`            // in them
 	EntryBytes  uint64           `json:"entry_bytes"`        // in them
 	Syncs       histogram.Counts `json:"sync_ns"`            // what the disk took for each sync of the raft logs' file

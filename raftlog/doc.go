@@ -7,6 +7,8 @@
 // batch with the index it reaches, and after a crash raft replays the rest.
 //
 //   - [Group] is one shard's raft.LogStore and raft.StableStore.
+//   - [Eager] is the same log for a running raft: it does not wait for the sync
+//     of commands, and tells how far the disk is.
 //   - [Snapshots] is one shard's raft.SnapshotStore. It holds no data: a
 //     snapshot is a flush of the state store, and what a follower needs is
 //     streamed from the shard's key range. What was received is staged in
@@ -15,7 +17,8 @@
 //
 // What always holds:
 //
-//   - What StoreLogs, Set and Install returned from is on the disk.
+//   - What a Group's StoreLogs, Set and Install returned from is on the disk.
+//   - Entries, votes and truncations reach the disk in the order of the calls.
 //   - The log has no gap, and begins at or before the entry after the one that
 //     the state on the disk has reached. Raft may ask for more to be deleted;
 //     it is not deleted before the state is flushed.

@@ -25,7 +25,7 @@ type flight struct {
 // Flush returns when a flush of the state store has ended that began after the
 // call. Calls at the same time share one.
 func (s *Stores) Flush() error {
-	f, lead := s.flusher.join()
+	f, lead := s.shared.flusher.join()
 	if !lead {
 		s.counters.flushesShared.Add(1)
 		select {
@@ -34,10 +34,10 @@ func (s *Stores) Flush() error {
 		case <-f.lead:
 		}
 	}
-	s.flusher.begin()
+	s.shared.flusher.begin()
 	f.err = s.flush()
 	close(f.done)
-	s.flusher.finish()
+	s.shared.flusher.finish()
 	return f.err
 }
 

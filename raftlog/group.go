@@ -9,6 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/mutant"
 )
 
 // ErrHole is the cause when the state on the disk ends before the log begins:
@@ -31,10 +33,11 @@ type Group struct {
 
 	mu struct {
 		sync.Mutex
-		span             // of the entries on the disk
-		recent ring      // the last of them
-		floor  *position // what the state on the disk has reached; nil when nobody tells
-		reset  *reset    // an install that raft has not yet cleared the log for
+		span               // of the entries in the store
+		recent   ring      // the last of them
+		unsynced []*write  // of [Eager], the oldest first
+		floor    *position // what the state on the disk has reached; nil when nobody tells
+		reset    *reset    // an install that raft has not yet cleared the log for
 	}
 }
 
@@ -58,7 +61,7 @@ var (
 
 func openGroup(s *Stores, shard uint32) (*Group, error) {
 	g := &Group{Votes: GuardVotes(&stable{stores: s, shard: shard}), stores: s, shard: shard}
-	err := s.read(func() (err error) {
+	err := s.unsynced(opRead, func() (err error) {
 		g.mu.span, err = g.loadSpan()
 		return err
 	})
@@ -119,11 +122,11 @@ func (g *Group) GetLog(index uint64, log *raft.Log) error {
 		g.stores.counters.recentHits.Add(1)
 		return nil
 	}
-	if !there {
+	if !there || mutant.On(mutant.OnlyInRing) && (Eager{g}).Synced(index) < index { // a planted bug, see package mutant
 		return raft.ErrLogNotFound
 	}
 	g.stores.counters.recentMisses.Add(1)
-	return g.stores.read(func() error { return g.load(index, log) })
+	return g.stores.unsynced(opRead, func() error { return g.load(index, log) })
 }
 
 // load reads an entry from the disk. It may have been deleted meanwhile.
@@ -145,6 +148,11 @@ func (g *Group) StoreLog(log *raft.Log) error { return g.StoreLogs([]*raft.Log{l
 // StoreLogs implements raft.LogStore. The entries are on the disk when it
 // returns; the store keeps their bytes, which must not be changed afterwards.
 func (g *Group) StoreLogs(logs []*raft.Log) error {
+	return g.store(logs, func(b *pebble.Batch) error { return g.stores.commit(OpAppend, b) })
+}
+
+// store appends entries in one batch.
+func (g *Group) store(logs []*raft.Log, commit func(*pebble.Batch) error) error {
 	if len(logs) == 0 {
 		return nil
 	}
@@ -154,14 +162,13 @@ func (g *Group) StoreLogs(logs []*raft.Log) error {
 	if backlog := g.backlog.Load(); backlog != nil {
 		g.stores.awaitBacklog(*backlog)
 	}
-	bytes, err := g.append(logs)
+	bytes, err := g.append(logs, commit)
 	if err != nil {
 		return err
 	}
 	g.stores.counters.appended(len(logs), bytes)
 
-	// Only now may the entries be seen: a cache filled before the commit would
-	// serve what a crash takes away.
+	// Only now may the entries be seen: one that leaves the ring is read from the store.
 	limit := int(g.stores.recent.Load())
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -196,8 +203,7 @@ func (g *Group) checkAppend(logs []*raft.Log) error {
 	return nil
 }
 
-// append writes entries in one synced batch.
-func (g *Group) append(logs []*raft.Log) (bytes int, err error) {
+func (g *Group) append(logs []*raft.Log, commit func(*pebble.Batch) error) (bytes int, err error) {
 	for _, l := range logs {
 		bytes += entryKeyBytes + entryHeadBytes + len(l.Extensions) + len(l.Data)
 	}
@@ -213,7 +219,7 @@ func (g *Group) append(logs []*raft.Log) (bytes int, err error) {
 			return 0, g.stores.fate.fail(fmt.Errorf("append to shard %d: %w", g.shard, err))
 		}
 	}
-	return bytes, g.stores.commit(OpAppend, b)
+	return bytes, commit(b)
 }
 
 // recentBytes is what the recent entries take.

@@ -134,10 +134,10 @@ func TestTruncate(t *testing.T) {
 	}{
 		{"old entries", 10, true, 1, 4, 5, 10, false},
 		{"old entries again", 10, true, 0, 4, 5, 10, false},
-		{"all applied and flushed", 10, true, 1, 10, 0, 0, false},
+		{"all applied and flushed", 10, true, 1, 10, 10, 10, false},
 		{"applied but not flushed", 10, false, 1, 4, 1, 10, false},
-		{"beyond what is flushed", 3, true, 1, 8, 4, 10, false},
-		{"all, beyond what is flushed", 3, true, 1, 10, 4, 10, false},
+		{"beyond what is flushed", 3, true, 1, 8, 3, 10, false},
+		{"all, beyond what is flushed", 3, true, 1, 10, 3, 10, false},
 		{"another leader's end", 3, true, 6, 10, 1, 5, false},
 		{"another leader's end, nothing applied", 0, false, 1, 10, 0, 0, false},
 		{"beyond the end", 3, true, 6, 99, 1, 5, false},

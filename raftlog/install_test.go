@@ -260,7 +260,7 @@ func TestLogAfterInstall(t *testing.T) {
 				}
 				y.clearLog(t)
 				defer closeStores(t, s)
-				if !crash || c.wantLast == 0 {
+				if !crash || c.term != 1 { // else raft does not know of the install, and the log keeps what agrees
 					y.wantSpan(t, c.wantFirst, c.wantLast)
 				}
 				next := max(c.wantLast, c.index) + 1

@@ -4,7 +4,8 @@ import "sync/atomic"
 
 // Metrics counts what the stores have done since they were opened.
 type Metrics struct {
-	Appends       uint64 // synced writes of entries
+	Syncs         uint64 // shared by the appends of commands
+	Appends       uint64 // writes of entries
 	Entries       uint64 // entries in them
 	Bytes         uint64 // bytes in them
 	RecentHits    uint64 // entries read from memory
@@ -20,7 +21,7 @@ type Metrics struct {
 
 type counters struct {
 	appends, entries, bytes, recentHits, recentMisses, backlogWaits atomic.Uint64
-	flushes, flushesShared, installs, stalls                        atomic.Uint64
+	flushes, flushesShared, installs, stalls, syncs                 atomic.Uint64
 }
 
 func (c *counters) appended(entries, bytes int) {
@@ -33,6 +34,7 @@ func (c *counters) appended(entries, bytes int) {
 func (s *Stores) Metrics() Metrics {
 	c := &s.counters
 	m := Metrics{
+		Syncs:         c.syncs.Load(),
 		Appends:       c.appends.Load(),
 		Entries:       c.entries.Load(),
 		Bytes:         c.bytes.Load(),

@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2"
+
 	"github.com/quorate/quorate/mutant"
 )
 
@@ -68,8 +70,9 @@ type Options struct {
 	// Default 64 MiB.
 	CacheBytes int64
 
-	// MemTableBytes is the size of a memtable of either store; up to four are
-	// kept while the disk is behind, and then writes stall. Default 32 MiB.
+	// MemTableBytes is the size of a memtable of the state store; the log's is a
+	// quarter of it. Up to four are kept while the disk is behind,
+	// and then writes stall. Default 32 MiB.
 	MemTableBytes int
 
 	// Compactions bounds the compactions that both stores run at once. Each
@@ -97,6 +100,14 @@ type faults struct {
 	noInstallFlush  bool // an install is not flushed
 	staleInstall    bool // an older snapshot may be installed
 	unclampedDelete bool // delete what raft asks for
+}
+
+// sync is how durable work is committed.
+func (f faults) sync() *pebble.WriteOptions {
+	if f.noSync {
+		return pebble.NoSync
+	}
+	return pebble.Sync
 }
 
 func (o Options) withDefaults() Options {

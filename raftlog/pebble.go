@@ -17,17 +17,20 @@ import (
 const pebbleFormat = pebble.FormatValueSeparation
 
 // logOptions are those of the log store: short-lived rows that are read back
-// from memory, so nothing is spent on compressing or filtering them.
+// from memory, so nothing is spent on compressing them.
 func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 	o := s.commonOptions(fs, &s.logSide)
 	// Entries are deleted in ranges once a snapshot covers them, and read from
 	// memory until then. So tables wait in level 0 for their end: merging them
 	// before would cost more writing than all else together.
-	o.L0CompactionThreshold = 32
-	o.L0StopWritesThreshold = 256
+	o.L0CompactionThreshold = 128
+	o.L0StopWritesThreshold = 1024
+	// Nothing is replaced in this memtable, so a larger one saves no writing.
+	o.MemTableSize /= 4
 	for i := range o.TargetFileSizes {
 		o.TargetFileSizes[i] = 16 << 20
 		o.Levels[i].BlockSize = 64 << 10
+		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // a follower that lags is served from among many tables
 	}
 	o.LBaseMaxBytes = 512 << 20
 	o.Experimental.ReadSamplingMultiplier = -1
@@ -42,6 +45,10 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 	o := s.commonOptions(fs, &s.stateSide)
 	o.DisableWAL = true
+	// Each flush has rows all over the keys, so each compaction of level 0 writes the level below anew.
+	o.L0CompactionThreshold = 12
+	o.LBaseMaxBytes = 512 << 20
+	o.TargetFileSizes[0] = 8 << 20
 	lazy := s.opts.faults.lazyIngest
 	o.Experimental.DisableIngestAsFlushable = func() bool { return !lazy }
 	for i := range o.Levels {

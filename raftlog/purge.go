@@ -98,9 +98,5 @@ func awaitDeletion(ctx context.Context, db *pebble.DB, fs vfs.FS, dir string) er
 	if err != nil {
 		return err
 	}
-	f, err := fs.OpenDir(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
+	return SyncDir(fs, dir)
 }

@@ -36,9 +36,12 @@ type Stores struct {
 	cache              *pebble.Cache
 	compactions        *compactions
 
-	fate     *fate
-	watch    *watchdog
-	flusher  flusher
+	fate   *fate
+	watch  *watchdog
+	shared struct { // durable work that serves all who wait for it
+		flusher flusher
+		syncer  syncer
+	}
 	counters counters
 	errs     chan error    // cap 1: from Pebble's own goroutines, which hold its locks
 	closing  chan struct{} // closed when Close begins
@@ -77,6 +80,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	}
 	s.mu.groups, s.mu.snapshots = map[uint32]*Group{}, map[uint32]*Snapshots{}
 	s.recent.Store(int64(opts.RecentBytes))
+	s.shared.syncer.wake = make(chan struct{}, 1)
 	s.logSide.init("log", s)
 	s.stateSide.init("state", s)
 	if err := survive(func() error { return s.open(dir) }); err != nil {
@@ -86,6 +90,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	s.logSide.watched.Store(true)
 	s.stateSide.watched.Store(true)
 	s.running.Go(s.run)
+	s.running.Go(func() { s.shared.syncer.run(s) })
 	return s, nil
 }
 
@@ -265,11 +270,7 @@ func (s *Stores) run() {
 
 // commit writes a batch to the log store; it is on the disk when it returns.
 func (s *Stores) commit(op DiskOp, b *pebble.Batch) error {
-	write := pebble.Sync
-	if s.opts.faults.noSync {
-		write = pebble.NoSync
-	}
-	return s.durably(op, s.opts.WriteLimit, func() error { return b.Commit(write) })
+	return s.durably(op, s.opts.WriteLimit, func() error { return b.Commit(s.opts.faults.sync()) })
 }
 
 // durably does durable work: watched, counted, and with any error the end.
@@ -290,18 +291,18 @@ func (s *Stores) durably(op DiskOp, limit time.Duration, work func() error) erro
 	return s.fate.err() // what came after the watchdog's verdict came too late
 }
 
-// read does work that Close must wait for. An error of the disk is the end; the
+// unsynced does work that Close must wait for. An error of the disk is the end; the
 // sentinels that only say "not there" are not.
-func (s *Stores) read(work func() error) error {
+func (s *Stores) unsynced(op DiskOp, work func() error) error {
 	if err := s.fate.err(); err != nil {
 		return err
 	}
-	slot, err := s.watch.begin(opRead, s.opts.WriteLimit)
+	slot, err := s.watch.begin(op, s.opts.WriteLimit)
 	if err != nil {
 		return err
 	}
 	defer s.watch.end(slot)
-	err = work()
+	err = survive(work)
 	if err != nil && !isAnswer(err) {
 		return s.fate.fail(err)
 	}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/mutant"
 )
 
 func indexOf(key []byte) uint64 { return binary.BigEndian.Uint64(key[5:]) }
@@ -52,10 +54,10 @@ func (g *Group) plan(asked span) (cut span, sync bool, err error) {
 		return cut, true, nil
 	case !fromStart:
 		return span{}, false, fmt.Errorf("%w: shard %d deletes %v, but the state has reached %d", errMisuse, g.shard, cut, floor.index)
-	case floor.index < cut.first:
+	case floor.index <= cut.first:
 		return span{}, false, nil
 	default:
-		return span{cut.first, min(cut.last, floor.index)}, false, nil
+		return span{cut.first, min(cut.last, floor.index-1)}, false, nil // raft reads that entry's term after it has sent the state
 	}
 }
 
@@ -118,10 +120,10 @@ func (g *Group) hide(cut span, b *pebble.Batch, sync bool) error {
 		g.mu.recent.dropTo(cut.last)
 	}
 	g.mu.Unlock()
-	if sync {
+	if sync && !mutant.On(mutant.LazyTruncation) { // a planted bug, see package mutant
 		return g.stores.commit(OpTruncate, b)
 	}
-	return g.stores.read(func() error { return survive(func() error { return b.Commit(pebble.NoSync) }) })
+	return g.stores.unsynced(OpTruncate, func() error { return b.Commit(pebble.NoSync) })
 }
 
 // attach tells the group what the state on the disk has reached, once, at the

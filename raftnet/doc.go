@@ -29,6 +29,7 @@
 //   - An answer counts only while it is younger than Options.Round, which is below
 //     raft's election timeout: so it proves that the sender was leader
 //     recently, and a read that rests on it is not stale.
+//   - No frame tells of entries as stored or committed that the sender has not synced; see [Disk].
 //   - deliver never blocks: queues are bounded, and beyond the bound frames are lost.
 //   - No lock is held while a frame is sent or raft is called, but the gate's,
 //     around a handler that touches no disk.

@@ -5,6 +5,8 @@ import (
 	"sync/atomic"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/mutant"
 )
 
 // Gate stands between a replica's log and its transport: it knows what raft's
@@ -134,7 +136,7 @@ func (l gatedLog) StoreLogs(logs []*raft.Log) error {
 	last := logs[len(logs)-1].Index
 	if last != l.gate.ending.Load() {
 		l.gate.set(true)
-		defer l.gate.set(false)
+		defer l.gate.set(mutant.On(mutant.OpenGate)) // false, but for a planted bug: see package mutant
 		if err := l.LogStore.StoreLogs(logs); err != nil {
 			return err
 		}

@@ -24,6 +24,9 @@ type Options struct {
 	// refuses all entries.
 	Gate *Gate
 
+	// Disk must be set if the log does not wait for its syncs.
+	Disk Disk
+
 	// Installs bounds how many snapshots this node receives at once; its
 	// transports share it. Default: one of its own, of 1.
 	Installs *Limiter

@@ -79,6 +79,7 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	}
 	p.t.sawTerm(args.Term)
 	cut(args, p.t.opts.MaxAppendBytes)
+	holdCommit(args, p.t.opts.Disk)
 	now := time.Now()
 	f := &flight{args: args, resp: resp, start: now, sent: now, round: now, over: make(chan struct{})}
 	id, err := p.launch(f)

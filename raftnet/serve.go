@@ -120,7 +120,8 @@ func (s *server) serveOne(q incoming) {
 		return
 	}
 	m, appends := q.command.(*raft.AppendEntriesRequest)
-	if appends && !isHeartbeat(m) {
+	promises := appends && !isHeartbeat(m) // a heartbeat says nothing of entries
+	if promises {
 		cutCommit(m)
 		if skipApplied(m, s.opts.Applied()) {
 			s.counters.skipped.Add(1)
@@ -134,6 +135,10 @@ func (s *server) serveOne(q incoming) {
 	if resp, ok := a.Response.(*raft.AppendEntriesResponse); appends && ok && a.Error == nil && resp.Term == m.Term {
 		s.beats.term.Store(m.Term)
 		s.sawTerm(m.Term)
+	}
+	if promises {
+		holdAnswer(s.opts.Disk, func() { s.answer(q.from, q.id, a, Now) })
+		return
 	}
 	u := Now
 	if q.soon {

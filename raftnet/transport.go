@@ -119,6 +119,7 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 		})
 	}
 	cut(args, t.opts.MaxAppendBytes)
+	holdCommit(args, t.opts.Disk)
 	if t.demoted.holds(wire.NodeID(target), args) {
 		return errUncommitted
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 )
 
@@ -41,6 +42,7 @@ var errStopped = errors.New("shard: the state machine has stopped")
 type fsm struct {
 	machine  Machine
 	progress *progress
+	await    func(index uint64) error // see Stores
 	fatal    func(error)
 
 	entries   []kernel.LogEntry // scratch
@@ -80,6 +82,7 @@ func (f *fsm) applyBlock(logs []*raft.Log, responses []any) {
 			Index: l.Index, Term: l.Term, Configuration: l.Type == raft.LogConfiguration, Data: l.Data,
 		})
 	}
+	f.awaitDisk(logs[len(logs)-1].Index)
 	began := time.Now()
 	results, err := f.apply(f.entries)
 	f.progress.busy.Add(int64(time.Since(began)))
@@ -94,6 +97,14 @@ func (f *fsm) applyBlock(logs []*raft.Log, responses []any) {
 		responses[i] = results[i]
 	}
 	f.progress.advance(logs[len(logs)-1].Index, len(logs), bytes)
+}
+
+// awaitDisk keeps the state from getting ahead of the log, which must replay it after a crash. At a leader it
+// also holds the answers back: raft has counted this disk for its majority.
+func (f *fsm) awaitDisk(index uint64) {
+	if f.await != nil && !mutant.On(mutant.ApplyBeforeSync) && f.await(index) != nil { // a planted bug, see package mutant
+		f.stopped = true // the stores have said why
+	}
 }
 
 func (f *fsm) apply(entries []kernel.LogEntry) ([][]kernel.Result, error) {

@@ -35,6 +35,8 @@ func (p Place) server() raftnet.Server { return raftnet.Server{Node: p.Node, Gen
 type Stores struct {
 	Log    raft.LogStore
 	Stable raft.StableStore
+	// Await returns once the log is on the disk up to an index. It must be set if Log does not wait for its syncs.
+	Await func(index uint64) error
 
 	// Snapshots holds no data: its snapshot is the state as it is. Closing a sink
 	// that nothing was written to makes durable what the state machine has

@@ -32,9 +32,9 @@ type Options struct {
 	// Default 192 KiB: an object of a class with what is around it.
 	CommandBytes int
 
-	// Pacer is shared by the replicas of a node, and keeps their rounds from
+	// Beat is shared by the replicas of a node, and keeps their rounds from
 	// being many and small under load. Default: none, each goes as fast as it can.
-	Pacer *Pacer
+	Beat *Beat
 
 	// MaxReads is how many strong reads may wait at once; beyond it they fail
 	// with ErrOverloaded. Default 16384.

@@ -26,14 +26,15 @@ type proposer struct {
 	clock  clock.Wall
 	stuck  func() // told that raft has refused for too long because of a transfer
 	limit  time.Duration
-	pacer  *Pacer
+	beat   *Beat
+	seat   seat
 
 	mu struct {
 		sync.Mutex
 		queue    *queue
 		inFlight int
 		held     int  // while above 0, nothing is proposed
-		turn     bool // the proposing goroutine waits for its turn
+		resting  bool // the proposing goroutine waits for the beat
 		closed   bool // nothing more is let in
 	}
 	wake    chan struct{} // cap 1: something the proposing goroutine waits for has changed
@@ -41,7 +42,6 @@ type proposer struct {
 	free    chan *batch   // batches for use again
 
 	stamp      int64     // of the last entry proposed; of the proposing goroutine
-	turn       time.Time // when the next entry may be proposed; zero: no turn was taken; of the proposing goroutine
 	transferAt time.Time // since when raft refuses because of a transfer; of the answering goroutine
 	counters   counters
 }
@@ -55,13 +55,14 @@ type raftApplier interface {
 type batch struct {
 	calls  []call
 	cmds   [][]byte
+	beat   uint64 // that it is of
 	entry  []byte
 	future raft.ApplyFuture // nil if it was not proposed
 	err    error            // why it was not
 }
 
 func (p *proposer) init(o Options) {
-	p.clock, p.pacer = o.Clock, o.Pacer
+	p.clock, p.beat, p.seat.wake = o.Clock, o.Beat, p.signal
 	p.limit = 2 * o.ElectionTimeout
 	p.mu.queue = newQueue(o)
 	p.wake = make(chan struct{}, 1)
@@ -89,7 +90,7 @@ func (p *proposer) submit(c call) error {
 		return err
 	}
 	// The goroutine need not be woken for each call: only when it may act.
-	free := p.mu.inFlight == 0 && !p.mu.turn || p.mu.inFlight < maxInFlight && p.mu.queue.full()
+	free := p.mu.inFlight == 0 && !p.mu.resting || p.mu.inFlight < maxInFlight && p.mu.queue.full()
 	act := p.mu.held == 0 && free
 	p.mu.Unlock()
 	if act {
@@ -133,20 +134,10 @@ func (p *proposer) close() {
 // It owns the channel of batches and closes it.
 func (p *proposer) run() {
 	defer close(p.batches)
-	turn := time.NewTimer(0)
-	defer turn.Stop()
 	for {
-		b, wait, more := p.next()
+		b, more := p.next()
 		if !more {
 			return
-		}
-		if wait > 0 {
-			turn.Reset(wait)
-			select {
-			case <-p.wake:
-			case <-turn.C:
-			}
-			continue
 		}
 		if b == nil {
 			<-p.wake
@@ -160,49 +151,37 @@ func (p *proposer) run() {
 	}
 }
 
-// next takes the next batch, or nil if none may be proposed now, or not before
-// its turn. It returns false when there will be none any more.
-func (p *proposer) next() (_ *batch, wait time.Duration, more bool) {
+// next takes the next batch, or nil if none may be proposed now.
+// It returns false when there will be none any more.
+func (p *proposer) next() (_ *batch, more bool) {
 	refusal := p.refuse()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	q := p.mu.queue
-	p.mu.turn = false
+	p.mu.resting = false
 	if p.mu.closed {
 		refusal = ErrClosed
 	}
 	switch {
 	case p.mu.closed && q.len() == 0:
-		return nil, 0, false
+		return nil, false
 	case q.len() == 0, p.mu.inFlight >= maxInFlight:
-		return nil, 0, true
+		return nil, true
 	case p.mu.held > 0 && !p.mu.closed:
-		return nil, 0, true
+		return nil, true
 	case p.mu.inFlight > 0 && !q.full() && refusal == nil:
-		return nil, 0, true
+		return nil, true
 	}
-	if wait := p.untilTurn(); wait > 0 && !q.full() && refusal == nil {
-		p.mu.turn = true
-		return nil, wait, true
+	number, now := p.beat.join(&p.seat, q.len(), q.full() || refusal != nil)
+	if !now {
+		p.mu.resting = true
+		return nil, true
 	}
-	p.turn = time.Time{}
 	b := p.batch()
 	b.calls = q.take(b.calls[:0])
-	b.err = refusal
+	b.beat, b.err = number, refusal
 	p.mu.inFlight++
-	return b, 0, true
-}
-
-// untilTurn takes a turn, unless it has one, and says how long it is until then.
-func (p *proposer) untilTurn() time.Duration {
-	if p.pacer == nil {
-		return 0
-	}
-	now := time.Now()
-	if p.turn.IsZero() {
-		p.turn = p.pacer.turn(now)
-	}
-	return p.turn.Sub(now)
+	return b, true
 }
 
 func (p *proposer) batch() *batch {
@@ -247,6 +226,7 @@ func (p *proposer) apply(b *batch) {
 func (p *proposer) answer() {
 	for b := range p.batches {
 		results, err := p.outcome(b)
+		p.beat.answered(b.beat)
 		// The next round starts before the callbacks of this one run.
 		p.mu.Lock()
 		p.mu.queue.answered(b.calls)

@@ -25,6 +25,20 @@ type frames struct {
 	away    wire.NodeID // cut off
 }
 
+func newFrames() *frames {
+	return &frames{rng: rand.New(rand.NewPCG(1, 1)), receive: make(map[wire.NodeID]func(wire.NodeID, []byte))}
+}
+
+func (f *frames) over(n *realNode) raft.Transport {
+	return raftnet.New(n.id, 7, socket{f, n.id}, raftnet.Options{Applied: func() uint64 { return n.state.Record().Applied }})
+}
+
+func (f *frames) cut(away wire.NodeID) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.away = away
+}
+
 // socket is one node's end of it.
 type socket struct {
 	*frames
@@ -64,15 +78,8 @@ func (s socket) Receive(_ wire.ShardID, deliver func(from wire.NodeID, frame []b
 // TestOverRaftnet runs replicas as a node does: over our transport, on our
 // stores and our state.
 func TestOverRaftnet(t *testing.T) {
-	network := &frames{rng: rand.New(rand.NewPCG(1, 1)), receive: make(map[wire.NodeID]func(wire.NodeID, []byte))}
-	over := func(n *realNode) raft.Transport {
-		return raftnet.New(n.id, 7, socket{network, n.id}, raftnet.Options{Applied: func() uint64 { return n.state.Record().Applied }})
-	}
-	cut := func(away wire.NodeID) {
-		network.mu.Lock()
-		defer network.mu.Unlock()
-		network.away = away
-	}
+	network := newFrames()
+	over, cut := network.over, network.cut
 	opts := shard.Options{SnapshotBytes: 32 << 10, TrailingBytes: 8 << 10, TrailingEntries: 8}
 	inRealBubbleOver(t, opts, over, func(t *testing.T, g *realGroup) {
 		g.create()
@@ -154,5 +161,38 @@ func TestRaftIsRestartedBesideADeadNode(t *testing.T) {
 		network.away = ""
 		network.mu.Unlock()
 		g.settle()
+	})
+}
+
+// TestSnapshotOfAnIdleLeader: its state came by an install, so its log lacks the state's last entry. A follower
+// that is at just that entry must still get what follows.
+func TestSnapshotOfAnIdleLeader(t *testing.T) {
+	network := newFrames()
+	inRealBubbleOver(t, shard.Options{TrailingBytes: 1, TrailingEntries: 1}, network.over, func(t *testing.T, g *realGroup) {
+		g.create()
+		first := g.leader()
+		others := slices.DeleteFunc(slices.Clone(g.nodes), func(n *realNode) bool { return n == first })
+		next, late := others[0], others[1]
+		network.cut(next.id)
+		for i := range uint64(30) {
+			g.send("x", 2+i)
+		}
+		step := func(err error, away wire.NodeID) {
+			t.Helper()
+			if err != nil {
+				t.Fatal(err)
+			}
+			network.cut(away)
+			time.Sleep(5 * time.Second) // of the bubble's clock
+		}
+		step(first.replica.Snapshot(t.Context()), "")
+		step(nil, late.id)
+		step(first.replica.TransferLeadership(t.Context(), next.id), late.id)
+		step(next.replica.Snapshot(t.Context()), late.id)
+		time.Sleep(time.Minute) // of the bubble's clock: the append from before is given up
+		step(nil, "")
+		if got, want := late.replica.Status().LastIndex, next.replica.Status().LastIndex; got != want || next.stores.Metrics().Installs != 1 {
+			t.Errorf("the follower is at %d, the leader at %d after %d installs", got, want, next.stores.Metrics().Installs)
+		}
 	})
 }

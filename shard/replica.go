@@ -80,7 +80,7 @@ func newReplica(place Place, stores Stores, machine Machine, transport raft.Tran
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	r.group = &group{
 		config: raftConfig(place.server(), opts), stores: stores, tap: newTap(transport, preVote),
-		fsm:     &fsm{machine: machine, progress: r.progress, fatal: r.fatal},
+		fsm:     &fsm{machine: machine, progress: r.progress, await: stores.Await, fatal: r.fatal},
 		changed: make(chan struct{}, 1),
 	}
 	r.proposer.init(opts)

@@ -12,7 +12,7 @@ import (
 )
 
 // monitorSlack is how late the runtime's monitor may wake.
-const monitorSlack = time.Millisecond
+const monitorSlack = 5 * time.Millisecond
 
 // setThreads lets more goroutines than processors run at once, since each
 // sync of the disk blocks one. processors is what Go has found that this process
@@ -25,7 +25,7 @@ func setThreads(cfg node.Config, processors int) {
 
 func threads(processors int, shared bool) int {
 	if shared {
-		return max(4, processors)
+		return max(2, processors)
 	}
 	return max(4, 2*processors)
 }

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/raftlog"
 )
 
 // Place is where backups are kept. Names have slashes.
@@ -65,22 +67,14 @@ func (d Directory) Put(_ context.Context, name string, data []byte) error {
 	if err != nil {
 		return errors.Join(err, d.FS.Remove(next))
 	}
-	return d.sync(d.FS.PathDir(target))
+	return raftlog.SyncDir(d.FS, d.FS.PathDir(target))
 }
 
 func (d Directory) makeDir(dir string) error {
 	if _, err := d.FS.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), d.sync(d.FS.PathDir(dir)))
-}
-
-func (d Directory) sync(dir string) error {
-	f, err := d.FS.OpenDir(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
+	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), raftlog.SyncDir(d.FS, d.FS.PathDir(dir)))
 }
 
 // Get implements Place.

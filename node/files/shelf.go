@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/raftlog"
 )
 
 const (
@@ -41,22 +43,10 @@ func OpenShelf(disk vfs.FS, dir string, full func() bool) (*Shelf, error) {
 	if err := disk.MkdirAll(disk.PathJoin(dir, arriving), 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory of files: %w", err)
 	}
-	return s, errors.Join(s.sync(disk.PathDir(dir)), s.sync(dir))
+	return s, errors.Join(raftlog.SyncDir(s.fs, disk.PathDir(dir)), raftlog.SyncDir(s.fs, dir))
 }
 
 var errNotExist = fs.ErrNotExist
-
-// sync makes what has been made or renamed in a directory survive a power cut.
-func (s *Shelf) sync(dir string) error {
-	d, err := s.fs.OpenDir(dir)
-	if err != nil {
-		return fmt.Errorf("open the directory %s: %w", dir, err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("sync the directory %s: %w", dir, err)
-	}
-	return nil
-}
 
 // wasWhole tells whether markWhole was called for a generation of the node's data.
 func (s *Shelf) wasWhole(generation uint32) bool {
@@ -69,7 +59,7 @@ func (s *Shelf) markWhole(generation uint32) error {
 	if err != nil {
 		return fmt.Errorf("note that all files are there: %w", err)
 	}
-	return errors.Join(file.Close(), s.sync(s.dir))
+	return errors.Join(file.Close(), raftlog.SyncDir(s.fs, s.dir))
 }
 
 func (s *Shelf) path(sum Sum) (dir, path string) {
@@ -135,7 +125,7 @@ func (a *arrival) commit(want Content) error {
 		if err := s.fs.MkdirAll(dir, 0o700); err != nil {
 			return fmt.Errorf("make a directory of files: %w", err)
 		}
-		if err := s.sync(s.dir); err != nil {
+		if err := raftlog.SyncDir(s.fs, s.dir); err != nil {
 			return err
 		}
 	}
@@ -143,7 +133,7 @@ func (a *arrival) commit(want Content) error {
 		return fmt.Errorf("give a file its name: %w", err)
 	}
 	a.path = ""
-	return s.sync(dir)
+	return raftlog.SyncDir(s.fs, dir)
 }
 
 // abort forgets the file, unless it is stored.

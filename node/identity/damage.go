@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/raftlog"
 )
 
 // DamageName is the file in which a node notes that its data are damaged, for its next start.
@@ -25,7 +27,7 @@ func Damage(fs vfs.FS, dir string) string {
 func FileDamage(fs vfs.FS, dir string) error {
 	path, aside := fs.PathJoin(dir, DamageName), Aside(fs, dir)
 	if len(aside) == 0 {
-		return errors.Join(fs.Remove(path), syncDir(fs, dir))
+		return errors.Join(fs.Remove(path), raftlog.SyncDir(fs, dir))
 	}
-	return errors.Join(fs.Rename(path, fs.PathJoin(aside[len(aside)-1], DamageName)), syncDir(fs, dir))
+	return errors.Join(fs.Rename(path, fs.PathJoin(aside[len(aside)-1], DamageName)), raftlog.SyncDir(fs, dir))
 }

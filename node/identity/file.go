@@ -14,6 +14,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -172,7 +173,7 @@ func (i Identity) Save(fs vfs.FS, dir string) error {
 	if err := fs.MkdirAll(second, 0o700); err != nil {
 		return fmt.Errorf("make %s: %w", second, err)
 	}
-	if err := syncDir(fs, dir); err != nil { // who opens meta takes it for one that is there to stay
+	if err := raftlog.SyncDir(fs, dir); err != nil { // who opens meta takes it for one that is there to stay
 		return err
 	}
 	return replaceFile(fs, second, fileName, data)
@@ -182,7 +183,7 @@ func (i Identity) Save(fs vfs.FS, dir string) error {
 func replaceFile(fs vfs.FS, dir, name string, data []byte) error {
 	path := fs.PathJoin(dir, name)
 	if there, err := readFile(fs, path); err == nil && bytes.Equal(there, data) {
-		return syncDir(fs, dir) // who wrote it may have been killed before that
+		return raftlog.SyncDir(fs, dir) // who wrote it may have been killed before that
 	}
 	if err := writeFile(fs, path+".new", data); err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
@@ -190,7 +191,7 @@ func replaceFile(fs vfs.FS, dir, name string, data []byte) error {
 	if err := fs.Rename(path+".new", path); err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
-	return syncDir(fs, dir)
+	return raftlog.SyncDir(fs, dir)
 }
 
 func writeFile(fs vfs.FS, path string, data []byte) error {
@@ -203,17 +204,6 @@ func writeFile(fs vfs.FS, path string, data []byte) error {
 		err = f.Sync()
 	}
 	return errors.Join(err, f.Close())
-}
-
-func syncDir(fs vfs.FS, dir string) error {
-	d, err := fs.OpenDir(dir)
-	if err == nil {
-		err = errors.Join(d.Sync(), d.Close())
-	}
-	if err != nil {
-		return fmt.Errorf("sync %s: %w", dir, err)
-	}
-	return nil
 }
 
 // PutAside moves all that a node wrote into a directory beside it, whose name it
@@ -244,7 +234,7 @@ func PutAside(fs vfs.FS, dir string) (string, error) {
 			return "", fmt.Errorf("put %s aside: %w", fs.PathJoin(dir, name), err)
 		}
 	}
-	return aside, errors.Join(syncDir(fs, aside), syncDir(fs, dir))
+	return aside, errors.Join(raftlog.SyncDir(fs, aside), raftlog.SyncDir(fs, dir))
 }
 
 // Aside returns the directories that PutAside has made.

@@ -4,11 +4,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"os"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -56,7 +58,7 @@ func (m *Marks) Clone() Marks {
 }
 
 // ReadMarks reads the marks in a node's directory. There are none in one from before
-// there were marks.
+// there were marks, and none beside a [*raftlog.DamageError].
 func ReadMarks(fs vfs.FS, dir string) (Marks, error) {
 	path := fs.PathJoin(dir, secondDir, marksName)
 	data, err := readFile(fs, path)
@@ -67,10 +69,28 @@ func ReadMarks(fs vfs.FS, dir string) (Marks, error) {
 	if err == nil {
 		m, err = decodeMarks(data)
 	}
+	if errors.Is(err, errMarksChanged) {
+		m, _ = decodeMarks([]byte(`{"v":1}`))
+		return m, &raftlog.DamageError{Path: path, Err: err}
+	}
 	if err != nil {
 		return m, fmt.Errorf("read %s: %w", path, err)
 	}
 	return m, nil
+}
+
+var errMarksChanged = errors.New("it is not what was written")
+
+// storedMarks is the file. Earlier versions wrote no sum.
+type storedMarks struct {
+	*Marks
+
+	Sum uint32 `json:"sum"`
+}
+
+func (m *Marks) sum() uint32 {
+	data, _ := json.Marshal(m) // numbers and strings
+	return crc32.ChecksumIEEE(data)
 }
 
 // decodeMarks passes over fields that it does not know: a later version may add some.
@@ -79,8 +99,12 @@ func decodeMarks(data []byte) (Marks, error) {
 	if len(data) > maxFileBytes {
 		return m, fmt.Errorf("it has more than %d bytes", maxFileBytes)
 	}
-	if err := json.Unmarshal(data, &m); err != nil {
-		return m, err
+	stored := storedMarks{Marks: &m}
+	if err := json.Unmarshal(data, &stored); err != nil {
+		return m, fmt.Errorf("%w: %w", errMarksChanged, err)
+	}
+	if stored.Sum != 0 && stored.Sum != m.sum() {
+		return m, errMarksChanged
 	}
 	if m.Version != marksVersion {
 		return m, fmt.Errorf("its version is %d, this program reads %d", m.Version, marksVersion)
@@ -97,7 +121,7 @@ func decodeMarks(data []byte) (Marks, error) {
 // Save writes the marks into a node's directory, whole or not at all, and returns when
 // they would survive a power cut.
 func (m *Marks) Save(fs vfs.FS, dir string) error {
-	data, err := json.MarshalIndent(m, "", "  ")
+	data, err := json.MarshalIndent(storedMarks{m, m.sum()}, "", "  ")
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", marksName, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -53,7 +54,7 @@ func TestMarksSurvivePowerCut(t *testing.T) {
 	if err := fs.MkdirAll("data", 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := syncDir(fs, ""); err != nil {
+	if err := raftlog.SyncDir(fs, ""); err != nil {
 		t.Fatal(err)
 	}
 	if err := testIdentity().Save(fs, "data"); err != nil {
@@ -76,6 +77,7 @@ func TestMarksSurvivePowerCut(t *testing.T) {
 func TestDecodeMarksRefuses(t *testing.T) {
 	for data, want := range map[string]string{
 		``:                                  "unexpected end",
+		`{"v":1,"sum":7}`:                   "not what was written",
 		`{"v":2}`:                           "its version is 2",
 		`{"v":1,"told":{"n1":-1}}`:          "cannot unmarshal",
 		strings.Repeat(" ", maxFileBytes+1): "more than",

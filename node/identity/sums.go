@@ -9,6 +9,8 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/raftlog"
 )
 
 // sumsName is a file in each part of a directory whose node has stopped in order. It has hashes of the files
@@ -60,7 +62,7 @@ func Changed(fs vfs.FS, dir string) (path string, why error) {
 				return fs.PathJoin(dir, part, name), fmt.Errorf("it has changed since the node stopped, says %s", sums)
 			}
 		}
-		if err := errors.Join(fs.Remove(sums), syncDir(fs, fs.PathJoin(dir, part))); err != nil {
+		if err := errors.Join(fs.Remove(sums), raftlog.SyncDir(fs, fs.PathJoin(dir, part))); err != nil {
 			return "", err
 		}
 	}

@@ -124,7 +124,7 @@ func decodeQuery(b []byte) (query, error) {
 //
 //	| version 1 | result |
 func encodeOutcome(result kernel.Result) []byte {
-	return kernel.EncodeResult([]byte{messageVersion}, result)
+	return kernel.EncodeResult(append(make([]byte, 0, 48), messageVersion), result)
 }
 
 func decodeOutcome(b []byte) (kernel.Result, error) {

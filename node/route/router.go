@@ -193,7 +193,9 @@ func (t *trip) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
 		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
 	}
 	if err == nil {
-		t.router.hints.Store(s, t.asked)
+		if known, _ := t.router.hints.Load(s); known != t.asked { // storing costs more
+			t.router.hints.Store(s, t.asked)
+		}
 		t.end(result, nil)
 		return
 	}

@@ -248,7 +248,7 @@ func (b *batch) commit(key []byte, r Record) error {
 // deleted first: rows that were written into one after that lie over it, and
 // those from before are deleted one by one, too.
 func (b *batch) write(recordKey, record []byte) error {
-	w := b.db.NewBatchWithSize(b.own.bytes + len(recordKey) + len(record) + writeBytes)
+	w := b.db.NewBatch() // of Pebble's pool, with the room that it had
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
 		err = w.Set(recordKey, record, nil)
@@ -260,10 +260,10 @@ func (b *batch) write(recordKey, record []byte) error {
 		if err != nil {
 			break
 		}
-		if p.row.value == nil {
-			err = w.Delete(p.row.key, nil)
+		if r := b.own.at(p.row()); r.value == nil {
+			err = w.Delete(r.key, nil)
 		} else {
-			err = w.Set(p.row.key, p.row.value, nil)
+			err = w.Set(r.key, r.value, nil)
 		}
 	}
 	if err == nil {

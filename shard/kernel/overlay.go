@@ -2,8 +2,6 @@ package kernel
 
 import (
 	"bytes"
-	"cmp"
-	"encoding/binary"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
@@ -27,7 +25,7 @@ type overlay struct {
 	cuts    []keyRange // range deletions in the batch
 	arena   arena      // of keys and values
 	bytes   int        // of all writes
-	sorted  []placed   // scratch
+	sorted  []placed   // by inOrder
 }
 
 // overlayRow is a row that the batch wrote, or deleted: then value is nil.
@@ -44,7 +42,7 @@ const (
 	overlayChunk = 64
 
 	// keptRows is how many rows' memory is kept for the next batch.
-	keptRows = 4096
+	keptRows = 16384
 
 	// writeBytes is about what a write takes beside its key and value.
 	writeBytes = 16
@@ -107,9 +105,10 @@ func (o *overlay) row(key []byte) *overlayRow {
 	}
 	r := o.at(o.count)
 	*r = overlayRow{key: o.arena.keep(key), hash: hash}
+	o.sorted = append(o.sorted, placed(slotTable(key))<<32|placed(o.count))
 	o.count++
 	o.table[at] = uint32(o.count)
-	if 2*o.count > len(o.table) {
+	if 4*o.count > len(o.table) {
 		o.grow()
 	}
 	return r
@@ -175,29 +174,27 @@ func (o *overlay) slots(of wire.SlotRange) (written []wire.Slot) {
 	return written
 }
 
-// placed is a row with the first bytes of its key, which nearly always decide
-// its place among others.
-type placed struct {
-	first uint64
-	row   *overlayRow
-}
-
-// inOrder returns all rows in the order of their keys. It is valid until clear.
+// inOrder returns the numbers of all rows in the order of their keys. It is valid until clear.
+//
+// Rows are sorted by slot and table first, which compares no keys and leaves those of one table as
+// they were written: that is nearly always their order.
 func (o *overlay) inOrder() []placed {
-	for i := range o.count {
-		r := o.at(i)
-		var first [8]byte
-		copy(first[:], r.key)
-		o.sorted = append(o.sorted, placed{binary.BigEndian.Uint64(first[:]), r})
-	}
-	slices.SortFunc(o.sorted, func(a, b placed) int {
-		if a.first != b.first {
-			return cmp.Compare(a.first, b.first)
+	slices.Sort(o.sorted)
+	for rest := o.sorted; len(rest) > 0; {
+		n := 1
+		for n < len(rest) && rest[n]>>32 == rest[0]>>32 {
+			n++
 		}
-		return bytes.Compare(a.row.key, b.row.key)
-	})
+		slices.SortFunc(rest[:n], func(a, b placed) int { return bytes.Compare(o.at(a.row()).key, o.at(b.row()).key) })
+		rest = rest[n:]
+	}
 	return o.sorted
 }
+
+// placed is a row's slot and table, and in the lower half its number.
+type placed uint64
+
+func (p placed) row() int { return int(uint32(p)) }
 
 // clear drops what the overlay holds of a batch. Keys and values that it gave
 // out are not valid any more.
@@ -221,7 +218,7 @@ type arena struct {
 
 const (
 	arenaChunk = 16 << 10
-	keptChunks = 16 // whose memory is kept by clear
+	keptChunks = 48 // whose memory is kept by clear
 )
 
 // keep copies a value into the arena. The copy is never nil.

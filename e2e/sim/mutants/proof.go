@@ -58,6 +58,14 @@ var proofs = []proof{
 	{mutant: mutant.ClaimForEver, pkg: "shard/document", test: "TestUniqueValues"},
 	{mutant: mutant.NotedBeforeTold, seeds: true},
 	{mutant: mutant.LonelyFile, scenario: "lonely file"},
+	{mutant: mutant.AnswerBeforeSync, pkg: "node", test: "TestNothingIsPromisedBeforeTheSync"},
+	{mutant: mutant.ApplyBeforeSync, pkg: "node", test: "TestNothingIsPromisedBeforeTheSync"},
+	{mutant: mutant.CommitBeforeSync, pkg: "node", test: "TestNothingIsPromisedBeforeTheSync"},
+	{mutant: mutant.EagerConfiguration, pkg: "raftlog", test: "TestWhatWaitsTakesAllAlong"},
+	{mutant: mutant.LateRider, pkg: "raftlog", test: "TestPowerCutAtEachStep"},
+	{mutant: mutant.LazyTruncation, pkg: "raftlog", test: "TestWhatWaitsTakesAllAlong"},
+	{mutant: mutant.OnlyInRing, pkg: "raftlog", test: "TestUnsyncedEntriesAreRead"},
+	{mutant: mutant.OpenGate, pkg: "raftnet", test: "TestGateIsOpenOnlyInsideAWrite"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

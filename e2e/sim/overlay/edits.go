@@ -59,6 +59,11 @@ var edits = map[string][]edit{
 			new: "return uintptr(c.simNumber)",
 		},
 	},
+	"runtime/mem_linux.go": {{
+		why: "nothing is collected, so all memory is touched for the first time: that is cheaper in huge pages",
+		old: "\tsetVMAName(p, n, vmaName)\n\n\t// Disable",
+		new: "\tsetVMAName(p, n, vmaName)\n\tsysHugePageOS(v, n)\n\n\t// Disable",
+	}},
 	"runtime/time.go": {{
 		why: "the order of timers of one moment",
 		old: "t.rand = cheaprand()",

@@ -1,0 +1,107 @@
+package raftlog
+
+import (
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/mutant"
+)
+
+// Eager is a shard's log for a running raft: commands are written at once and synced in
+// the background, together with those of all other shards. They can be read before they
+// are on the disk. So whoever would promise something about them asks first:
+// [Eager.Synced], [Eager.Await] or [Eager.AfterSync].
+type Eager struct{ *Group }
+
+// write is entries that the store has and the disk may lack.
+type write struct {
+	group  *Group
+	first  uint64
+	then   []func() // guarded by the group's lock
+	synced chan struct{}
+}
+
+// StoreLog implements raft.LogStore.
+func (e Eager) StoreLog(log *raft.Log) error { return e.StoreLogs([]*raft.Log{log}) }
+
+// StoreLogs implements raft.LogStore. It waits for the disk only for raft's own entries: raft
+// acts on a configuration, a barrier or a no-op where nobody could hold it back.
+func (e Eager) StoreLogs(logs []*raft.Log) error {
+	own := slices.ContainsFunc(logs, func(l *raft.Log) bool { return l.Type != raft.LogCommand })
+	if own && !mutant.On(mutant.EagerConfiguration) { // a planted bug, see package mutant
+		return e.Group.StoreLogs(logs)
+	}
+	return e.store(logs, func(b *pebble.Batch) error {
+		if err := e.stores.unsynced(OpAppend, func() error { return b.Commit(pebble.NoSync) }); err != nil {
+			return err
+		}
+		w := &write{group: e.Group, first: logs[0].Index, synced: make(chan struct{})}
+		e.mu.Lock()
+		e.mu.unsynced = append(e.mu.unsynced, w)
+		e.mu.Unlock()
+		e.stores.shared.syncer.add(w)
+		return nil
+	})
+}
+
+// Synced returns how far the entries up to an index are on the disk.
+func (e Eager) Synced(index uint64) uint64 {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, w := range e.mu.unsynced {
+		index = min(index, w.first-1)
+	}
+	return index
+}
+
+// Await returns once the entries up to an index are on the disk, or the stores have ended.
+func (e Eager) Await(index uint64) error {
+	var last *write
+	e.mu.Lock()
+	for _, w := range e.mu.unsynced {
+		if w.first <= index {
+			last = w
+		}
+	}
+	e.mu.Unlock()
+	if last == nil {
+		return nil
+	}
+	select {
+	case <-last.synced:
+		return nil
+	case <-e.stores.fate.dead:
+		return e.stores.fate.err()
+	case <-e.stores.closing:
+		return ErrClosed
+	}
+}
+
+// AfterSync calls f once all entries that the log has now are on the disk, and never if the
+// stores end before. f must not block.
+func (e Eager) AfterSync(f func()) {
+	e.mu.Lock()
+	n := len(e.mu.unsynced)
+	if n > 0 {
+		last := e.mu.unsynced[n-1]
+		last.then = append(last.then, f)
+	}
+	e.mu.Unlock()
+	if n == 0 {
+		f()
+	}
+}
+
+// land tells those who wait for the group's oldest write.
+func (w *write) land() {
+	g := w.group
+	g.mu.Lock()
+	g.mu.unsynced = slices.Delete(g.mu.unsynced, 0, 1)
+	g.mu.Unlock()
+	close(w.synced)
+	for _, f := range w.then {
+		f()
+	}
+}

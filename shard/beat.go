@@ -1,0 +1,124 @@
+package shard
+
+import (
+	"slices"
+	"sync"
+	"time"
+)
+
+// Beat has the shards that a node leads propose at the same moment. Their appends then share
+// one write to each follower and one sync on each disk, which is most of what a round costs.
+//
+// A beat ends when all its rounds are answered. The next begins after a rest, in which the
+// answers bring new commands. While commands are few there is no beat, and nothing waits.
+type Beat struct {
+	gap time.Duration // between the commands of a node that is just still calm
+
+	mu struct {
+		sync.Mutex
+		paid     time.Time // when the commands so far would be over, one each gap
+		number   uint64    // of the last beat
+		began    time.Time
+		commands int       // in it
+		flying   int       // its rounds without an answer
+		next     time.Time // when another may begin
+		waiting  []*seat
+		timer    *time.Timer // for next, while somebody waits
+	}
+}
+
+const (
+	// calmBurst is how many commands may follow each other at once after a calm time.
+	calmBurst = 32
+	// longestBeat keeps a shard that is stuck from holding up the others.
+	longestBeat = 25 * time.Millisecond
+	// restPercent is how long the rest is, of what the rounds took. From 20 to 120 it makes little difference.
+	restPercent = 60
+)
+
+// seat is one proposer's place in the beat, guarded by its lock.
+type seat struct {
+	wake   func() // must not block
+	waits  bool
+	called uint64 // by this beat, and has not proposed yet
+}
+
+// NewBeat makes the beat of a node that is calm up to so many commands a second.
+func NewBeat(calm int) *Beat {
+	return &Beat{gap: time.Second / time.Duration(calm)}
+}
+
+// join tells whether a round may begin now, and of which beat it is: 0 is none. If it may not, the
+// seat is woken in time. An urgent round never waits.
+func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool) {
+	if b == nil {
+		return 0, true
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	now := time.Now()
+	owed := max(b.mu.paid.Sub(now), 0)
+	if calm := owed < calmBurst*b.gap; s.called == 0 && !calm && !urgent {
+		if !s.waits {
+			s.waits, b.mu.waiting = true, append(b.mu.waiting, s)
+			b.callLocked(now)
+		}
+		if s.called == 0 {
+			return 0, false
+		}
+	}
+	if s.waits {
+		s.waits, b.mu.waiting = false, slices.DeleteFunc(b.mu.waiting, func(other *seat) bool { return other == s })
+	}
+	b.mu.paid = now.Add(min(owed+time.Duration(commands)*b.gap, 2*calmBurst*b.gap))
+	b.mu.commands += commands
+	number, s.called = s.called, 0
+	return number, true
+}
+
+// answered ends a round that join has let begin.
+func (b *Beat) answered(number uint64) {
+	if number == 0 {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if number != b.mu.number {
+		return // the others have gone on
+	}
+	if b.mu.flying--; b.mu.flying > 0 {
+		return
+	}
+	now := time.Now()
+	length := now.Sub(b.mu.began)
+	if b.mu.commands > 1 { // who sends one after another would only be slowed
+		length += length * restPercent / 100
+	}
+	b.mu.next = b.mu.began.Add(min(length, longestBeat))
+	b.callLocked(now)
+}
+
+// callLocked begins a beat of those who wait, now or when it is due.
+func (b *Beat) callLocked(now time.Time) {
+	switch rest := b.mu.next.Sub(now); {
+	case len(b.mu.waiting) == 0:
+	case rest > 0 && b.mu.timer == nil:
+		b.mu.timer = time.AfterFunc(rest, b.due)
+	case rest > 0:
+		b.mu.timer.Reset(rest)
+	default:
+		b.mu.number, b.mu.commands = b.mu.number+1, 0
+		b.mu.began, b.mu.next, b.mu.flying = now, now.Add(longestBeat), len(b.mu.waiting)
+		for _, s := range b.mu.waiting {
+			s.waits, s.called = false, b.mu.number
+			s.wake()
+		}
+		b.mu.waiting = nil
+	}
+}
+
+func (b *Beat) due() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.callLocked(time.Now())
+}
