@@ -88,7 +88,7 @@ func newComparison(flags *flag.FlagSet, progress io.Writer) *comparison {
 	flags.StringVar(&c.quorate, "quorate", "bin/compare/quorate", "the quorate program")
 	flags.StringVar(&c.nats, "nats-server", "bin/compare/nats-server", "the nats-server program")
 	flags.StringVar(&c.dir, "dir", "data/compare", "where the clusters keep their data, for as long as they run")
-	flags.IntVar(&c.rounds, "rounds", 3, "rounds of Quorate with 8 shards and NATS with 8 streams")
+	flags.IntVar(&c.rounds, "rounds", 3, "rounds of what the ratios are made of")
 	flags.IntVar(&c.records, "records", 1, "rounds of what is measured for the record; 0: none")
 	return c
 }
@@ -156,7 +156,7 @@ func (c *comparison) run(ctx context.Context) (*result, error) {
 	return r, nil
 }
 
-// setups are the systems: the first two make the ratio.
+// setups are the systems: the first three make the ratios.
 func (c *comparison) setups(self string) []setup {
 	quorate := func(shards int) setup {
 		return setup{System: quorateName, Sync: syncAlways, Groups: shards, system: &quorateSystem{exe: c.quorate, shards: shards}}
@@ -168,9 +168,9 @@ func (c *comparison) setups(self string) []setup {
 		}
 		return s
 	}
-	all := []setup{quorate(8), nats(8, true), quorate(16), nats(1, true), nats(8, false), nats(1, false)}
+	all := []setup{quorate(shards), nats(8, true), nats(1, true), quorate(16), nats(8, false), nats(1, false)}
 	for i := range all {
-		all[i].record = i >= 2
+		all[i].record = i >= 3
 	}
 	return all
 }

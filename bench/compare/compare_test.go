@@ -134,18 +134,18 @@ func TestNATSNodeIsConfigured(t *testing.T) {
 func example() *result {
 	c := &comparison{inFlight: []int{64, 512}}
 	c.base = load{duration: 8 * time.Second, body: 256, connections: 8, conversations: 64}
-	setups := c.setups("compare")[:2]
+	setups := c.setups("compare")[:3]
 	r := newResult(c, setups)
 	r.At, r.Commit, r.Machine, r.NATS = "2026-01-02T03:04:05Z", "abcdef", "a machine, 2 cores", "v2"
-	for i, completed := range []float64{20_000, 8_000, 30_000, 12_000} {
+	for i, completed := range []float64{20_000, 8_000, 18_000, 30_000, 12_000, 22_000} {
 		s := &sample{
 			loadReport: loadReport{Completed: completed, Latency: latency{P50: 2, P99: 20, P999: 30, Max: 40}},
 			ServerCPU:  1e6 / completed, ClientCPU: 10, Others: 0.1, SyncMS: latency{P50: 0.5, P99: 4},
 		}
-		r.add(i%2, 64, s)
+		r.add(i%3, 64, s)
 		more := *s
 		more.Completed *= 2
-		r.add(i%2, 512, &more)
+		r.add(i%3, 512, &more)
 	}
 	return r
 }
@@ -162,7 +162,7 @@ func TestTableAndRatioLine(t *testing.T) {
 	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &last); err != nil {
 		t.Fatalf("the last line is not JSON: %v", err)
 	}
-	if want := map[string]float64{"ratio_64": 2.5, "ratio_512": 2.5}; !cmp.Equal(last, want) {
+	if want := map[string]float64{"ratio_64": 2.5, "ratio_512": 2.5, "single_64": 1.25, "single_512": 1.25}; !cmp.Equal(last, want) {
 		t.Error(cmp.Diff(want, last))
 	}
 }

@@ -26,7 +26,7 @@ func exampleBook(t *testing.T) *book {
 		"ingest-1000-percent": `{` + setting + `,"offered_per_s":20000,"completed_per_s":1900,"latency_ms":{"p50":3000,"p99":9000},"over_limit":90000}`,
 		"fanout-2":            `{"commit":"abcdef","sessions":500,"members":2,"groups":250,"deliveries_per_s":20000,"delivery_ms":{"p50":1,"p99":2}}`,
 		"fanout-1000":         `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
-		"history":             `{"commit":"abcdef","reads":[{"by":"seq","cache":"cold","completed_per_s":1000,"messages_per_s":50000,"latency_ms":{"p50":1}},{"by":"time","cache":"warm"}]}`,
+		"history-500":         `{"commit":"abcdef","reads":[{"by":"seq","cache":"cold","completed_per_s":1000,"messages_per_s":50000,"latency_ms":{"p50":1}},{"by":"time","cache":"warm"}]}`,
 		"login":               `{"commit":"abcdef","alone":[{"conversations":1,"latency_ms":{"p50":3}},{"conversations":5000,"latency_ms":{"p50":30}}],"crowd":{"sessions":500,"conversations":50,"missed":25,"took_s":2.5}}`,
 		"failover":            `{"commit":"abcdef","conversations":10000,"longest_without_success_ms":2345.6,"again_ms":{"p50":700,"p99":1500,"max":2100},"acknowledged":13000}`,
 		"cost":                `{"commit":"abcdef","comparisons":[{"of":"members","small":{"size":2,"server_cpu_us_per_message":100},"large":{"size":10000,"server_cpu_us_per_message":110},"ratio":1.1}]}`,

@@ -129,7 +129,7 @@ func (r *result) table(out io.Writer) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(out, "\nCPU is per message; OTHERS is how many cores the rest of the machine took.\nBy the processor time of a message, servers and load: %.2f at 64 in flight, %.2f at 512.\n",
+	_, err := fmt.Fprintf(out, "\nCPU is per message; OTHERS is how many cores the rest of the machine took.\nTo 8 streams by the processor time of a message, servers and load: %.2f at 64 in flight, %.2f at 512.\n",
 		r.cpuRatio(64), r.cpuRatio(512))
 	return err
 }
@@ -145,20 +145,22 @@ func (c *cell) spread() (low, high float64) {
 	return low, high
 }
 
-// ratios is the last line: how many times as many messages Quorate takes, with
-// 8 shards, as NATS does with 8 streams and sync_interval always.
+// ratios is the last line: how many times as many messages Quorate takes, as a new
+// cluster is, as NATS does with sync_interval always: with 8 streams, and with a single one.
 type ratios struct {
-	Ratio64  float64 `json:"ratio_64"`
-	Ratio512 float64 `json:"ratio_512"`
+	Ratio64   float64 `json:"ratio_64"`
+	Ratio512  float64 `json:"ratio_512"`
+	Single64  float64 `json:"single_64"`
+	Single512 float64 `json:"single_512"`
 }
 
 func (r *result) ratios() ratios {
-	return ratios{Ratio64: r.ratio(64), Ratio512: r.ratio(512)}
+	return ratios{Ratio64: r.ratio(8, 64), Ratio512: r.ratio(8, 512), Single64: r.ratio(1, 64), Single512: r.ratio(1, 512)}
 }
 
 // ratio is 0 as long as one of the two is not measured.
-func (r *result) ratio(inFlight int) float64 {
-	ours, theirs := r.compared(inFlight)
+func (r *result) ratio(streams, inFlight int) float64 {
+	ours, theirs := r.compared(streams, inFlight)
 	if ours == nil || theirs == nil || theirs.Completed == 0 {
 		return 0
 	}
@@ -169,7 +171,7 @@ func (r *result) ratio(inFlight int) float64 {
 // cpuRatio is how many times as much processor time NATS takes for a message.
 // On a machine that others use too it says more than the rates do.
 func (r *result) cpuRatio(inFlight int) float64 {
-	ours, theirs := r.compared(inFlight)
+	ours, theirs := r.compared(8, inFlight)
 	if ours == nil || theirs == nil || ours.ServerCPU+ours.ClientCPU == 0 {
 		return 0
 	}
@@ -177,11 +179,11 @@ func (r *result) cpuRatio(inFlight int) float64 {
 }
 
 // compared are the medians that the ratios are made of.
-func (r *result) compared(inFlight int) (ours, theirs *sample) {
-	if c := r.find(setup{System: quorateName, Sync: syncAlways, Groups: 8}, inFlight); c != nil {
+func (r *result) compared(streams, inFlight int) (ours, theirs *sample) {
+	if c := r.find(setup{System: quorateName, Sync: syncAlways, Groups: shards}, inFlight); c != nil {
 		ours = &c.Median
 	}
-	if c := r.find(setup{System: natsName, Sync: syncAlways, Groups: 8}, inFlight); c != nil {
+	if c := r.find(setup{System: natsName, Sync: syncAlways, Groups: streams}, inFlight); c != nil {
 		theirs = &c.Median
 	}
 	return ours, theirs

@@ -21,7 +21,8 @@ type group struct {
 	steps   []step
 }
 
-const shards = 16
+// shards is what a new cluster has: one a node.
+const shards = nodes
 
 // suite is all that docs/performance.md tells of Quorate by itself. d is how long
 // most steps measure.
@@ -30,7 +31,7 @@ func suite(d time.Duration) []group {
 		{section: "rates", shards: shards, steps: rates(d)},
 		{section: "sizes", shards: shards, steps: sizes(d)},
 		{section: "cost", steps: []step{
-			{name: "cost", args: []string{"cost", "--rate", "1000", "--warmup", "1s", "--duration", (d / 3).Round(time.Second).String()}},
+			{name: "cost", args: []string{"cost", "--shards", fmt.Sprint(shards), "--rate", "1000", "--warmup", "1s", "--duration", (d / 3).Round(time.Second).String()}},
 		}},
 		{section: "fanout", shards: shards, steps: fanouts(d)},
 		{section: "dialect", shards: shards, steps: dialects(d)},
@@ -39,12 +40,30 @@ func suite(d time.Duration) []group {
 		{section: "sessions", shards: shards, steps: []step{connections("ws", "WebSocket", 10)}},
 		{section: "sessions", shards: shards, steps: []step{connections("quic", "QUIC", 0)}},
 		{section: "sessions", shards: shards, steps: []step{connections("quic", "QUIC", 10)}},
-		{section: "history", shards: shards, steps: []step{
-			{name: "history", args: []string{"history", "--conversations", "1000", "--in-flight", "16", "--duration", d.String()}},
-		}},
+		{section: "history", shards: shards, steps: []step{history(d, 500), history(d, 5000)}},
+		withShards(d, shards), withShards(d, 10*shards),
 		{section: "login", shards: shards, steps: []step{{name: "login", args: []string{"login"}}}},
-		{section: "failover", steps: []step{{name: "failover", args: []string{"failover", "--conversations", "10000", "--rate", "1000"}}}},
+		{section: "failover", steps: []step{{name: "failover", args: []string{"failover", "--shards", fmt.Sprint(shards), "--conversations", "10000", "--rate", "1000"}}}},
 	}, pushGroups(d)...)
+}
+
+// history reads pages of conversations that are so long.
+func history(d time.Duration, messages int) step {
+	return step{name: fmt.Sprint("history-", messages), title: number(float64(messages), 0), args: []string{
+		"history", "--conversations", "100", "--messages", fmt.Sprint(messages), "--in-flight", "16", "--duration", (d / 2).String(),
+	}}
+}
+
+// withShards is the same sends on a cluster of so many shards.
+func withShards(d time.Duration, n int) group {
+	g := group{section: "shards", shards: n}
+	for _, inFlight := range []int{64, 512} {
+		g.steps = append(g.steps, step{
+			name: fmt.Sprintf("shards-%d-%d", n, inFlight), title: fmt.Sprintf("%d shards, %d in flight", n, inFlight),
+			args: []string{"ingest", "--conversations", "1000", "--in-flight", fmt.Sprint(inFlight), "--duration", d.String()},
+		})
+	}
+	return g
 }
 
 // full is the step that finds how much is taken, with many messages in flight.

@@ -17,11 +17,12 @@ func layoutOf(section string) layout {
 	case "fanout":
 		return layout{fanoutHeads(), fanoutRows}
 	case "dialectfanout":
-		return layout{append([]string{"dialect"}, fanoutHeads()...), dialectFanoutRows}
+		return layout{append([]string{"dialect"}, fanoutHeads()...), titled(fanoutRows)}
 	case "sessions":
 		return layout{sessionHeads(), sessionRows}
 	case "history":
-		return layout{[]string{"pages by", "cache", "pages/s", "messages/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs a page"}, historyRows}
+		return layout{[]string{"messages a conversation", "pages by", "cache", "pages/s", "messages/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs a page"}, titled(historyRows)}
+
 	case "login":
 		return layout{[]string{"", "p50 ms", "p99 ms", "max ms", "server CPU µs", "all in s"}, loginRows}
 	case "failover":
@@ -60,8 +61,14 @@ func fanoutRows(_ string, r *report) [][]string {
 	}}
 }
 
-func dialectFanoutRows(title string, r *report) [][]string {
-	return [][]string{append([]string{title}, fanoutRows(title, r)[0]...)}
+// titled puts a step's title before each of its rows.
+func titled(rows func(string, *report) [][]string) func(string, *report) [][]string {
+	return func(title string, r *report) (all [][]string) {
+		for _, row := range rows(title, r) {
+			all = append(all, append([]string{title}, row...))
+		}
+		return all
+	}
 }
 
 func sessionHeads() []string {
@@ -135,8 +142,8 @@ func (r *result) markdown() string {
 		})
 	}
 	ratio := r.ratios()
-	return fmt.Sprintf("%s, commit %s, nats-server %s, %s; medians of rounds of %.0f s.\n\n%s\nQuorate with 8 shards to NATS with 8 streams, both durable: **%.2f times** at 64 in flight, **%.2f times** at 512\n(by the processor time of a message, which depends less on what else a machine does: %.2f and %.2f times).\n",
-		r.Machine, r.Commit, r.NATS, r.At, r.Seconds, markdownTable(heads, rows), ratio.Ratio64, ratio.Ratio512, r.cpuRatio(64), r.cpuRatio(512))
+	return fmt.Sprintf("%s, commit %s, nats-server %s, %s; medians of rounds of %.0f s.\n\n%s\nA new cluster of Quorate to NATS with 8 streams, both durable: **%.2f times** at 64 in flight, **%.2f times** at 512\n(by the processor time of a message, which depends less on what else a machine does: %.2f and %.2f times).\nTo NATS with a single stream: **%.2f** and **%.2f times**.\n",
+		r.Machine, r.Commit, r.NATS, r.At, r.Seconds, markdownTable(heads, rows), ratio.Ratio64, ratio.Ratio512, r.cpuRatio(64), r.cpuRatio(512), ratio.Single64, ratio.Single512)
 }
 
 // markdownTable writes a table, figures to the right.
