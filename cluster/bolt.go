@@ -95,7 +95,7 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	if err := errors.Join(reading(path, func() error { return summedLog{store}.check(covered) }), syncDir(dir)); err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
-	b := &Bolt{store: store, snapshots: snaps, dog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
+	b := &Bolt{store: store, snapshots: summedSnapshots{snaps, filepath.Join(dir, "snapshots")}, dog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
 	// Raft writes a vote as two values; the guard makes it one write.
 	b.stable = raftlog.GuardVotes(watchedStable{StableStore: store, dog: b.dog})
 	return b, nil

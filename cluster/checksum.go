@@ -9,6 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/hashicorp/raft"
@@ -65,6 +67,57 @@ func (s summedLog) check(covered uint64) error {
 	return err
 }
 
+// summedSnapshots gives the meta.json of each snapshot a checksum; raft has one for state.bin alone. It is
+// the name of an empty file beside it, which a crash cannot tear. A snapshot may have none.
+type summedSnapshots struct {
+	raft.SnapshotStore
+
+	dir string
+}
+
+const sumPrefix = "meta.crc-"
+
+//nolint:revive // the parameters are raft's
+func (s summedSnapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, cIndex uint64, t raft.Transport) (raft.SnapshotSink, error) {
+	sink, err := s.SnapshotStore.Create(v, index, term, c, cIndex, t)
+	if err != nil {
+		return nil, err
+	}
+	return summedSink{sink, filepath.Join(s.dir, sink.ID())}, nil
+}
+
+type summedSink struct {
+	raft.SnapshotSink
+
+	dir string
+}
+
+func (s summedSink) Close() error {
+	err := s.SnapshotSink.Close()
+	if name := sumName(s.dir); err == nil && name != "" {
+		_ = os.WriteFile(filepath.Join(s.dir, name), nil, 0o600) // the snapshot is stored either way
+	}
+	return err
+}
+
+// sumName is "" if the snapshot's description cannot be read.
+func sumName(dir string) string {
+	data, err := os.ReadFile(filepath.Join(dir, "meta.json"))
+	if err != nil {
+		return ""
+	}
+	return fmt.Sprint(sumPrefix, crc32.ChecksumIEEE(data))
+}
+
+func checkDescription(dir string) error {
+	files, _ := os.ReadDir(dir) // whoever opens the snapshot is told
+	want := sumName(dir)
+	if want != "" && slices.ContainsFunc(files, func(f os.DirEntry) bool { return strings.HasPrefix(f.Name(), sumPrefix) && f.Name() != want }) {
+		return damaged(filepath.Join(dir, "meta.json"), errors.New("it does not match its checksum"))
+	}
+	return nil
+}
+
 // checkSnapshots reads all snapshots in a directory, and returns the index of the newest.
 func checkSnapshots(store raft.SnapshotStore, dir string) (newest uint64, err error) {
 	all, err := os.ReadDir(dir)
@@ -72,12 +125,15 @@ func checkSnapshots(store raft.SnapshotStore, dir string) (newest uint64, err er
 		return 0, err
 	}
 	for _, one := range all {
+		if err := checkDescription(filepath.Join(dir, one.Name())); err != nil {
+			return 0, err
+		}
 		meta, data, err := store.Open(one.Name()) // which compares the checksum
 		if errors.Is(err, os.ErrNotExist) || !one.IsDir() {
 			continue // a crash came while it was deleted
 		}
 		if err != nil {
-			return 0, damaged(filepath.Join(dir, one.Name()), err)
+			return 0, damaged(filepath.Join(dir, one.Name(), "state.bin"), err)
 		}
 		_ = data.Close() // it was only read
 		newest = max(newest, meta.Index)
@@ -89,6 +145,11 @@ func checkSnapshots(store raft.SnapshotStore, dir string) (newest uint64, err er
 func damaged(path string, err error) error {
 	if err == nil || errors.As(err, new(syscall.Errno)) || errors.Is(err, bolterrors.ErrTimeout) {
 		return err
+	}
+	for _, system := range []string{"mmap allocate error", "file resize error", "file sync error"} { // bolt keeps only their text
+		if strings.Contains(err.Error(), system) {
+			return err
+		}
 	}
 	return &raftlog.DamageError{Path: path, Err: err}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/hashicorp/raft"
@@ -47,5 +48,30 @@ func TestFlippedByteInTheLog(t *testing.T) {
 	}
 	if named < len(want.Data) {
 		t.Errorf("%d flips were named", named)
+	}
+}
+
+func TestFlippedByteInASnapshot(t *testing.T) {
+	dir := t.TempDir()
+	b := openBolt(t, dir)
+	_, net := raft.NewInmemTransport("n1")
+	sink, err := b.Stores().Snapshots.Create(1, 142, 3, raft.Configuration{}, 1, net)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := sink.Write([]byte("{}")); errors.Join(err, sink.Close(), b.Close(), openBolt(t, dir).Close()) != nil {
+		t.Fatal("no snapshot")
+	}
+	for _, name := range []string{"state.bin", "meta.json"} {
+		path := filepath.Join(dir, "snapshots", sink.ID(), name)
+		whole, _ := os.ReadFile(path)
+		for i := range whole {
+			data := bytes.Clone(whole)
+			data[i] ^= 1
+			_ = os.WriteFile(path, data, 0o600) // else nothing is named
+			if _, err := OpenBolt(dir, BoltOptions{}); !raftlog.IsDamage(err) || !strings.Contains(err.Error(), path) {
+				t.Fatalf("byte %d of %s: %v", i, name, err)
+			}
+		}
 	}
 }

@@ -31,7 +31,7 @@ func ReadTable(dir string) (t *Table, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	t, err = replay(newTable(rec), log, covered)
+	t, err = replay(newTable(rec), summedLog{log}, covered)
 	return t, errors.Join(err, log.Close())
 }
 

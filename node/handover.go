@@ -25,7 +25,7 @@ func (s *shards) handOver(ctx context.Context, peers []mux.Peer) {
 			sh, _ := s.table().Shard(h.id)
 			to := successor(sh.Placement.Voters, peers)
 			err := h.replica.TransferLeadership(ctx, to)
-			if err != nil && to != "" {
+			if err != nil && to != "" && ctx.Err() == nil {
 				err = h.replica.TransferLeadership(ctx, "")
 			}
 			if err != nil {

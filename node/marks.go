@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/wire"
 )
@@ -51,6 +52,9 @@ func (n marking) open(context.Context) (err error) {
 	m := &n.early.marks
 	m.calls, m.writing = make(chan wire.NodeID, 64), make(chan struct{}, 1)
 	m.mu.kept, err = identity.ReadMarks(n.env.FS, n.cfg.Dir)
+	if raftlog.IsDamage(err) && len(n.cfg.Start.AcceptLoss) > 0 {
+		return nil // those who have heard them are given up
+	}
 	if errors.Is(healing(n).note(err), ErrDamaged) {
 		return nil // healing comes next
 	}

@@ -34,7 +34,7 @@ func (e Eager) StoreLogs(logs []*raft.Log) error {
 		return e.Group.StoreLogs(logs)
 	}
 	return e.store(logs, func(b *pebble.Batch) error {
-		if err := e.stores.unsynced(OpAppend, func() error { return b.Commit(pebble.NoSync) }); err != nil {
+		if err := e.stores.watched(OpAppend, func() error { return b.Commit(pebble.NoSync) }); err != nil {
 			return err
 		}
 		w := &write{group: e.Group, first: logs[0].Index, synced: make(chan struct{})}

@@ -61,7 +61,7 @@ var (
 
 func openGroup(s *Stores, shard uint32) (*Group, error) {
 	g := &Group{Votes: GuardVotes(&stable{stores: s, shard: shard}), stores: s, shard: shard}
-	err := s.unsynced(opRead, func() (err error) {
+	err := s.watched(opRead, func() (err error) {
 		g.mu.span, err = g.loadSpan()
 		return err
 	})
@@ -126,7 +126,7 @@ func (g *Group) GetLog(index uint64, log *raft.Log) error {
 		return raft.ErrLogNotFound
 	}
 	g.stores.counters.recentMisses.Add(1)
-	return g.stores.unsynced(opRead, func() error { return g.load(index, log) })
+	return g.stores.watched(opRead, func() error { return g.load(index, log) })
 }
 
 // load reads an entry from the disk. It may have been deleted meanwhile.

@@ -202,7 +202,7 @@ const (
 )
 
 func (p *Snapshots) readRecord(v view) (meta Meta, ok bool, err error) {
-	err = p.stores.unsynced(opRead, func() error {
+	err = p.stores.watched(opRead, func() error {
 		it, err := p.newIter(v)
 		if err != nil {
 			return fmt.Errorf("read the record of shard %d: %w", p.shard, err)

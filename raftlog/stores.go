@@ -291,9 +291,9 @@ func (s *Stores) durably(op DiskOp, limit time.Duration, work func() error) erro
 	return s.fate.err() // what came after the watchdog's verdict came too late
 }
 
-// unsynced does work that Close must wait for. An error of the disk is the end; the
+// watched does work that Close must wait for. An error of the disk is the end; the
 // sentinels that only say "not there" are not.
-func (s *Stores) unsynced(op DiskOp, work func() error) error {
+func (s *Stores) watched(op DiskOp, work func() error) error {
 	if err := s.fate.err(); err != nil {
 		return err
 	}

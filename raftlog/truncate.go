@@ -123,7 +123,7 @@ func (g *Group) hide(cut span, b *pebble.Batch, sync bool) error {
 	if sync && !mutant.On(mutant.LazyTruncation) { // a planted bug, see package mutant
 		return g.stores.commit(OpTruncate, b)
 	}
-	return g.stores.unsynced(OpTruncate, func() error { return b.Commit(pebble.NoSync) })
+	return g.stores.watched(OpTruncate, func() error { return b.Commit(pebble.NoSync) })
 }
 
 // attach tells the group what the state on the disk has reached, once, at the

@@ -88,8 +88,12 @@ type storedMarks struct {
 	Sum uint32 `json:"sum"`
 }
 
-func (m *Marks) sum() uint32 {
-	data, _ := json.Marshal(m) // numbers and strings
+// marksSum is over all other fields of the file, also those of a later version, however they are laid out.
+func marksSum(data []byte) uint32 {
+	var fields map[string]json.RawMessage
+	_ = json.Unmarshal(data, &fields) // it is an object
+	delete(fields, "sum")
+	data, _ = json.Marshal(fields)
 	return crc32.ChecksumIEEE(data)
 }
 
@@ -103,7 +107,7 @@ func decodeMarks(data []byte) (Marks, error) {
 	if err := json.Unmarshal(data, &stored); err != nil {
 		return m, fmt.Errorf("%w: %w", errMarksChanged, err)
 	}
-	if stored.Sum != 0 && stored.Sum != m.sum() {
+	if stored.Sum != 0 && stored.Sum != marksSum(data) {
 		return m, errMarksChanged
 	}
 	if m.Version != marksVersion {
@@ -121,7 +125,8 @@ func decodeMarks(data []byte) (Marks, error) {
 // Save writes the marks into a node's directory, whole or not at all, and returns when
 // they would survive a power cut.
 func (m *Marks) Save(fs vfs.FS, dir string) error {
-	data, err := json.MarshalIndent(storedMarks{m, m.sum()}, "", "  ")
+	plain, _ := json.Marshal(m) // it would fail again
+	data, err := json.MarshalIndent(storedMarks{m, marksSum(plain)}, "", "  ")
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", marksName, err)
 	}

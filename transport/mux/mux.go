@@ -275,7 +275,7 @@ func (m *Mux) install(conn transport.Conn, theirs hello, dialed bool) {
 	}
 	l := &link{p: p, conn: conn, dialed: dialed, dead: make(chan struct{})}
 	if !p.install(l, theirs) {
-		_ = conn.Close(transport.CloseReplaced, "there is another connection")
+		_ = conn.Close(transport.CloseReplaced, "there is another connection, or this node was removed")
 		return
 	}
 	m.counters.connects.Add(1)
