@@ -197,6 +197,10 @@ func TestFilesOfARemovedNode(t *testing.T) {
 		first := c.nodes[0]
 		want := c.storeFiles(first, 20)
 		next := c.newcomer(c.token())
+		c.eventually("it has joined", func() bool {
+			n, _ := next.node.table().Node(next.id)
+			return n.State == cluster.NodeJoined
+		})
 		slices.Reverse(c.nodes) // the operator speaks to the one that stays
 		c.wish(cluster.Wish{Do: cluster.Remove, Node: first.id, Fewer: true})
 		next.wantFiles(t, want)
