@@ -34,7 +34,7 @@ type BoltOptions struct {
 	// HungAfter is how long a write may take. Default 5s.
 	HungAfter time.Duration
 
-	// Logger takes warnings of the snapshot store. Default: nothing is logged.
+	// Logger takes warnings of the snapshot store, and of damage that is dropped. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
@@ -65,7 +65,8 @@ type Bolt struct {
 
 // OpenBolt opens or makes the meta group's stores in a directory, which it
 // makes readable by its owner only: the record holds the apps' keys. Close
-// them after the Meta.
+// them after the Meta. Damaged snapshots and entries that the other files make up for
+// are logged and dropped; other damage is a [*raftlog.DamageError].
 func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	opts = opts.withDefaults()
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -78,7 +79,7 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	if err != nil {
 		return nil, err
 	}
-	covered, err := checkSnapshots(snaps, filepath.Join(dir, "snapshots"))
+	survey, err := surveySnapshots(filepath.Join(dir, "snapshots"))
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +93,7 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	if err := errors.Join(reading(path, func() error { return summedLog{store}.check(covered) }), syncDir(dir)); err != nil {
+	if err := errors.Join(salvage(summedLog{store}, path, survey, opts.Logger), syncDir(dir)); err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
 	b := &Bolt{store: store, snapshots: summedSnapshots{snaps, filepath.Join(dir, "snapshots")}, dog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}

@@ -2,10 +2,14 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"hash/crc64"
+	"io"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -24,6 +28,9 @@ import (
 type summedLog struct {
 	raft.LogStore
 }
+
+// errMisplaced is the cause when an entry's key may be damaged: then the log may be longer than it seems.
+var errMisplaced = errors.New("is stored under another index")
 
 func sumOf(l *raft.Log) []byte {
 	head := fmt.Appendln(nil, l.Index, l.Term, uint8(l.Type))
@@ -45,26 +52,37 @@ func (s summedLog) GetLog(index uint64, l *raft.Log) error {
 	if err := s.LogStore.GetLog(index, l); err != nil {
 		return err
 	}
-	if l.Index != index || len(l.Extensions) > 0 && !bytes.Equal(l.Extensions, sumOf(l)) {
+	if len(l.Extensions) > 0 && !bytes.Equal(l.Extensions, sumOf(l)) {
 		return fmt.Errorf("entry %d does not match its checksum: %w", index, ErrDamaged)
+	}
+	if l.Index != index {
+		return fmt.Errorf("entry %d %w: %w", l.Index, errMisplaced, ErrDamaged)
 	}
 	l.Extensions = nil
 	return nil
 }
 
-// check reads all entries. Those that a snapshot covers may be missing.
-func (s summedLog) check(covered uint64) error {
+// check reads all entries. Those that a snapshot covers may be missing or damaged: spoiled is the
+// last of them that is damaged, 0 if none is.
+func (s summedLog) check(covered uint64) (spoiled uint64, err error) {
 	first, err := s.FirstIndex()
 	if err != nil {
-		return err
+		return 0, err
 	}
 	last, err := s.LastIndex()
-	for i := max(min(first, covered+1), 1); err == nil && i <= last; i++ {
-		if err = s.GetLog(i, new(raft.Log)); errors.Is(err, raft.ErrLogNotFound) && i <= covered {
-			err = nil
+	if err != nil {
+		return 0, err
+	}
+	for i := max(min(first, covered+1), 1); i <= last; i++ {
+		switch err := s.GetLog(i, new(raft.Log)); {
+		case err == nil:
+		case i > covered, errors.Is(err, errMisplaced):
+			return 0, err
+		case !errors.Is(err, raft.ErrLogNotFound):
+			spoiled = i
 		}
 	}
-	return err
+	return spoiled, nil
 }
 
 // summedSnapshots gives the meta.json of each snapshot a checksum; raft has one for state.bin alone. It is
@@ -118,27 +136,41 @@ func checkDescription(dir string) error {
 	return nil
 }
 
-// checkSnapshots reads all snapshots in a directory, and returns the index of the newest.
-func checkSnapshots(store raft.SnapshotStore, dir string) (newest uint64, err error) {
-	all, err := os.ReadDir(dir)
+// checkSnapshot compares a snapshot with both its checksums, and returns its description. Unlike raft's
+// store it writes nothing.
+func checkSnapshot(dir string) (raft.SnapshotMeta, error) {
+	var meta struct {
+		raft.SnapshotMeta
+
+		CRC []byte
+	}
+	description, state := filepath.Join(dir, "meta.json"), filepath.Join(dir, "state.bin")
+	text, err := os.ReadFile(description)
+	if err == nil {
+		err = json.Unmarshal(text, &meta)
+	}
+	if term, index, ok := snapshotEnd(dir); err == nil && ok && (term != meta.Term || index != meta.Index) {
+		err = errors.New("it does not match the name of its directory") // all that shows where it has no checksum
+	}
+	if err := cmp.Or(checkDescription(dir), damaged(description, err)); err != nil {
+		return raft.SnapshotMeta{}, err
+	}
+	f, err := os.Open(state)
 	if err != nil {
-		return 0, err
+		return raft.SnapshotMeta{}, err
 	}
-	for _, one := range all {
-		if err := checkDescription(filepath.Join(dir, one.Name())); err != nil {
-			return 0, err
-		}
-		meta, data, err := store.Open(one.Name()) // which compares the checksum
-		if errors.Is(err, os.ErrNotExist) || !one.IsDir() {
-			continue // a crash came while it was deleted
-		}
-		if err != nil {
-			return 0, damaged(filepath.Join(dir, one.Name(), "state.bin"), err)
-		}
-		_ = data.Close() // it was only read
-		newest = max(newest, meta.Index)
+	sum := crc64.New(crc64.MakeTable(crc64.ECMA))
+	_, err = io.Copy(sum, f)
+	if err = errors.Join(err, f.Close()); err == nil && !bytes.Equal(sum.Sum(nil), meta.CRC) {
+		err = errors.New("it does not match its checksum")
 	}
-	return newest, nil
+	return meta.SnapshotMeta, damaged(state, err)
+}
+
+// snapshotEnd returns the last entry that a snapshot covers, as raft has put it into its directory's name.
+func snapshotEnd(dir string) (term, index uint64, ok bool) {
+	_, err := fmt.Sscanf(filepath.Base(dir), "%d-%d-", &term, &index)
+	return term, index, err == nil
 }
 
 // damaged takes an error for one about a file's content, unless it is the system's or another process has the file.

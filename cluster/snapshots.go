@@ -20,8 +20,11 @@ import (
 var errOldSnapshot = errors.New("a newer snapshot is stored")
 
 // snapshotsKept is how many snapshots a node keeps: if the newest turns out
-// damaged, raft begins with the one before and replays more of its log.
+// damaged, raft begins with the one before and replays more of its log; see salvage.
 const snapshotsKept = 2
+
+// unfinished ends the name of a snapshot that raft's store passes over.
+const unfinished = ".tmp"
 
 // openSnapshots opens raft's file snapshot store in dir, after removing what a
 // crash left of snapshots that were never finished (raft leaves them for ever).
@@ -36,7 +39,7 @@ func openSnapshots(dir string, logger *slog.Logger) (raft.SnapshotStore, error) 
 		return nil, fmt.Errorf("list snapshots of the meta group: %w", err)
 	}
 	for _, e := range entries {
-		if !strings.HasSuffix(e.Name(), ".tmp") {
+		if !strings.HasSuffix(e.Name(), unfinished) {
 			continue
 		}
 		if err := os.RemoveAll(filepath.Join(base, e.Name())); err != nil {
