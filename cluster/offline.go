@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -22,16 +21,24 @@ func ReadTable(dir string) (t *Table, err error) {
 			err = fmt.Errorf("read the meta group in %s: its data are damaged: %v", dir, damage)
 		}
 	}()
-	rec, covered, err := newestRecord(filepath.Join(dir, "snapshots"))
+	snaps, err := surveySnapshots(filepath.Join(dir, "snapshots"))
 	if err != nil {
 		return nil, err
+	}
+	rec := &record{Version: recordVersion}
+	if snaps.newest != "" {
+		if rec, err = readRecord(filepath.Join(snaps.newest, "state.bin")); err != nil {
+			return nil, fmt.Errorf("read the meta group's snapshot %s: %w", snaps.newest, err)
+		}
 	}
 	path := filepath.Join(dir, "raft.db")
 	log, err := raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: &bbolt.Options{Timeout: lockTimeout, ReadOnly: true}})
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	t, err = replay(newTable(rec), summedLog{log}, covered)
+	if err = snaps.needed(summedLog{log}); err == nil {
+		t, err = replay(newTable(rec), summedLog{log}, snaps.covered)
+	}
 	return t, errors.Join(err, log.Close())
 }
 
@@ -81,27 +88,6 @@ func replay(t *Table, log raft.LogStore, after uint64) (*Table, error) {
 		t, _ = t.apply(i, c)
 	}
 	return t, nil
-}
-
-// newestRecord reads the newest snapshot that is whole, and says up to which index
-// of the log it goes; an empty record if there is none.
-func newestRecord(dir string) (*record, uint64, error) {
-	newest, covered := &record{Version: recordVersion}, uint64(0)
-	entries, err := os.ReadDir(dir)
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return nil, 0, fmt.Errorf("list snapshots of the meta group: %w", err)
-	}
-	for _, e := range entries {
-		var meta raft.SnapshotMeta
-		text, err := os.ReadFile(filepath.Join(dir, e.Name(), "meta.json"))
-		if err != nil || json.Unmarshal(text, &meta) != nil || meta.Index <= covered {
-			continue
-		}
-		if rec, err := readRecord(filepath.Join(dir, e.Name(), "state.bin")); err == nil {
-			newest, covered = rec, meta.Index
-		}
-	}
-	return newest, covered, nil
 }
 
 func readRecord(path string) (*record, error) {

@@ -133,3 +133,20 @@ func holdings(s Stores) string {
 	last, _ := s.Log.LastIndex()
 	return fmt.Sprintf("snapshots %v, log %d-%d", indexes, first, last)
 }
+
+// TestReadTableComparesChecksums damages the newer snapshot so that it can still be decoded.
+func TestReadTableComparesChecksums(t *testing.T) {
+	for _, how := range [][3]string{{"state.bin", "}", "} "}, {"meta.json", `"Index":8`, `"Index":9`}} {
+		for first, reaches := range map[uint64]bool{5: true, 6: false} {
+			s := storeMeta(t, first, 9, 2)
+			path := spoil(t, s.dir, filepath.Join(s.newer, how[0]), how[1], how[2])
+			_, err := ReadTable(s.dir)
+			if reaches && err != nil || !reaches && (!raftlog.IsDamage(err) || !strings.Contains(err.Error(), path)) {
+				t.Errorf("%s, with a log from %d: %v", how[0], first, err)
+			}
+			if _, err := os.Stat(path); err != nil {
+				t.Error(err)
+			}
+		}
+	}
+}
