@@ -93,12 +93,15 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	if err := errors.Join(salvage(summedLog{store}, path, survey, opts.Logger), syncDir(dir)); err != nil {
+	if err = reading(path, summedStable{store}.check); err == nil {
+		err = errors.Join(salvage(summedLog{store}, path, survey, opts.Logger), syncDir(dir))
+	}
+	if err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
 	b := &Bolt{store: store, snapshots: summedSnapshots{snaps, filepath.Join(dir, "snapshots")}, dog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
 	// Raft writes a vote as two values; the guard makes it one write.
-	b.stable = raftlog.GuardVotes(watchedStable{StableStore: store, dog: b.dog})
+	b.stable = raftlog.GuardVotes(watchedStable{StableStore: summedStable{store}, dog: b.dog})
 	return b, nil
 }
 
