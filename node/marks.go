@@ -37,6 +37,7 @@ type marks struct {
 		sync.Mutex
 		kept    identity.Marks
 		inUse   bool // the directory has a place for them
+		dropped bool // those on the disk are damaged, and nobody needs them
 		refused bool // the disk is not the one that the others count on: raft speaks with nobody
 	}
 }
@@ -48,17 +49,44 @@ type marks struct {
 type marking struct{ *Node }
 
 // open reads the marks, before anybody can ask for them.
-func (n marking) open(context.Context) (err error) {
+func (n marking) open(context.Context) error {
 	m := &n.early.marks
 	m.calls, m.writing = make(chan wire.NodeID, 64), make(chan struct{}, 1)
-	m.mu.kept, err = identity.ReadMarks(n.env.FS, n.cfg.Dir)
-	if raftlog.IsDamage(err) && len(n.cfg.Start.AcceptLoss) > 0 {
-		return nil // those who have heard them are given up
-	}
+	err := n.read()
 	if errors.Is(healing(n).note(err), ErrDamaged) {
 		return nil // healing comes next
 	}
 	return err
+}
+
+// read takes the marks from the disk. Damaged ones count as none only if no node is left that may have
+// heard them: it would take this disk for an old copy.
+func (n marking) read() error {
+	kept, err := identity.ReadMarks(n.env.FS, n.cfg.Dir)
+	left := slices.DeleteFunc(company(n).others(), func(id wire.NodeID) bool { return slices.Contains(n.cfg.Start.AcceptLoss, id) })
+	dropped := raftlog.IsDamage(err) && len(left) == 0
+	m := &n.early.marks
+	m.mu.Lock()
+	m.mu.kept, m.mu.dropped = kept, dropped
+	m.mu.Unlock()
+	if dropped {
+		n.env.Logger.Warn("the marks of disks begin anew: no node is left that has heard them", "damage", err)
+		return nil
+	}
+	return err
+}
+
+// replaceDropped writes over damaged marks. It comes after the others were given up: if that is
+// refused, the next start must find the damage, and not an old copy.
+func (n marking) replaceDropped() error {
+	m := &n.early.marks
+	m.mu.Lock()
+	dropped := m.mu.dropped
+	m.mu.Unlock()
+	if !dropped {
+		return nil
+	}
+	return n.write(func(*identity.Marks) {})
 }
 
 // leaving runs what connects this node with the others until the disk is found to be an old

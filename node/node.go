@@ -236,6 +236,9 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	if err := (admission{n}).survive(ctx, holding.Replica{Generation: admission{n}.generation()}, raftnet.Stores(stores)); err != nil {
 		return err
 	}
+	if err := (marking{n}).replaceDropped(); err != nil {
+		return err
+	}
 	n.parts.run("marks of disks", marking{n}.run)
 	gate := &raftnet.Gate{}
 	if stores.Log, err = gate.Log(stores.Log); err != nil {
