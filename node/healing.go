@@ -72,8 +72,11 @@ func (n healing) open(ctx context.Context) error {
 			err, n.env.FS.PathJoin(n.cfg.Dir, identity.DamageName))
 		n.early.waits.Store(&why)
 		admission(n).waiting(why)
-		if err := clock.Sleep(ctx, waitingEvery/2); err != nil || identity.Damage(n.env.FS, n.cfg.Dir) == "" {
+		if err := clock.Sleep(ctx, waitingEvery/2); err != nil {
 			return err
+		}
+		if identity.Damage(n.env.FS, n.cfg.Dir) == "" {
+			return marking(n).read() // they may be what was damaged
 		}
 	}
 	aside, err := identity.PutAside(n.env.FS, n.cfg.Dir)

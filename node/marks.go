@@ -67,7 +67,12 @@ func (n marking) read() error {
 	dropped := raftlog.IsDamage(err) && len(left) == 0
 	m := &n.early.marks
 	m.mu.Lock()
-	m.mu.kept, m.mu.dropped = kept, dropped
+	if kept.Heard != nil { // else the node ends
+		for id, mark := range m.mu.kept.Heard { // heard while it waited
+			kept.Hear(id, mark)
+		}
+		m.mu.kept, m.mu.dropped = kept, dropped
+	}
 	m.mu.Unlock()
 	if dropped {
 		n.env.Logger.Warn("the marks of disks begin anew: no node is left that has heard them", "damage", err)

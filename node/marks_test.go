@@ -1,8 +1,12 @@
 package node
 
 import (
+	"errors"
+	"strings"
 	"testing"
+	"time"
 
+	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -43,5 +47,31 @@ func TestDamagedMarksBesideASurvivor(t *testing.T) {
 		c.start(n1)
 		c.awaitServing(n1)
 		c.awaitVotes(n1, 2)
+	})
+}
+
+// TestMarksAreTriedAgain deletes the note of a node that waits: with the marks still damaged, and with them put back.
+func TestMarksAreTriedAgain(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n1 := c.nodes[0]
+		c.crash(c.nodes[2]) // so n1 cannot be spared
+		c.crash(n1)
+		c.flipMarks(n1)
+		tryAgain := func(meanwhile func(*testNode)) {
+			c.start(n1)
+			time.Sleep(waitingEvery) // of the bubble's clock
+			meanwhile(n1)
+			if err := n1.fs.Remove("data/" + identity.DamageName); err != nil {
+				t.Fatal(err)
+			}
+		}
+		tryAgain(func(*testNode) {})
+		c.eventually("it ends", func() bool { return len(n1.ended) > 0 })
+		if err := <-n1.ended; !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), marksPath) {
+			t.Errorf("it ends with %v", err)
+		}
+		tryAgain(c.flipMarks)
+		c.awaitServing(n1)
+		c.awaitVotes(n1, 1)
 	})
 }
