@@ -23,11 +23,7 @@ func (s *shards) handOver(ctx context.Context, peers []mux.Peer) {
 		}
 		all.Go(func() {
 			sh, _ := s.table().Shard(h.id)
-			to := successor(sh.Placement.Voters, peers)
-			err := h.replica.TransferLeadership(ctx, to)
-			if err != nil && to != "" && ctx.Err() == nil {
-				err = h.replica.TransferLeadership(ctx, "")
-			}
+			err := transfer(ctx, successors(sh.Placement.Voters, peers), h.replica.TransferLeadership)
 			if err != nil {
 				s.logger.Debug("leadership was not handed over", "shard", h.id, "error", err)
 			}
@@ -36,21 +32,39 @@ func (s *shards) handOver(ctx context.Context, peers []mux.Peer) {
 	all.Wait()
 }
 
-// successor returns the voter that has been connected longest, or "" where all are settled and raft may pick.
-func successor(voters []wire.NodeID, peers []mux.Peer) wire.NodeID {
+// transfer tries one successor after the other, while there is time.
+func transfer(ctx context.Context, order []wire.NodeID, try func(context.Context, wire.NodeID) error) (err error) {
+	for _, to := range order {
+		if err = try(ctx, to); err == nil || ctx.Err() != nil {
+			break
+		}
+	}
+	return err
+}
+
+// successors returns whom to try, in order; "" lets raft pick the voter that lags least. The voter that has been
+// connected longest comes before that if another has just come back. It comes after that if another
+// is down: in a quiet shard that one does not lag, and raft may pick it.
+func successors(voters []wire.NodeID, peers []mux.Peer) []wire.NodeID {
 	var longest mux.Peer
-	settled := true
+	var unsettled, down bool
 	for _, p := range peers {
-		if !slices.Contains(voters, p.Node) {
-			continue
-		}
-		settled = settled && p.Connected && time.Since(p.Since) >= settledAfter
-		if p.Connected && (longest.Node == "" || p.Since.Before(longest.Since)) {
-			longest = p
+		switch {
+		case !slices.Contains(voters, p.Node):
+		case !p.Connected:
+			down = true
+		default:
+			unsettled = unsettled || time.Since(p.Since) < settledAfter
+			if longest.Node == "" || p.Since.Before(longest.Since) {
+				longest = p
+			}
 		}
 	}
-	if settled {
-		return ""
+	switch {
+	case unsettled:
+		return []wire.NodeID{longest.Node, ""}
+	case down && longest.Node != "":
+		return []wire.NodeID{"", longest.Node}
 	}
-	return longest.Node
+	return []wire.NodeID{""}
 }
