@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -69,6 +70,8 @@ type Meta struct {
 
 	proposals chan *proposal
 	refreshes chan chan refreshed
+
+	handed atomic.Uint64 // where the log ended after the last HandOver
 
 	stop   context.CancelFunc
 	closed chan struct{}  // closed when Close begins
@@ -261,6 +264,24 @@ func (m *Meta) Resign() error {
 	}
 	if err := m.raft.LeadershipTransfer().Error(); err != nil {
 		return fmt.Errorf("hand over the meta group: %w", err)
+	}
+	return nil
+}
+
+// HandOver gives the leadership to a voter that has applied the log up to an index. Unlike
+// [Meta.Resign] it is for a node that goes on running. Calls must not overlap.
+//
+// Raft can hang in a hand-over to a voter that has not taken the entries of the try before, and
+// then refuses all commands. So a voter that lacks those is refused.
+func (m *Meta) HandOver(to raftnet.Server, applied uint64) error {
+	if want := m.handed.Load(); applied < want {
+		return fmt.Errorf("hand over the meta group: node %s has applied entry %d, want %d", to.Node, applied, want)
+	}
+	s := to.Raft(raft.Voter)
+	err := m.raft.LeadershipTransferToServer(s.ID, s.Address).Error()
+	m.handed.Store(m.raft.LastIndex())
+	if err != nil {
+		return fmt.Errorf("hand over the meta group to node %s: %w", to.Node, err)
 	}
 	return nil
 }

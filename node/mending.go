@@ -123,20 +123,45 @@ func sameMembers(a, b []raftnet.Member) bool {
 
 var errOwnVote = errors.New("the next leader takes this node's vote")
 
-// make makes one change. The leader of a shard hands it over before it loses its vote. That of the meta
-// group, for which no message waits, just steps down.
+// make makes one change. A leader never takes its own vote, but hands the group over: if it alone had
+// that entry and lost the lead, it would neither stand nor vote for the others, whose logs are shorter.
 func (n mending) make(ctx context.Context, g ledGroup, c raftnet.Change) error {
 	if c.Server.Node == n.cfg.Node && g.hosted != nil {
 		return errors.Join(errOwnVote, g.hosted.replica.TransferLeadership(ctx, ""))
 	}
-	if c.Server.Node == n.cfg.Node && cluster.Reshaping(n.table()) != nil {
-		return errReshaped
+	if c.Server.Node == n.cfg.Node {
+		return errors.Join(errOwnVote, n.handOverMeta(ctx))
 	}
 	err := g.group.Change(ctx, c)
 	if err == nil {
 		n.env.Logger.Info("a group's members have changed", "shard", g.Shard, "member", c.Server.Node, "step", c.Do, "generation", c.Server.Generation)
 	}
 	return err
+}
+
+// handOverMeta gives the meta group to the voter that has applied most, of those that answer and keep their vote.
+func (n mending) handOverMeta(ctx context.Context) error {
+	nodes := planning(n).ask(ctx)
+	table := n.table()
+	if cluster.Reshaping(table) != nil {
+		return errReshaped
+	}
+	members, err := n.meta.Members()
+	if err != nil {
+		return err
+	}
+	var heir raftnet.Server
+	var applied uint64
+	for _, m := range table.Members(wire.MetaShard) {
+		i := slices.IndexFunc(nodes, func(o ProcessStatus) bool { return o.ID == m.Node && o.Meta != nil })
+		if i >= 0 && m.Node != n.cfg.Node && m.Voter && slices.Contains(members, m) && nodes[i].Meta.Applied > applied {
+			heir, applied = m.Server, nodes[i].Meta.Applied
+		}
+	}
+	if applied == 0 {
+		return errors.New("no voter that stays in the meta group answers")
+	}
+	return n.meta.HandOver(heir, applied)
 }
 
 // hasApplied tells whether a server says that it has applied an entry of its group.

@@ -1,0 +1,58 @@
+package node
+
+import (
+	"io"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/raftnet"
+)
+
+// votersLog tells of each configuration that is stored.
+type votersLog struct {
+	raft.LogStore
+
+	stored func(raft.Configuration)
+}
+
+func (l votersLog) StoreLogs(logs []*raft.Log) error {
+	for _, entry := range logs {
+		if entry.Type == raft.LogConfiguration {
+			l.stored(raft.DecodeConfiguration(entry.Data))
+		}
+	}
+	return l.LogStore.StoreLogs(logs)
+}
+
+// TestMetaLeaderKeepsItsVote drains the leader of the meta group. If it wrote its own demotion and
+// then lost the lead, it would neither stand nor vote for those who lack that entry.
+func TestMetaLeaderKeepsItsVote(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.close()
+		var drained atomic.Pointer[Node]
+		for _, n := range c.nodes {
+			check := func(now raft.Configuration) {
+				if d := drained.Load(); d != nil && d.cfg.Node == n.id && d.meta.IsLeader() &&
+					!slices.Contains(now.Servers, raftnet.Server{Node: n.id, Generation: 1}.Raft(raft.Voter)) {
+					t.Errorf("%s leads, and writes %v", n.id, now)
+				}
+			}
+			n.tune = func(e *Env) {
+				open := e.Meta
+				e.Meta = func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error) {
+					stores, closer, err := open(dir, fatal)
+					stores.Log = votersLog{stores.Log, check}
+					return stores, closer, err
+				}
+			}
+		}
+		c.startAll()
+		leader := c.nodes[slices.IndexFunc(c.nodes, func(n *testNode) bool { return n.node.meta.IsLeader() })]
+		drained.Store(leader.node)
+		c.wish(cluster.Wish{Do: cluster.Drain, Node: leader.id, Fewer: true})
+	})
+}
