@@ -63,20 +63,23 @@ func ReadMarks(fs vfs.FS, dir string) (Marks, error) {
 	path := fs.PathJoin(dir, secondDir, marksName)
 	data, err := readFile(fs, path)
 	if errors.Is(err, os.ErrNotExist) {
-		return decodeMarks([]byte(`{"v":1}`))
+		return noMarks(), nil
 	}
 	var m Marks
 	if err == nil {
 		m, err = decodeMarks(data)
 	}
 	if errors.Is(err, errMarksChanged) {
-		m, _ = decodeMarks([]byte(`{"v":1}`))
-		return m, &raftlog.DamageError{Path: path, Err: err}
+		return noMarks(), &raftlog.DamageError{Path: path, Err: err}
 	}
 	if err != nil {
 		return m, fmt.Errorf("read %s: %w", path, err)
 	}
 	return m, nil
+}
+
+func noMarks() Marks {
+	return Marks{Version: marksVersion, Told: map[wire.NodeID]uint64{}, Heard: map[wire.NodeID]Mark{}}
 }
 
 var errMarksChanged = errors.New("it is not what was written")
