@@ -118,7 +118,11 @@ func (g granting) checkDrain() error {
 		return g.unfit()
 	}
 	if others := g.a.Table.rec.beside(g.Node); others < g.needed() {
-		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: let another node join first, or drain or remove it with --fewer-copies", g.Node, others, g.needed())
+		advice := "let another node join first, or drain or remove it with --fewer-copies"
+		if g.To != "" {
+			advice = "let a new node join, and name that one with --with"
+		}
+		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: %s", g.Node, others, g.needed(), advice)
 	}
 	return nil
 }
