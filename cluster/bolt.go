@@ -87,7 +87,10 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	var store *raftboltdb.BoltStore
 	err = reading(path, func() (err error) {
 		// The list of free pages is written: to make it anew, bolt would read the file in a goroutine whose panic nobody catches.
-		store, err = raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: &bbolt.Options{Timeout: lockTimeout, FreelistType: bbolt.FreelistMapType}})
+		options := &bbolt.Options{Timeout: lockTimeout, FreelistType: bbolt.FreelistMapType}
+		if err = checkNames(path, options); err == nil {
+			store, err = raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: options})
+		}
 		return err
 	})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+	"go.etcd.io/bbolt"
 
 	"github.com/quorate/quorate/raftlog"
 )
@@ -71,6 +72,40 @@ func (s summedStable) check() error {
 	for _, key := range []string{"CurrentTerm", "LastVoteTerm"} { // raft's names
 		if _, err := raftlog.GuardVotes(s).GetUint64([]byte(key)); err != nil && !errors.Is(err, raftboltdb.ErrKeyNotFound) {
 			return err
+		}
+	}
+	return nil
+}
+
+// checkNames finds a flipped byte in the names under which a bolt file has the term, the vote and the log:
+// raft would go on without them, as if it had never voted. Other names may be a later version's.
+func checkNames(path string, options *bbolt.Options) (err error) {
+	db, err := bbolt.Open(path, 0o600, options)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	return db.View(func(tx *bbolt.Tx) error {
+		return tx.ForEach(func(name []byte, bucket *bbolt.Bucket) error {
+			if string(name) != "conf" { // raft-boltdb's name
+				return nearly(name, "conf", "logs")
+			}
+			return bucket.ForEach(func(key, _ []byte) error { return nearly(key, "CurrentTerm", "LastVote") })
+		})
+	})
+}
+
+// nearly is an error if a name differs from a known one in exactly one byte.
+func nearly(name []byte, known ...string) error {
+	for _, want := range known {
+		differ := 0
+		for i := 0; len(name) == len(want) && i < len(name); i++ {
+			if name[i] != want[i] {
+				differ++
+			}
+		}
+		if differ == 1 {
+			return fmt.Errorf("%q stands for %q: %w", name, want, ErrDamaged)
 		}
 	}
 	return nil

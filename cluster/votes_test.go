@@ -21,6 +21,9 @@ func TestFlippedByteInAVote(t *testing.T) {
 		"CurrentTerm" + term:         "CurrentTerm" + term[:7] + "\x04",
 		"LastVote\x01" + term:        "LastVote\x01" + term[:7] + "\x04",
 		"LastVote\x01" + term + "n2": "LastVote\x01" + term + "n3",
+		"CurrentTerm":                "CurrentTern",
+		"LastVote":                   "MastVote",
+		"conf":                       "cong",
 	} {
 		dir := t.TempDir()
 		b := openBolt(t, dir)
