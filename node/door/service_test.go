@@ -125,6 +125,8 @@ func (s *oneShard) history(user wire.UserID, q ask.History) []ask.Message {
 	return page.Messages
 }
 
+func placeOf(m *ask.Message) ask.Place { return ask.Place{Time: m.Timestamp, Message: m.ID} }
+
 func texts(messages []ask.Message) string {
 	var all []string
 	for _, m := range messages {
@@ -193,6 +195,25 @@ func TestLM056_ToUsers(t *testing.T) {
 	}
 }
 
+// TestAnAnswerStaysBehindItsQuestion: a service's answers have ids of chance, which do not
+// decide the order within a millisecond.
+func TestAnAnswerStaysBehindItsQuestion(t *testing.T) {
+	s := newShard(t)
+	s.still = true
+	for range 10 {
+		s.up("ann", "?")
+		s.down("!", "ann")
+	}
+	all := s.history("ann", ask.History{Limit: 100})
+	if got, want := texts(all), strings.TrimSpace(strings.Repeat("? ! ", 10)); got != want {
+		t.Errorf("the history is %q, want %q", got, want)
+	}
+	gone := ask.Place{Time: all[0].Timestamp, Message: "deleted"}
+	if got := s.history("ann", ask.History{Limit: 100, Start: gone}); len(got) != len(all) {
+		t.Errorf("before a message of that time which is gone: %q, want all", texts(got))
+	}
+}
+
 // TestServiceHistory reads a history of three logs page by page, in both
 // directions, with messages of one time in all of them.
 func TestServiceHistory(t *testing.T) {
@@ -221,10 +242,8 @@ func TestServiceHistory(t *testing.T) {
 	if len(all) != len(want) {
 		t.Fatalf("%d messages, want %d: %q", len(all), len(want), texts(all))
 	}
-	for i, m := range all {
-		if i > 0 && comparePlaces(placeOf(&all[i-1]), placeOf(&m)) >= 0 {
-			t.Errorf("message %d, %s, is not in order", i, m.Body)
-		}
+	if !slices.IsSortedFunc(all, func(a, b ask.Message) int { return int(a.Timestamp - b.Timestamp) }) {
+		t.Errorf("not in the order of time: %s", texts(all))
 	}
 	whole := texts(all)
 	for _, newer := range []bool{false, true} {

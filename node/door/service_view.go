@@ -19,7 +19,7 @@ const moreForTies = 50
 
 // ServiceHistory returns the history of a service as a user sees it: what it said
 // to its subscribers, if he is one, to him and to all, and what he said to it, by
-// time and id. The app names a user too. The question is about the service.
+// time, and within a millisecond log by log. The app names a user too. The question is about the service.
 func ServiceHistory(ctx context.Context, log Log, app wire.AppID, user wire.UserID, q ask.History) (*ask.HistoryPage, error) {
 	view := &serviceView{History: q, log: log, app: app, user: user}
 	thread, ok := state.ThreadOf(q.Conversation, user)
@@ -46,7 +46,19 @@ type serviceView struct {
 	user wire.UserID
 
 	mu       sync.Mutex
-	messages []ask.Message
+	messages []logMessage
+}
+
+// logMessage is a message of one of the logs that a service is made of.
+type logMessage struct {
+	ask.Message
+
+	log wire.ConversationID
+}
+
+// compare keeps the order of each log, which ids of one time need not have.
+func (m logMessage) compare(other logMessage) int {
+	return cmp.Or(cmp.Compare(m.Timestamp, other.Timestamp), cmp.Compare(m.log, other.log), cmp.Compare(m.Seq, other.Seq))
 }
 
 // conversation reads the service's own log, or the user's thread. Who may not
@@ -66,7 +78,9 @@ func (v *serviceView) conversation(ctx context.Context, id wire.ConversationID) 
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.messages = append(v.messages, a.History.Messages...)
+	for _, m := range a.History.Messages {
+		v.messages = append(v.messages, logMessage{m, id})
+	}
 	return nil
 }
 
@@ -82,7 +96,7 @@ func (v *serviceView) broadcasts(ctx context.Context) error {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	for _, b := range a.Broadcasts.Broadcasts {
-		v.messages = append(v.messages, ask.Message{Message: b.Message})
+		v.messages = append(v.messages, logMessage{ask.Message{Message: b.Message}, state.BroadcastLog})
 	}
 	return nil
 }
@@ -94,9 +108,9 @@ func (v *serviceView) asked() int {
 	return v.Limit + moreForTies
 }
 
-// placeIn is a place as one log is asked about it. Messages of one time stand in
-// the view by their ids, which in a log need not be their order: so the log is
-// asked for all of the time, and page decides what of it lies beyond the place.
+// placeIn is a place as one log is asked about it. The place may be a message of
+// another log: so each is asked for all of its time, and page decides what of it
+// lies beyond the place.
 func (v *serviceView) placeIn(id wire.ConversationID, p ask.Place) ask.Place {
 	if p.Message == "" {
 		return p
@@ -112,44 +126,40 @@ func (v *serviceView) placeIn(id wire.ConversationID, p ask.Place) ask.Place {
 
 // page returns the messages between the places that are nearest to the start.
 func (v *serviceView) page() []ask.Message {
-	slices.SortFunc(v.messages, func(a, b ask.Message) int { return comparePlaces(placeOf(&a), placeOf(&b)) })
+	if v.Limit <= 0 {
+		return nil
+	}
+	slices.SortFunc(v.messages, logMessage.compare)
 	low, high := v.End, v.Start
 	if v.Newer {
 		low, high = v.Start, v.End
 	}
-	v.messages = slices.DeleteFunc(v.messages, func(m ask.Message) bool {
-		at := placeOf(&m)
-		return beyond(comparePlaces(low, at), low) || beyond(comparePlaces(at, high), high)
-	})
-	switch n := len(v.messages) - v.Limit; {
-	case v.Limit <= 0:
-		return nil
-	case n <= 0:
-		return v.messages
-	case v.Newer:
-		return v.messages[:v.Limit]
-	default:
-		return v.messages[n:]
+	below, above := v.beyond(low, -1), v.beyond(high, 1)
+	var page []ask.Message
+	for _, m := range v.messages {
+		if !below(m) && !above(m) {
+			page = append(page, m.Message)
+		}
 	}
+	if v.Newer {
+		return page[:min(len(page), v.Limit)]
+	}
+	return page[max(len(page)-v.Limit, 0):]
 }
 
-// beyond tells whether a message lies beyond a bound to which it compares so.
-func beyond(order int, bound ask.Place) bool {
-	if bound.Time == 0 {
-		return false
+// beyond returns the test whether a message lies before a bound (side -1) or behind it (1).
+// A bound whose message is gone includes all of its time: a page may then repeat
+// a message, and misses none.
+func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
+	at := slices.IndexFunc(v.messages, func(m logMessage) bool { return m.ID == bound.Message && m.Timestamp == bound.Time })
+	included := bound.Included || at < 0 && bound.Message != ""
+	return func(m logMessage) bool {
+		order := cmp.Compare(m.Timestamp, bound.Time)
+		if at >= 0 {
+			order = m.compare(v.messages[at])
+		}
+		return bound.Time != 0 && (order == side || order == 0 && !included)
 	}
-	return order > 0 || order == 0 && !bound.Included
-}
-
-func placeOf(m *ask.Message) ask.Place { return ask.Place{Time: m.Timestamp, Message: m.ID} }
-
-// comparePlaces compares by time and id. A place without an id is all of its
-// time.
-func comparePlaces(a, b ask.Place) int {
-	if a.Message == "" || b.Message == "" {
-		return cmp.Compare(a.Time, b.Time)
-	}
-	return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Message, b.Message))
 }
 
 // JoinServices joins what is told of services to a user who comes: of their own
@@ -203,5 +213,5 @@ func join(to, s *ask.State) {
 }
 
 func newer(a, b *state.Message) bool {
-	return comparePlaces(placeOf(&ask.Message{Message: a}), placeOf(&ask.Message{Message: b})) > 0
+	return cmp.Or(cmp.Compare(a.Timestamp, b.Timestamp), cmp.Compare(a.ID, b.ID)) > 0
 }
