@@ -73,8 +73,8 @@ func (s *server) offer(q incoming) bool {
 }
 
 // heartbeat queues a heartbeat like every other request. Only while raft's main
-// goroutine waits for its disk the heartbeat goes to raft's handler at once, so
-// that a slow disk does not look like a dead leader: see [Gate].
+// goroutine is inside a write the heartbeat goes to raft's handler at once, so
+// that a slow store does not look like a dead leader: see [Gate].
 func (s *server) heartbeat(from wire.NodeID, id uint64, m *raft.AppendEntriesRequest, urgent bool) error {
 	if m.Term == s.beats.term.Load() && s.opts.Gate.during(func() { s.handleHeartbeat(from, id, m, urgent) }) {
 		return nil

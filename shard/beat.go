@@ -67,13 +67,30 @@ func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool)
 			return 0, false
 		}
 	}
-	if s.waits {
-		s.waits, b.mu.waiting = false, slices.DeleteFunc(b.mu.waiting, func(other *seat) bool { return other == s })
-	}
+	b.riseLocked(s)
 	b.mu.paid = now.Add(min(owed+time.Duration(commands)*b.gap, 2*calmBurst*b.gap))
 	b.mu.commands += commands
 	number, s.called = s.called, 0
 	return number, true
+}
+
+// leave is for a seat that proposes nothing for now: no beat waits for it.
+func (b *Beat) leave(s *seat) {
+	if b == nil {
+		return
+	}
+	b.mu.Lock()
+	b.riseLocked(s)
+	number := s.called
+	s.called = 0
+	b.mu.Unlock()
+	b.answered(number)
+}
+
+func (b *Beat) riseLocked(s *seat) {
+	if s.waits {
+		s.waits, b.mu.waiting = false, slices.DeleteFunc(b.mu.waiting, func(other *seat) bool { return other == s })
+	}
 }
 
 // answered ends a round that join has let begin.

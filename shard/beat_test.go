@@ -46,7 +46,7 @@ func newSlowRaft(beat *Beat, takes time.Duration) *slowRaft {
 	return r
 }
 
-// TestBeat gives commands to two shards, one each millisecond.
+// TestBeat gives commands to two shards, one each millisecond. H holds shard b, as a transfer does.
 func TestBeat(t *testing.T) {
 	for name, c := range map[string]struct {
 		calm     bool
@@ -57,6 +57,8 @@ func TestBeat(t *testing.T) {
 		"a calm node waits for nothing":              {true, 5 * time.Millisecond, "ab....a", "a: 1 at 0s, 1 at 6ms, b: 1 at 1ms,"},
 		"a busy one proposes together, after a rest": {false, 5 * time.Millisecond, "ab.b..ab", "a: 1 at 0s, 1 at 13ms, b: 2 at 5ms, 1 at 13ms,"},
 		"a stuck shard holds up one beat":            {false, time.Second, "ab" + strings.Repeat(".", 38) + "b", "a: 1 at 0s, b: 1 at 25ms, 1 at 40ms,"},
+		"a held shard holds up nobody":               {false, 5 * time.Millisecond, "abH...a", "a: 1 at 0s, 1 at 6ms, b:"},
+		"no rest follows a lone command":             {false, 5 * time.Millisecond, "aa", "a: 1 at 0s, 1 at 5ms, b:"},
 		"a full entry goes at once":                  {false, time.Second, "abbbbbbbb", "a: 1 at 0s, b: 8 at 8ms,"},
 	} {
 		virtual.Test(t, func(t *testing.T) {
@@ -68,6 +70,9 @@ func TestBeat(t *testing.T) {
 			for _, to := range c.commands {
 				if r := shards[to]; r != nil {
 					_ = r.submit(call{cmd: []byte("x"), done: func(Outcome) {}}) // the rounds tell
+				}
+				if to == 'H' {
+					shards['b'].hold()
 				}
 				time.Sleep(time.Millisecond) // of the bubble's clock
 			}

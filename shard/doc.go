@@ -7,7 +7,8 @@
 //
 //   - queue.go, proposer.go: commands wait in a bounded, fair queue; one
 //     goroutine packs whatever waits into one entry. One entry is in flight, a
-//     second only when a full one waits, and no timer is involved.
+//     second only when a full one waits.
+//   - beat.go: the shards of a busy node propose together.
 //   - fsm.go: what raft calls. It hands entries to the state machine and knows
 //     neither the replica nor what a command says.
 //   - lead.go: who leads, the barrier of a new leader, handing over.
@@ -29,6 +30,7 @@
 //   - A strong read sees every command that was answered before it was asked,
 //     by whichever leader.
 //   - Entry stamps that one leader proposes never go back.
+//   - No entry is applied before this node's disk has it.
 //   - The raft log is cut only up to what the state has made durable.
 //   - An error of the stores or the state machine goes to Options.Fatal, after
 //     which the replica applies nothing more.

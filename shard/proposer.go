@@ -168,6 +168,7 @@ func (p *proposer) next() (_ *batch, more bool) {
 	case q.len() == 0, p.mu.inFlight >= maxInFlight:
 		return nil, true
 	case p.mu.held > 0 && !p.mu.closed:
+		p.beat.leave(&p.seat)
 		return nil, true
 	case p.mu.inFlight > 0 && !q.full() && refusal == nil:
 		return nil, true

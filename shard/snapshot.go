@@ -37,8 +37,8 @@ func (r *Replica) takeSnapshot(before uint64) error {
 		return ErrClosed
 	}
 	defer r.group.leave()
-	// There is nothing to cut. And raft would forget the term of the state's last entry, which
-	// it needs for a follower that is at just that entry.
+	// Where the log begins behind the state there is nothing to cut. And raft would forget the term of the
+	// state's last entry, which it needs for a follower that is at just that entry.
 	if first, err := r.group.stores.Log.FirstIndex(); err == nil && first > r.machine.Record().Applied {
 		r.progress.snapshotTaken(r.progress.pendingBytes())
 		return nil
