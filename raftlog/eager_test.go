@@ -62,24 +62,26 @@ func (s *stepped) step() {
 	synctest.Wait()
 }
 
-// cut returns where the logs would end after a power cut now, and the first shard's term.
-func (s *stepped) cut(unsyncedPercent int) (last [2]uint64, term uint64) {
+// cut returns the terms of the entries that a power cut would leave now, and the first shard's term.
+func (s *stepped) cut(unsyncedPercent int) (terms [2][]uint64, term uint64) {
 	left := openStores(s.t, s.disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: unsyncedPercent, RNG: rand.New(rand.NewPCG(1, 1))}), Options{})
-	for i := range slices.Backward(last[:]) {
+	for i := range slices.Backward(terms[:]) {
 		g, err := left.Group(uint32(i + 1))
 		s.must(err)
-		last[i], _ = g.LastIndex()
-		for index := range last[i] {
-			s.must(g.GetLog(index+1, new(raft.Log)))
+		last, _ := g.LastIndex()
+		for index := range last {
+			var e raft.Log
+			s.must(g.GetLog(index+1, &e))
+			terms[i] = append(terms[i], e.Term)
 		}
 		term, err = g.GetUint64([]byte("CurrentTerm"))
 		s.must(err)
 	}
 	s.must(left.Close())
-	return last, term
+	return terms, term
 }
 
-// TestPowerCutAtEachStep plays each order of five steps: a write of either shard, or a step of the syncer.
+// TestPowerCutAtEachStep plays a write and each order of four more steps: a write of either shard, or a step of the syncer.
 // What was said to be synced is there after a power cut behind any of them.
 func TestPowerCutAtEachStep(t *testing.T) {
 	for order := range 3 * 3 * 3 * 3 {
@@ -101,11 +103,48 @@ func TestPowerCutAtEachStep(t *testing.T) {
 					}()
 					synctest.Wait()
 				}
-				last, _ := s.cut(order % 2 * 50)
+				left, _ := s.cut(order % 2 * 50)
 				for i, log := range s.logs {
-					if synced := log.Synced(written[i]); last[i] < synced || told[i].Load() != synced || awaited[i].Load() != synced {
-						t.Fatalf("order %d, step %d: the disk has %d; synced %d, told %d, awaited %d", order, step, last[i], synced, told[i].Load(), awaited[i].Load())
+					last := uint64(len(left[i]))
+					if synced := log.Synced(written[i]); last < synced || told[i].Load() != synced || awaited[i].Load() != synced {
+						t.Fatalf("order %d, step %d: the disk has %d; synced %d, told %d, awaited %d", order, step, last, synced, told[i].Load(), awaited[i].Load())
 					}
+				}
+			}
+		})
+	}
+}
+
+// TestPowerCutAmongAllKindsOfSteps has new terms, truncations and new write-ahead logs among the steps. A
+// truncation makes room for an entry of the next term: the old one must never pass for it.
+func TestPowerCutAmongAllKindsOfSteps(t *testing.T) {
+	for seed := range uint64(12) {
+		inSteps(t, func(t *testing.T, s *stepped) {
+			rng, log := rand.New(rand.NewPCG(seed, 0)), s.logs[0]
+			var terms []uint64 // of the entries
+			term := uint64(0)
+			for step := range 12 {
+				switch kind := rng.IntN(6); {
+				case kind < 2:
+					terms = append(terms, term)
+					s.must(log.StoreLog(&raft.Log{Index: uint64(len(terms)), Term: term, Data: make([]byte, 20<<10)}))
+				case kind < 4:
+					s.step()
+				case kind == 4:
+					s.must(s.stores.log.Flush())
+				default:
+					s.free.Store(true)
+					term++
+					s.must(log.SetUint64([]byte("CurrentTerm"), term))
+					if last := uint64(len(terms)); last > 1 {
+						s.must(log.DeleteRange(last, last))
+						terms = terms[:last-1]
+					}
+					s.free.Store(false)
+				}
+				left, leftTerm := s.cut(int(seed % 3 * 50))
+				if synced := log.Synced(uint64(len(terms))); leftTerm != term || len(left[0]) < int(synced) || !slices.Equal(left[0], terms[:len(left[0])]) {
+					t.Fatalf("seed %d, step %d: the disk has %v in term %d, want %d of %v in term %d", seed, step, left[0], leftTerm, synced, terms, term)
 				}
 			}
 		})
@@ -120,8 +159,8 @@ func TestShardsShareASync(t *testing.T) {
 		for range 20 {
 			s.step()
 		}
-		if last, _ := s.cut(0); last != [2]uint64{5, 5} || s.stores.Metrics().Syncs != 2 {
-			t.Errorf("the disk has %v after %d syncs, want all after 2", last, s.stores.Metrics().Syncs)
+		if left, _ := s.cut(0); len(left[0]) != 5 || len(left[1]) != 5 || s.stores.Metrics().Syncs != 2 {
+			t.Errorf("the disk has %v after %d syncs, want all after 2", left, s.stores.Metrics().Syncs)
 		}
 	})
 }
@@ -150,8 +189,8 @@ func TestWhatWaitsTakesAllAlong(t *testing.T) {
 			s.must(s.logs[0].StoreLogs(entries(1, 3, 1)))
 			s.free.Store(true) // the syncer has stopped already
 			s.must(c.do(s.logs[0]))
-			if last, term := s.cut(0); last[0] != c.last || term != c.term {
-				t.Errorf("after %s the log ends at %d in term %d, want %d in %d", name, last[0], term, c.last, c.term)
+			if left, term := s.cut(0); uint64(len(left[0])) != c.last || term != c.term {
+				t.Errorf("after %s the log ends at %d in term %d, want %d in %d", name, len(left[0]), term, c.last, c.term)
 			}
 		})
 	}
