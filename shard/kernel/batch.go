@@ -256,11 +256,11 @@ func (b *batch) write(recordKey, record []byte) error {
 	for _, c := range b.own.cuts {
 		err = errors.Join(err, w.DeleteRange(c.lo, c.hi, nil))
 	}
-	for _, p := range b.own.inOrder() {
+	for r := range b.own.inOrder {
 		if err != nil {
 			break
 		}
-		if r := b.own.at(p.row()); r.value == nil {
+		if r.value == nil {
 			err = w.Delete(r.key, nil)
 		} else {
 			err = w.Set(r.key, r.value, nil)

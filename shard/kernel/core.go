@@ -268,7 +268,6 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 		stamp, commands = max(stamp, at), packed
 	}
 	t.beginEntry(e.Index, stamp)
-	t.Packed = len(commands)
 	c.subjects.Begin()
 	results := make([]Result, len(commands))
 	for i, encoded := range commands {

@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
@@ -11,7 +12,8 @@ import (
 
 // overlay is the rows that a batch has written so far.
 //
-// It is a hash table, because nearly all reads of apply are of one key. Only
+// Writes are only listed: a send reads nothing that is not cached. The first read
+// puts them into a hash table, because nearly all reads of apply are of one key. Only
 // when something is scanned the rows are chained by (slot, table), and those
 // that the scan needs are sorted. (An indexed batch would sort every write.)
 //
@@ -20,17 +22,18 @@ type overlay struct {
 	table   []uint32       // a row's number + 1, at the place of its key's hash or the next free one; 0: free
 	rows    [][]overlayRow // in chunks, so that a row stays where it is
 	count   int            // of rows
+	hashed  int            // rows that the table knows, or that were merged into earlier ones
 	heads   map[uint32]*overlayRow
 	indexed int        // rows chained in heads, by slot and table, the newest first
 	cuts    []keyRange // range deletions in the batch
 	arena   arena      // of keys and values
 	bytes   int        // of all writes
-	sorted  []placed   // by inOrder
+	sorted  []placed   // one for each row, until inOrder
 }
 
 // overlayRow is a row that the batch wrote, or deleted: then value is nil.
 type overlayRow struct {
-	key   []byte
+	key   []byte // nil: merged into an earlier row of the key
 	value []byte
 	hash  uint64
 	next  *overlayRow // another row of the slot and table
@@ -75,6 +78,7 @@ func (o *overlay) find(key []byte) *overlayRow {
 	if o.count == 0 {
 		return nil
 	}
+	o.hash()
 	if n := o.table[o.place(key, xxhash.Sum64(key))]; n != 0 {
 		return o.at(int(n) - 1)
 	}
@@ -84,41 +88,48 @@ func (o *overlay) find(key []byte) *overlayRow {
 // put notes a row that is written. It keeps neither key nor value.
 func (o *overlay) put(key, value []byte) {
 	o.bytes += len(key) + len(value) + writeBytes
-	o.row(key).value = o.arena.keep(value)
+	o.add(key, o.arena.keep(value))
 }
 
 // delete notes a row that is deleted.
 func (o *overlay) delete(key []byte) {
 	o.bytes += len(key) + writeBytes
-	o.row(key).value = nil
+	o.add(key, nil)
 }
 
-// row finds or makes the row of a key.
-func (o *overlay) row(key []byte) *overlayRow {
-	hash := xxhash.Sum64(key)
-	at := o.place(key, hash)
-	if n := o.table[at]; n != 0 {
-		return o.at(int(n) - 1)
-	}
+// add lists a row, whether its key has one or not.
+func (o *overlay) add(key, value []byte) {
 	if o.count == len(o.rows)*overlayChunk {
 		o.rows = append(o.rows, make([]overlayRow, overlayChunk))
 	}
-	r := o.at(o.count)
-	*r = overlayRow{key: o.arena.keep(key), hash: hash}
+	*o.at(o.count) = overlayRow{key: o.arena.keep(key), value: value}
 	o.sorted = append(o.sorted, placed(slotTable(key))<<32|placed(o.count))
 	o.count++
-	o.table[at] = uint32(o.count)
-	if 4*o.count > len(o.table) {
-		o.grow()
+}
+
+// hash puts the rows that were only listed into the table.
+func (o *overlay) hash() {
+	for ; o.hashed < o.count; o.hashed++ {
+		if 4*o.hashed >= len(o.table) {
+			o.grow()
+		}
+		r := o.at(o.hashed)
+		r.hash = xxhash.Sum64(r.key)
+		at := o.place(r.key, r.hash)
+		if n := o.table[at]; n != 0 {
+			o.at(int(n)-1).value, r.key = r.value, nil
+			continue
+		}
+		o.table[at] = uint32(o.hashed) + 1
 	}
-	return r
 }
 
 func (o *overlay) grow() {
 	o.table = make([]uint32, 2*len(o.table))
-	for i := range o.count {
-		r := o.at(i)
-		o.table[o.place(r.key, r.hash)] = uint32(i) + 1
+	for i := range o.hashed {
+		if r := o.at(i); r.key != nil {
+			o.table[o.place(r.key, r.hash)] = uint32(i) + 1
+		}
 	}
 }
 
@@ -149,10 +160,12 @@ func (o *overlay) cutOut(lo, hi []byte) {
 // written returns the batch's own rows in [lo, hi), deleted ones too, in order.
 // Both ends are of one slot and table.
 func (o *overlay) written(lo, hi []byte) []*overlayRow {
+	o.hash()
 	for ; o.indexed < o.count; o.indexed++ {
-		r := o.at(o.indexed)
-		at := slotTable(r.key)
-		r.next, o.heads[at] = o.heads[at], r
+		if r := o.at(o.indexed); r.key != nil {
+			at := slotTable(r.key)
+			r.next, o.heads[at] = o.heads[at], r
+		}
 	}
 	var own []*overlayRow
 	for r := o.heads[slotTable(lo)]; r != nil; r = r.next {
@@ -166,35 +179,53 @@ func (o *overlay) written(lo, hi []byte) []*overlayRow {
 
 // slots returns the slots of a range that the batch has written to, in no order.
 func (o *overlay) slots(of wire.SlotRange) (written []wire.Slot) {
-	for i := range o.count {
-		if slot := KeySlot(o.at(i).key); of.Contains(slot) {
+	for _, p := range o.sorted {
+		if slot := p.slot(); of.Contains(slot) {
 			written = append(written, slot)
 		}
 	}
 	return written
 }
 
-// inOrder returns the numbers of all rows in the order of their keys. It is valid until clear.
+// inOrder yields the last row of each key, in the order of the keys.
 //
 // Rows are sorted by slot and table first, which compares no keys and leaves those of one table as
 // they were written: that is nearly always their order.
-func (o *overlay) inOrder() []placed {
+func (o *overlay) inOrder(yield func(*overlayRow) bool) {
 	slices.Sort(o.sorted)
 	for rest := o.sorted; len(rest) > 0; {
 		n := 1
 		for n < len(rest) && rest[n]>>32 == rest[0]>>32 {
 			n++
 		}
-		slices.SortFunc(rest[:n], func(a, b placed) int { return bytes.Compare(o.at(a.row()).key, o.at(b.row()).key) })
+		for _, p := range o.distinct(rest[:n]) {
+			if r := o.at(p.row()); r.key != nil && !yield(r) {
+				return
+			}
+		}
 		rest = rest[n:]
 	}
-	return o.sorted
+}
+
+// distinct sorts the rows of one slot and table, and leaves the last of each key.
+func (o *overlay) distinct(rows []placed) []placed {
+	repeated := false // a sort compares all that end up side by side
+	slices.SortFunc(rows, func(a, b placed) int {
+		order := bytes.Compare(o.at(a.row()).key, o.at(b.row()).key)
+		repeated = repeated || order == 0
+		return cmp.Or(order, cmp.Compare(b, a))
+	})
+	if !repeated {
+		return rows
+	}
+	return slices.CompactFunc(rows, func(a, b placed) bool { return bytes.Equal(o.at(a.row()).key, o.at(b.row()).key) })
 }
 
 // placed is a row's slot and table, and in the lower half its number.
 type placed uint64
 
-func (p placed) row() int { return int(uint32(p)) }
+func (p placed) row() int        { return int(uint32(p)) }
+func (p placed) slot() wire.Slot { return wire.Slot(p >> 40) }
 
 // clear drops what the overlay holds of a batch. Keys and values that it gave
 // out are not valid any more.
@@ -203,10 +234,12 @@ func (o *overlay) clear() {
 		*o = newOverlay()
 		return
 	}
-	clear(o.table)
+	if o.hashed > 0 {
+		clear(o.table)
+	}
 	clear(o.heads)
 	o.sorted, o.cuts = o.sorted[:0], o.cuts[:0]
-	o.count, o.indexed, o.bytes = 0, 0, 0
+	o.count, o.hashed, o.indexed, o.bytes = 0, 0, 0, 0
 	o.arena.clear()
 }
 

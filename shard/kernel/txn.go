@@ -10,7 +10,6 @@ type Txn struct {
 	// Of the entry.
 	Index  uint64
 	Stamp  int64 // its time, in milliseconds since 1970
-	Packed int   // commands in it
 	Timers bool  // it has set timers
 	Outbox bool  // it has added rows to the outbox
 

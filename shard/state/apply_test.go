@@ -16,10 +16,11 @@ import (
 // return, with the form it had at that entry, and only after the commit.
 func TestAppliedTells(t *testing.T) {
 	var s *State
-	var told []Applied
+	var got []string
+	origin := kernel.Origin{Node: "n1", Session: 7, Request: 9}
 	db := openMem(t)
 	s, err := Open(db, wire.SlotRange{Last: wire.Slots - 1}, Options{Applied: func(a Applied) {
-		told = append(told, a)
+		got = append(got, describeApplied(t, a, origin))
 		if got := s.Record().Applied; got < a.Index {
 			t.Errorf("told of entry %d when %d is committed", a.Index, got)
 		}
@@ -27,7 +28,6 @@ func TestAppliedTells(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	origin := kernel.Origin{Node: "n1", Session: 7, Request: 9}
 	h := kernel.Header{App: "app", Actor: "ann", Origin: origin}
 	id := wire.NewMessageID("tea", 1000, 1)
 	entries := []kernel.LogEntry{
@@ -40,24 +40,24 @@ func TestAppliedTells(t *testing.T) {
 	if _, err := s.Apply(entries); err != nil {
 		t.Fatal(err)
 	}
-	var got []string
-	for _, a := range told {
-		line := fmt.Sprint(a.Index, ":")
-		for _, e := range a.Appended {
-			line += fmt.Sprintf(" (%d,%d] #%d", e.After, e.Offset, e.Seq)
-			if e.Entry.Message != nil {
-				line += " " + string(e.Entry.Message.Body)
-			}
-			if e.Origin != origin || e.Log != (LogKey{App: "app", Conversation: "tea"}) {
-				t.Errorf("told of %+v in %+v", e.Origin, e.Log)
-			}
-		}
-		got = append(got, line)
-	}
 	want := []string{"1: (0,1] #0 (1,2] #0", "2:", "3: (2,3] #1 helo", "4: (3,4] #1 hello", "5:"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("told (-want +got):\n%s", diff)
 	}
+}
+
+func describeApplied(t *testing.T, a Applied, origin kernel.Origin) string {
+	line := fmt.Sprint(a.Index, ":")
+	for _, e := range a.Appended {
+		line += fmt.Sprintf(" (%d,%d] #%d", e.After, e.Offset, e.Seq)
+		if e.Entry.Message != nil {
+			line += " " + string(e.Entry.Message.Body)
+		}
+		if e.Origin != origin || e.Log != (LogKey{App: "app", Conversation: "tea"}) {
+			t.Errorf("told of %+v in %+v", e.Origin, e.Log)
+		}
+	}
+	return line
 }
 
 func entryOf(index uint64, stamp int64, h kernel.Header, c kernel.Command) kernel.LogEntry {

@@ -197,9 +197,6 @@ func (t *txn) appendEntry(s kernel.Scope, k LogKey, e *Entry) {
 		t.Put(t.KeyBuf, t.ValBuf)
 	}
 	if t.told != nil {
-		if t.told.Appended == nil {
-			t.told.Appended = make([]Appended, 0, t.Packed)
-		}
 		t.told.Appended = append(t.told.Appended, Appended{
 			Log: k, After: e.Offset - 1, Offset: e.Offset, Seq: e.Seq, Entry: e, Origin: t.Header.Origin,
 		})
@@ -207,7 +204,8 @@ func (t *txn) appendEntry(s kernel.Scope, k LogKey, e *Entry) {
 }
 
 // Applied is what one entry of the raft log changed that edges and sweepers
-// want to know. It and what it points to must not be changed.
+// want to know. It and what it points to must not be changed. The list Appended, and its
+// entries of the kind [EntryMessage], are valid only until the hook returns.
 type Applied struct {
 	Index    uint64
 	Stamp    int64

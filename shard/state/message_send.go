@@ -238,29 +238,6 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	}
 }
 
-// sentMessage is a message on its way into the state, with the entry by which
-// the hook is told of it: one piece of memory for both.
-type sentMessage struct {
-	message Message
-	entry   Entry
-}
-
-// newMessage returns an empty message to send. Only if the hook is told of it, it
-// outlives the command.
-func (t *txn) newMessage() *Message {
-	if t.sent == nil || t.told != nil {
-		t.sent = new(sentMessage)
-	}
-	t.sent.message = Message{}
-	return &t.sent.message
-}
-
-// tell returns the entry. The message must not change after that.
-func (s *sentMessage) tell() *Entry {
-	s.entry = messageEntry(&s.message)
-	return &s.entry
-}
-
 // count counts a new message for unread. One for all raises C, and the sender
 // is excepted; one for some is an exception of each of them.
 func (c *conversation) count(t *txn, m *Message) {

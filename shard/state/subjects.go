@@ -1,6 +1,8 @@
 package state
 
 import (
+	"sync"
+
 	"fmt"
 
 	"github.com/quorate/quorate/shard/document"
@@ -15,7 +17,9 @@ type subjects struct {
 
 	opts Options
 	send SendMessage // the most frequent command by far is one, used again and again
-	done []*Applied  // of the entries since the last call of done
+	done []*report   // of the entries since the last call of done
+
+	reports sync.Pool
 }
 
 // txn is the kernel's, with what conversations and users keep beside it.
@@ -29,7 +33,7 @@ type txn struct {
 	past     *runs // what was gathered of the past
 	pastGrew bool  // messages were added to it
 
-	told *Applied // what is collected of the entry for the hook; nil: there is none
+	told *report // what is collected of the entry for the hook; nil: there is none
 	sent *sentMessage
 }
 
@@ -130,7 +134,7 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 // Begin implements [kernel.Subjects].
 func (s *subjects) Begin() {
 	if s.opts.Applied != nil {
-		s.told = &Applied{Index: s.Index, Stamp: s.Stamp}
+		s.told = newReport(&s.reports, s.Index, s.Stamp)
 	}
 }
 
@@ -157,8 +161,9 @@ func (s *subjects) Done() func() {
 		if grew {
 			s.past.clear()
 		}
-		for _, a := range done {
-			s.opts.Applied(*a)
+		for _, r := range done {
+			s.opts.Applied(r.Applied)
+			r.release(&s.reports)
 		}
 	}
 }
