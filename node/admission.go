@@ -49,6 +49,8 @@ type early struct {
 	turnedAway rate.Sometimes
 	backups    atomic.Pointer[BackupStatus] // nil: it has not tried yet, or makes none
 	damaged    sync.Once
+
+	removed atomic.Bool // another node has said that this one was
 }
 
 // admission is the part of a node that sees to it that the node has the data

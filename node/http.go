@@ -122,6 +122,8 @@ func (w *web) master(next http.HandlerFunc) http.HandlerFunc {
 			return nil
 		})
 		switch {
+		case w.n.early.removed.Load():
+			notHere(rw, errRemoved)
 		case err == nil:
 			next(rw, r)
 		case wire.CodeOf(err) == wire.CodeUnavailable:
@@ -136,7 +138,13 @@ func (w *web) master(next http.HandlerFunc) http.HandlerFunc {
 func (w *web) status(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), statusTimeout)
 	defer cancel()
-	answer(rw, http.StatusOK, w.n.clusterStatus(ctx))
+	s := w.n.clusterStatus(ctx)
+	// To a removed node all others look down.
+	if own := (removal{w.n}); !s.Healthy && own.near() && own.happened(r.Context()) {
+		notHere(rw, errRemoved)
+		return
+	}
+	answer(rw, http.StatusOK, s)
 }
 
 func (w *web) scrub(rw http.ResponseWriter, r *http.Request) {

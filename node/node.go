@@ -391,6 +391,7 @@ func (n *Node) openChores(context.Context) error {
 	n.parts.run("mending", mending{n}.run)
 	n.parts.run("planner", planning{n}.run)
 	n.parts.run("addresses", company{n}.announce)
+	n.parts.run("watch for this node's removal", removal{n}.run)
 	if n.env.Certificates != nil { // on a machine
 		others := neighbours{n, n.env.Logger}
 		n.parts.run("others' certificates", others.watch)
