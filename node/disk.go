@@ -2,6 +2,9 @@ package node
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"io/fs"
 	"log/slog"
 	"sync/atomic"
 	"time"
@@ -42,6 +45,7 @@ type diskGuard struct {
 	percent uint64
 	atLeast uint64
 	logger  *slog.Logger
+	fatal   func(error)
 
 	full atomic.Bool
 	told chan struct{} // full has changed
@@ -96,7 +100,10 @@ func (d *diskGuard) run(ctx context.Context) error {
 	for {
 		select {
 		case <-ticks.C:
-			if err := d.look(); err != nil {
+			switch err := d.look(); {
+			case errors.Is(err, fs.ErrNotExist): // its open files would take writes that no start finds again
+				d.fatal(fmt.Errorf(`its directory %s is gone: put it back, or see "quorate serve --disk-lost"`, d.dir))
+			case err != nil:
 				d.logger.Warn("measure the disk", "error", err)
 			}
 		case <-ctx.Done():

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"net"
+	"os"
 	"slices"
 	"time"
 
@@ -43,6 +44,9 @@ func (c *Certificates) openAuthority() error {
 func (c *Certificates) issue() error {
 	if c.authority == nil {
 		return nil
+	}
+	if _, err := os.Stat(c.cfg.TLS.Authority); errors.Is(err, fs.ErrNotExist) {
+		return nil // as after a restart: a directory that was wiped gets no key again
 	}
 	return errors.Join(
 		c.keep(c.cfg.TLS.Node, func([]string) (*transport.KeyPair, error) { return c.authority.IssueNode(c.cfg.Node, nil, 0) }, nil),

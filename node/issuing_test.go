@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"errors"
+	"os"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -36,4 +38,23 @@ func TestCertificatesRenewThemselves(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestWipedDirectoryGetsNoCertificate(t *testing.T) {
+	w := newWallet(t)
+	cfg := w.config()
+	cfg.TLS.Authority = w.path("authority.pem")
+	if err := w.ca.Pair().Store(cfg.TLS.Authority); err != nil {
+		t.Fatal(err)
+	}
+	c, err := openCertificates(cfg, time.Now, new(diary).logger())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(os.Remove(cfg.TLS.Authority), os.Remove(cfg.TLS.Node), c.issue()); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(cfg.TLS.Node); err == nil {
+		t.Error("a certificate was issued")
+	}
 }

@@ -136,7 +136,7 @@ func (n *Node) openStores(context.Context) error {
 		return fmt.Errorf("make the directory %s: %w", n.cfg.Dir, err)
 	}
 	n.disk = &diskGuard{
-		dir: n.cfg.Dir, measure: n.env.Disk, logger: n.env.Logger,
+		dir: n.cfg.Dir, measure: n.env.Disk, logger: n.env.Logger, fatal: n.env.Fatal,
 		percent: uint64(n.cfg.Storage.ReservePercent), atLeast: uint64(n.cfg.Storage.ReserveBytes), told: make(chan struct{}, 1),
 	}
 	if err := n.disk.look(); err != nil {
