@@ -36,7 +36,14 @@ type Erased struct {
 	Rows    int           `json:"rows"`    // that were deleted or changed
 	Checked int           `json:"checked"` // rows of the app that were read at the end, none of which was concerned
 	Purged  []wire.NodeID `json:"purged"`  // nodes that have written their stores anew since
+
+	// NothingFound says that the app had nothing of it but perhaps a ban, which stays.
+	// Rows then counts what the erasure itself has written.
+	NothingFound bool `json:"nothing_found,omitempty"`
 }
+
+// kickRows is how many rows ending the sessions of a user leaves: a head, and an entry of their log.
+const kickRows = 2
 
 // maxSweeps bounds the rounds of an erasure: a user who goes on writing is never done.
 const maxSweeps = 30
@@ -56,9 +63,14 @@ func (w clusterWeb) erase(rw http.ResponseWriter, r *http.Request) {
 
 func (n erasing) erase(ctx context.Context, e state.Erasure) (Erased, error) {
 	proof := Erased{Erasure: e}
+	own := 0 // rows that are there only because of this
 	if e.User != "" {
-		if _, err := proposeAs(ctx, n.router, kernel.Header{App: e.App}, "erase", &state.Kick{User: e.User}); err != nil {
+		kicked, err := proposeAs(ctx, n.router, kernel.Header{App: e.App}, "erase", &state.Kick{User: e.User})
+		if err != nil {
 			return proof, err
+		}
+		if kicked.Count == 0 { // no session held a tag
+			own = kickRows
 		}
 	}
 	for range maxSweeps {
@@ -75,6 +87,7 @@ func (n erasing) erase(ctx context.Context, e state.Erasure) (Erased, error) {
 			found, proof.Checked = found+s.Found, proof.Checked+s.Read
 		}
 		if proof.Rows += found; found == 0 {
+			proof.NothingFound = proof.Rows <= own
 			proof.Purged, err = n.purgeAll(ctx, swept)
 			return proof, err
 		}

@@ -86,6 +86,29 @@ func TestErasureLeavesNothing(t *testing.T) {
 	})
 }
 
+func TestErasureOfNobody(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		c.teaAndCake()
+		c.do("", &state.Login{User: "eve", Tag: "phone", Session: "s1", Node: "n1"})
+		for _, test := range []struct {
+			what    state.Erasure
+			nothing bool
+		}{
+			{state.Erasure{User: "nosuch"}, true},
+			{state.Erasure{Conversation: "nosuch"}, true},
+			{state.Erasure{User: "eve"}, false},
+			{state.Erasure{User: "tom"}, false},
+			{state.Erasure{User: "tom"}, true},
+			{state.Erasure{Conversation: "cake"}, false},
+		} {
+			var proof Erased
+			if c.operate(http.MethodPost, "/v1/app/erase", test.what, &proof); proof.NothingFound != test.nothing {
+				t.Errorf("%+v, want that nothing is found: %t", proof, test.nothing)
+			}
+		}
+	})
+}
+
 func TestRetention(t *testing.T) {
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		c.teaAndCake()

@@ -39,6 +39,11 @@ func (c *erasing) erase(ctx context.Context, e *env, what state.Erasure, text st
 	if c.JSON {
 		return e.printJSON(proof)
 	}
+	if proof.NothingFound {
+		_, err = fmt.Fprintf(e.stdout, "nothing of %q was found in the %d rows of app %s: the id is wrong, or it was erased before; the stores of %s are written anew\n",
+			string(what.User)+string(what.Conversation), proof.Checked, p.App, joined(proof.Purged))
+		return err
+	}
 	_, err = fmt.Fprintf(e.stdout, "%d rows were erased; none of the %d that are left has anything of it; the stores of %s are written anew\n", proof.Rows, proof.Checked, joined(proof.Purged))
 	e.say(`Backups keep what they have: "quorate backup find" says which.`)
 	return err
