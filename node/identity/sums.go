@@ -70,6 +70,7 @@ func Changed(fs vfs.FS, dir string) (path string, why error) {
 }
 
 // changedName compares the two copies of the store's name. Those of two stores differ in many bytes.
+// Neither has a checksum: unless just one of them can be read, the path names both.
 func changedName(fs vfs.FS, dir string) (path string, why error) {
 	path, other := fs.PathJoin(dir, fileName), fs.PathJoin(dir, "meta", fileName)
 	a, _ := readFile(fs, path) // Look tells
@@ -82,6 +83,14 @@ func changedName(fs vfs.FS, dir string) (path string, why error) {
 	}
 	if differ != 1 {
 		return "", nil
+	}
+	_, errA := decode(a)
+	_, errB := decode(b)
+	if (errA == nil) == (errB == nil) {
+		return path + " or " + other, errors.New("the two are copies, and differ in one byte")
+	}
+	if errA == nil {
+		path, other = other, path
 	}
 	return path, fmt.Errorf("it differs from %s in one byte", other)
 }
