@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -65,24 +66,46 @@ func (c *serveCmd) join(ctx context.Context, e *env) error {
 func (c *serveCmd) askToJoin(ctx context.Context, e *env, token *node.Token, store string) (node.Welcome, error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
+	var answered error // the last "not now" of a node
 	for try := 0; ; try++ {
-		var w node.Welcome
-		answer, err := transport.AskToJoin(ctx, token.Peers[try%len(token.Peers)], token.Authority, func(local string) ([]byte, error) {
-			return c.request(token, store, local)
-		})
-		if err == nil {
-			err = json.Unmarshal(answer, &w)
-		}
-		if w.Error != "" {
-			err = errors.New(w.Error)
-		}
-		if err == nil || w.Refused || errors.Is(err, transport.ErrIdentity) || errors.As(err, new(*misuseError)) || clock.Sleep(ctx, time.Second) != nil {
+		w, err := c.askPeer(ctx, token.Peers[try%len(token.Peers)], token, store)
+		if err == nil || w.Refused || errors.Is(err, transport.ErrIdentity) || errors.As(err, new(*misuseError)) {
 			return w, err
 		}
-		if try < len(token.Peers) {
+		if w.Error != "" {
+			answered = err
+		}
+		switch ended := clock.Sleep(ctx, time.Second); {
+		case errors.Is(ctx.Err(), context.Canceled):
+			return w, ctx.Err()
+		case ended != nil: // the cause is not wrapped: the hints for it are for clients
+			return w, cmp.Or(answered, fmt.Errorf(silentPeers, strings.Join(token.Peers, ", "), plain(err)))
+		case try < len(token.Peers):
 			e.say("not joined yet, trying for %v: %s", joinTimeout, plain(err))
 		}
 	}
+}
+
+const silentPeers = `the token's nodes (%s) do not answer: %s. If they are gone, make a new token with "quorate cluster token"; if not, see that a majority of the cluster runs, and that this machine reaches it`
+
+// askPeer asks one of them.
+func (c *serveCmd) askPeer(ctx context.Context, peer string, token *node.Token, store string) (w node.Welcome, _ error) {
+	answer, err := transport.AskToJoin(ctx, peer, token.Authority, func(local string) ([]byte, error) {
+		return c.request(token, store, local)
+	})
+	if err != nil {
+		return w, err
+	}
+	if len(answer) == 0 {
+		return w, fmt.Errorf("the node at %s hangs up without an answer", peer)
+	}
+	if err := json.Unmarshal(answer, &w); err != nil {
+		return w, fmt.Errorf("decode the answer of the node at %s: %w", peer, err)
+	}
+	if w.Error != "" {
+		return w, errors.New(w.Error)
+	}
+	return w, nil
 }
 
 // request says who this node is. Without flags it is at the address from which it reaches the cluster.
