@@ -104,9 +104,9 @@ func (c *shardMergeCmd) Run(ctx context.Context, e *env) error {
 type shardMoveCmd struct {
 	wishing
 	ID     wire.ShardID `arg:"" help:"The shard."`
-	To     wire.NodeID  `required:"" xor:"end" placeholder:"NODE" help:"The node that gets it."`
+	To     wire.NodeID  `xor:"end" placeholder:"NODE" help:"The node that gets it."`
 	From   wire.NodeID  `placeholder:"NODE" help:"The node that gives its replica up. Default: the one that has most."`
-	Cancel bool         `required:"" xor:"end" help:"End the move that is under way."`
+	Cancel bool         `xor:"end" help:"Instead of --to: end the move that is under way."`
 }
 
 // Help is what --help adds.
@@ -117,8 +117,18 @@ func (shardMoveCmd) Help() string {
 // Run moves.
 func (c *shardMoveCmd) Run(ctx context.Context, e *env) error {
 	done := fmt.Sprintf("node %s has shard %d, and leads it", c.To, c.ID)
-	if c.Cancel {
-		done = fmt.Sprintf("shard %d does not move any more", c.ID)
+	switch {
+	case c.Cancel:
+		s, err := c.status(ctx, e)
+		if err != nil {
+			return err
+		}
+		done = fmt.Sprintf("shard %d was not moving: there is nothing to cancel", c.ID)
+		if slices.ContainsFunc(s.Shards, func(sh node.ShardStatus) bool { return sh.ID == c.ID && len(sh.Target) > 0 }) {
+			done = fmt.Sprintf("shard %d does not move any more", c.ID)
+		}
+	case c.To == "":
+		return misused("say --to NODE, or --cancel")
 	}
 	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Move, Node: c.From, To: c.To, Cancel: c.Cancel}, []wire.ShardID{c.ID}, done)
 }

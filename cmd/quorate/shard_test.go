@@ -1,0 +1,34 @@
+package main
+
+import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestShardMove(t *testing.T) {
+	n := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(rw, `{"done":true,"shards":[{"id":2,"target":["n4"]},{"id":3}]}`) // a status, and a wish's progress
+	}))
+	defer n.Close()
+	t.Setenv("QUORATE_PROFILE", filepath.Join(t.TempDir(), "profile.json"))
+	t.Setenv("QUORATE_MASTER_KEY", "m")
+	for _, c := range []struct {
+		args, want string
+		code       int
+	}{
+		{"--help", "move <id> [flags]", exitDone},
+		{"2", "--to NODE, or --cancel", exitMisused},
+		{"2 --to n4 --cancel", "together", exitMisused},
+		{"2 --cancel", "does not move any more", exitDone},
+		{"3 --cancel", "nothing to cancel", exitDone},
+	} {
+		code, out, errs := try(t, strings.Fields("shard move --app a --server "+n.URL+" "+c.args)...)
+		if code != c.code || !strings.Contains(out+errs, c.want) {
+			t.Errorf("%s: it exits with %d and says %.200q, want %d and %q", c.args, code, out+errs, c.code, c.want)
+		}
+	}
+}
