@@ -86,7 +86,7 @@ type nodeRemoveCmd struct {
 	FewerCopies bool        `help:"Also if fewer than three nodes are left: shards then have fewer copies."`
 }
 
-const removedText = "node %s is removed. Its process ends by itself. Wipe its directory, which has the cluster's keys; first move your profile.json out of it, if it is there"
+const removedText = "node %s is removed. If it still runs, it ends by itself. Wipe its directory, which has the cluster's keys; first move your profile.json out of it, if it is there"
 
 // Help is what --help adds.
 func (nodeRemoveCmd) Help() string {
