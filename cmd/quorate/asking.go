@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -67,6 +68,8 @@ func hint(err error) string {
 		return `"quorate conversation list" shows those that are there, and "quorate conversation create --as USER --members USER,…" makes one.`
 	case wire.CodeOf(err) == wire.CodeNotMember:
 		return `Only those in a conversation read it, write to it, and can be removed from it: --as names one of them, and "quorate conversation add" adds somebody.`
+	case errors.Is(err, backup.ErrEncrypted):
+		return "Say --passphrase-file FILE, or set QUORATE_PASSPHRASE_FILE."
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return `No node listens there. "quorate dev" starts a cluster on this machine, "quorate serve --config FILE" one node.`
 	case errors.Is(err, context.DeadlineExceeded):

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -18,6 +19,7 @@ func TestHint(t *testing.T) {
 	}{
 		{"a stranger reads", failed("read the history of", "c1", wire.Errorf(wire.CodeNotMember, "message.history", "not a member")), "--as"},
 		{"no such conversation", failed("read the history of", "c1", wire.Errorf(wire.CodeNotFound, "message.history", "")), "conversation list"},
+		{"no passphrase", fmt.Errorf("/mnt/backups: %w", backup.ErrEncrypted), "--passphrase-file"},
 		{"no node", fmt.Errorf("connect: %w", syscall.ECONNREFUSED), "quorate dev"},
 	} {
 		if got := hint(test.err); !strings.Contains(got, test.want) {

@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
+	"sync"
 
 	"github.com/klauspost/compress/s2"
 
@@ -27,12 +28,16 @@ var errNewer = errors.New("a later version has written it: upgrade this program"
 // ErrNone is the cause when a place has no backups.
 var ErrNone = errors.New("there is no backup")
 
+// ErrEncrypted is the cause when encrypted backups are opened without a passphrase.
+var ErrEncrypted = errors.New("these backups are encrypted: name the file with their passphrase")
+
 // Archive is the backups in one place.
 type Archive struct {
 	place  Place
 	opts   Options
 	cipher cipher.AEAD // nil: nothing is encrypted
 	naming []byte      // the key of the hash that names chunks
+	told   sync.Map    // the names of files whose damage was told: a restore reads each several times
 }
 
 // Options are what an Archive stands on.
@@ -74,7 +79,7 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 	case l.Salt == nil && opts.Passphrase != "":
 		return nil, errors.New("these backups are not encrypted: leave the passphrase out, or choose another place for encrypted ones")
 	case l.Salt != nil && opts.Passphrase == "":
-		return nil, errors.New("these backups are encrypted: name the file with their passphrase")
+		return nil, ErrEncrypted
 	case l.Salt != nil && !hmac.Equal(a.unlock(l.Salt), l.Check):
 		return nil, errors.New("this is not the passphrase of these backups")
 	}
@@ -138,7 +143,10 @@ func (a *Archive) read(ctx context.Context, name string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
-	if mended {
+	if !mended {
+		return data, nil
+	}
+	if _, again := a.told.LoadOrStore(name, true); !again {
 		a.opts.Say("%s is damaged, and was read all the same: \"quorate backup verify --repair\" mends it", name)
 	}
 	return data, nil

@@ -152,6 +152,22 @@ func TestFlippedByte(t *testing.T) {
 	wantRows(t, a, rows{"one", "two"})
 }
 
+func TestDamageIsToldOnce(t *testing.T) {
+	a := open(t, inMemory(), "")
+	chunk := create(t, a, rows{"one"}).Shards[0].Rows[0].name()
+	file, _ := a.place.Get(t.Context(), chunk)
+	file[len(file)/2] ^= 0x10
+	_ = a.place.Put(t.Context(), chunk, file)
+	told := 0
+	a.opts.Say = func(string, ...any) { told++ }
+	for range 3 {
+		wantRows(t, a, rows{"one"})
+	}
+	if told != 1 {
+		t.Errorf("it is told %d times", told)
+	}
+}
+
 func FuzzFile(f *testing.F) {
 	f.Add(protect([]byte("tea")))
 	f.Add([]byte(`{"shards":[{"rows":["00"]}]}`))
