@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -139,12 +140,15 @@ func (w *web) status(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), statusTimeout)
 	defer cancel()
 	s := w.n.clusterStatus(ctx)
-	// To a removed node all others look down.
-	if own := (removal{w.n}); !s.Healthy && own.near() && own.happened(r.Context()) {
+	// To a node that was removed, or has closed its links, all others look down.
+	switch own := (removal{w.n}); {
+	case !s.Healthy && own.near() && own.happened(r.Context()):
 		notHere(rw, errRemoved)
-		return
+	case !s.Healthy && !w.n.serving.Load():
+		notHere(rw, errors.New("this node starts or stops"))
+	default:
+		answer(rw, http.StatusOK, s)
 	}
-	answer(rw, http.StatusOK, s)
 }
 
 func (w *web) scrub(rw http.ResponseWriter, r *http.Request) {

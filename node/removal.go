@@ -49,6 +49,9 @@ func (n removal) run(ctx context.Context) error {
 
 // happened asks the others whether this node was removed, and ends it if one says so.
 func (n removal) happened(ctx context.Context) bool {
+	if company(n).removed(n.cfg.Node) {
+		return true // the watch over the store's identity ends it
+	}
 	ctx, cancel := context.WithTimeout(ctx, askStores)
 	defer cancel()
 	var all sync.WaitGroup
