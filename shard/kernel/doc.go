@@ -17,7 +17,7 @@
 //
 //   - command.go, entry.go, result.go: what may be asked and answered, and how it is
 //     encoded for years;
-//   - core.go, txn.go, batch.go, overlay.go: the entry that is being applied, the batch
+//   - core.go, txn.go, batch.go, overlay*.go: the entry that is being applied, the batch
 //     of some entries with the hash chain over all writes, and what the batch has
 //     written so far;
 //   - token*.go, timer.go, outbox*.go, scrub.go: what all subjects use;

@@ -2,7 +2,6 @@ package kernel
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
@@ -29,6 +28,7 @@ type overlay struct {
 	arena   arena      // of keys and values
 	bytes   int        // of all writes
 	sorted  []placed   // one for each row, until inOrder
+	spare   []placed   // scratch of inOrder
 }
 
 // overlayRow is a row that the batch wrote, or deleted: then value is nil.
@@ -186,46 +186,6 @@ func (o *overlay) slots(of wire.SlotRange) (written []wire.Slot) {
 	}
 	return written
 }
-
-// inOrder yields the last row of each key, in the order of the keys.
-//
-// Rows are sorted by slot and table first, which compares no keys and leaves those of one table as
-// they were written: that is nearly always their order.
-func (o *overlay) inOrder(yield func(*overlayRow) bool) {
-	slices.Sort(o.sorted)
-	for rest := o.sorted; len(rest) > 0; {
-		n := 1
-		for n < len(rest) && rest[n]>>32 == rest[0]>>32 {
-			n++
-		}
-		for _, p := range o.distinct(rest[:n]) {
-			if r := o.at(p.row()); r.key != nil && !yield(r) {
-				return
-			}
-		}
-		rest = rest[n:]
-	}
-}
-
-// distinct sorts the rows of one slot and table, and leaves the last of each key.
-func (o *overlay) distinct(rows []placed) []placed {
-	repeated := false // a sort compares all that end up side by side
-	slices.SortFunc(rows, func(a, b placed) int {
-		order := bytes.Compare(o.at(a.row()).key, o.at(b.row()).key)
-		repeated = repeated || order == 0
-		return cmp.Or(order, cmp.Compare(b, a))
-	})
-	if !repeated {
-		return rows
-	}
-	return slices.CompactFunc(rows, func(a, b placed) bool { return bytes.Equal(o.at(a.row()).key, o.at(b.row()).key) })
-}
-
-// placed is a row's slot and table, and in the lower half its number.
-type placed uint64
-
-func (p placed) row() int        { return int(uint32(p)) }
-func (p placed) slot() wire.Slot { return wire.Slot(p >> 40) }
 
 // clear drops what the overlay holds of a batch. Keys and values that it gave
 // out are not valid any more.
