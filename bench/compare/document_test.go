@@ -19,7 +19,7 @@ func exampleBook(t *testing.T) *book {
 	const setting = `"scenario":"ingest","commit":"abcdef","machine":{"cores":2,"cpu":"a machine","kernel":"linux 6","go":"go1"}`
 	for name, text := range map[string]string{
 		"ingest-200": `{` + setting + `,"offered_per_s":200,"completed_per_s":199.9,"latency_ms":{"p50":1.5,"p99":6,"p99_9":9,"max":12.25},
-			"server_cpu_us_per_message":432.1,"disk_bytes_per_payload_byte":12.5,"sync_ms":{"p50":0.5,"p99":3}}`,
+			"server_cpu_us_per_message":432.1,"server_rss_bytes":150000000,"disk_bytes_per_payload_byte":12.5,"sync_ms":{"p50":0.5,"p99":3}}`,
 		full:                  `{` + setting + `,"offered_per_s":2000,"completed_per_s":2000,"latency_ms":{"p50":20,"p99":90}}`,
 		"ingest-25-percent":   `{` + setting + `,"offered_per_s":500,"completed_per_s":500,"latency_ms":{"p50":2,"p99":20}}`,
 		"ingest-90-percent":   `{` + setting + `,"offered_per_s":1800,"completed_per_s":1790,"latency_ms":{"p50":8,"p99":120}}`,

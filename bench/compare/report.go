@@ -31,6 +31,7 @@ type figures struct {
 	Latency   latency `json:"latency_ms"`
 	ServerCPU float64 `json:"server_cpu_us_per_message"`
 	DiskBytes float64 `json:"disk_bytes_per_payload_byte"`
+	RSS       float64 `json:"server_rss_bytes"`
 	Sync      latency `json:"sync_ms"`
 }
 

@@ -31,7 +31,7 @@ func suite(d time.Duration) []group {
 		{section: "rates", shards: shards, steps: rates(d)},
 		{section: "sizes", shards: shards, steps: sizes(d)},
 		{section: "cost", steps: []step{
-			{name: "cost", args: []string{"cost", "--shards", fmt.Sprint(shards), "--rate", "1000", "--warmup", "1s", "--duration", (d / 3).Round(time.Second).String()}},
+			cost(d, "cost-tenfold", "--members", "100,1000", "--stored", "1000,10000", "--rounds", "3"), cost(d, "cost"),
 		}},
 		{section: "fanout", shards: shards, steps: fanouts(d)},
 		{section: "dialect", shards: shards, steps: dialects(d)},
@@ -45,6 +45,13 @@ func suite(d time.Duration) []group {
 		{section: "login", shards: shards, steps: []step{{name: "login", args: []string{"login"}}}},
 		{section: "failover", steps: []step{{name: "failover", args: []string{"failover", "--shards", fmt.Sprint(shards), "--conversations", "10000", "--rate", "1000"}}}},
 	}, pushGroups(d)...)
+}
+
+// cost compares a small world with a large one, on clusters of its own.
+func cost(d time.Duration, name string, more ...string) step {
+	return step{name: name, args: append([]string{
+		"cost", "--shards", fmt.Sprint(shards), "--rate", "1000", "--warmup", "1s", "--duration", (d / 3).Round(time.Second).String(),
+	}, more...)}
 }
 
 // history reads pages of conversations that are so long.

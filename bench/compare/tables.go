@@ -22,7 +22,6 @@ func layoutOf(section string) layout {
 		return layout{sessionHeads(), sessionRows}
 	case "history":
 		return layout{[]string{"messages a conversation", "pages by", "cache", "pages/s", "messages/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs a page"}, titled(historyRows)}
-
 	case "login":
 		return layout{[]string{"", "p50 ms", "p99 ms", "max ms", "server CPU µs", "all in s"}, loginRows}
 	case "failover":
@@ -36,7 +35,7 @@ func layoutOf(section string) layout {
 
 func figureHeads() []string {
 	return []string{
-		"", "offered/s", "completed/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs", "disk bytes a byte", "sync p50 ms", "sync p99 ms", "failed", "not sent",
+		"", "offered/s", "completed/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs", "memory MB", "disk bytes a byte", "sync p50 ms", "sync p99 ms", "failed", "not sent",
 	}
 }
 
@@ -44,7 +43,8 @@ func figureRows(title string, r *report) [][]string {
 	l := r.Latency
 	return [][]string{{
 		title, number(r.Offered, 0), number(r.Completed, 0), number(l.P50, 2), number(l.P99, 2), number(l.P999, 2), number(l.Max, 1),
-		number(r.ServerCPU, 1), number(r.DiskBytes, 1), number(r.Sync.P50, 2), number(r.Sync.P99, 2), number(float64(r.Failed), 0), number(float64(r.OverLimit), 0),
+		number(r.ServerCPU, 1), number(r.RSS/1e6, 0), number(r.DiskBytes, 1),
+		number(r.Sync.P50, 2), number(r.Sync.P99, 2), number(float64(r.Failed), 0), number(float64(r.OverLimit), 0),
 	}}
 }
 
