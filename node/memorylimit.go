@@ -9,11 +9,11 @@ import (
 	"strings"
 )
 
-// The block cache is a 64th of the memory that the process may use, within these:
-// several nodes may share a machine, and a cache that does not hold the filters of
-// the tables makes each lookup of what is not there a read of the disk.
+// The block cache is a 64th of the memory that the process may use, within these: a
+// cache that does not hold the filters of the tables makes each lookup of what is not
+// there a read of a file. A node that shares its machine takes the least.
 const (
-	minCacheBytes = 64 << 20
+	minCacheBytes = 24 << 20
 	maxCacheBytes = 512 << 20
 )
 
@@ -27,7 +27,10 @@ func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
 // fewer rows are written twice, and the more lie side by side in the memtable.
 func batchBytes(replicas int) int { return min(max(2<<20/max(replicas, 1), 64<<10), 512<<10) }
 
-func cacheFor(memory uint64) int64 {
+func cacheFor(memory uint64, shared bool) int64 {
+	if shared {
+		return minCacheBytes
+	}
 	return int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
 }
 

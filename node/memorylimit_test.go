@@ -49,10 +49,13 @@ func TestGroupMemory(t *testing.T) {
 }
 
 func TestCacheFollowsMemory(t *testing.T) {
-	for _, c := range []struct{ memory, want uint64 }{{0, 64 << 20}, {1 << 30, 64 << 20}, {16 << 30, 256 << 20}, {1 << 50, 512 << 20}} {
-		if got := cacheFor(c.memory); uint64(got) != c.want {
+	for _, c := range []struct{ memory, want uint64 }{{0, 24 << 20}, {1 << 30, 24 << 20}, {16 << 30, 256 << 20}, {1 << 50, 512 << 20}} {
+		if got := cacheFor(c.memory, false); uint64(got) != c.want {
 			t.Errorf("with %d bytes the cache has %d, want %d", c.memory, got, c.want)
 		}
+	}
+	if got := cacheFor(1<<50, true); got != 24<<20 {
+		t.Errorf("on a shared machine the cache has %d", got)
 	}
 }
 

@@ -32,7 +32,7 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	env := Env{
 		Certificates: certs, Ports: doors.listen, Clients: doors.open,
 		Web:    web,
-		Stores: raftlog.Options{CacheBytes: cacheFor(memory)}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
+		Stores: raftlog.Options{CacheBytes: cacheFor(memory, cfg.SharedMachine)}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
 		Wall: clock.System, FS: vfs.Default, Disk: freeSpace, Collect: runtime.GC, Fatal: fatal, Logger: logger,
 		Nodes: &tlsNetwork{NodeDialer: transport.NewNodeDialer(certs.nodes), addr: cfg.Listen.Peer, credentials: certs.nodes, logger: logger},
 		Meta: func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error) {

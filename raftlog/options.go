@@ -62,17 +62,17 @@ type Options struct {
 
 	// RecentBytes bounds the recent entries kept in memory for each shard, and
 	// RecentTotalBytes those of all shards; the oldest are dropped. Default
-	// 4 MiB and 64 MiB.
+	// 4 MiB and 6 MiB.
 	RecentBytes      int
 	RecentTotalBytes int
 
-	// CacheBytes is the size of the block cache that both stores share.
+	// CacheBytes is the size of the block cache that both stores share, beside their memtables.
 	// Default 64 MiB.
 	CacheBytes int64
 
 	// MemTableBytes is the size of a memtable of the state store; the log's is a
 	// quarter of it. Up to four are kept while the disk is behind,
-	// and then writes stall. Default 32 MiB.
+	// and then writes stall. Default 24 MiB.
 	MemTableBytes int
 
 	// Compactions bounds the compactions that both stores run at once. Each
@@ -128,9 +128,9 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.BacklogBytes, 8<<20)
 	setDefault(&o.BacklogWait, 3*time.Second)
 	setDefault(&o.RecentBytes, 4<<20)
-	setDefault(&o.RecentTotalBytes, 64<<20)
+	setDefault(&o.RecentTotalBytes, 6<<20)
 	setDefault(&o.CacheBytes, 64<<20)
-	setDefault(&o.MemTableBytes, 32<<20)
+	setDefault(&o.MemTableBytes, 24<<20)
 	setDefault(&o.Compactions, 2)
 	setDefault(&o.stageTableBytes, 64<<20)
 	// Planted bugs: see package mutant.
@@ -138,6 +138,12 @@ func (o Options) withDefaults() Options {
 	o.faults.staleInstall = o.faults.staleInstall || mutant.On(mutant.AcceptOldSnapshot)
 	o.faults.unclampedDelete = o.faults.unclampedDelete || mutant.On(mutant.TruncateBeforeFlush)
 	return o
+}
+
+// cacheSize is what Pebble is told. It takes the room of memtables out of its cache, and
+// each store has two: the one in use, and one that is being flushed or kept for later.
+func (o Options) cacheSize() int64 {
+	return o.CacheBytes + 2*int64(o.MemTableBytes+o.MemTableBytes/logShare)
 }
 
 func setDefault[T ~int | ~int64](field *T, value T) {

@@ -16,17 +16,20 @@ import (
 // older program.
 const pebbleFormat = pebble.FormatValueSeparation
 
+// logShare is how many times smaller the log's memtable is than the state's.
+const logShare = 4
+
 // logOptions are those of the log store: short-lived rows that are read back
 // from memory, so nothing is spent on compressing them.
 func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(fs, &s.logSide)
+	o := s.commonOptions(newTableFS(fs, true), &s.logSide)
 	// Entries are deleted in ranges once a snapshot covers them, and read from
 	// memory until then. So tables wait in level 0 for their end: merging them
 	// before would cost more writing than all else together.
 	o.L0CompactionThreshold = 128
 	o.L0StopWritesThreshold = 1024
 	// Nothing is replaced in this memtable, so a larger one saves no writing.
-	o.MemTableSize /= 4
+	o.MemTableSize /= logShare
 	for i := range o.TargetFileSizes {
 		o.TargetFileSizes[i] = 16 << 20
 		o.Levels[i].BlockSize = 64 << 10
@@ -43,10 +46,11 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 // memory: without a write-ahead log that queue is lost in a crash, after the
 // install was acknowledged.
 func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(fs, &s.stateSide)
+	o := s.commonOptions(newTableFS(fs, false), &s.stateSide)
 	o.DisableWAL = true
 	// Each flush has rows all over the keys, so each compaction of level 0 writes the level below anew.
-	o.L0CompactionThreshold = 12
+	// Pebble begins one after half as many flushes as this says.
+	o.L0CompactionThreshold = 24
 	o.LBaseMaxBytes = 512 << 20
 	o.TargetFileSizes[0] = 8 << 20
 	lazy := s.opts.faults.lazyIngest

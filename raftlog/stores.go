@@ -70,7 +70,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 		opts:        opts,
 		fs:          &recycling{FS: fs},
 		stage:       fs.PathJoin(dir, "stage"),
-		cache:       pebble.NewCache(opts.CacheBytes),
+		cache:       pebble.NewCache(opts.cacheSize()),
 		compactions: newCompactions(opts.Compactions),
 		fate:        newFate(opts.Fatal),
 		watch:       newWatchdog(max(tick, time.Millisecond)),

@@ -146,7 +146,8 @@ func (d *devCluster) startNode(exe string, p devPlace, pipe *os.File) error {
 	n := &devNode{place: p, log: log, ended: make(chan struct{})}
 	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // it outlives the signal, to stop in order
 	n.cmd.ExtraFiles = []*os.File{pipe}
-	n.cmd.Env = append(os.Environ(), parentFD+"=3")
+	// With an arena for each thread, glibc keeps up to three times the stores' cache. The user's own setting wins.
+	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, os.Environ()...), parentFD+"=3")
 	n.cmd.Stderr = log
 	if d.cmd.Verbose {
 		d.e.say("node %s: %s serve --config %s", p.name, exe, p.config)

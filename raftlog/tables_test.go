@@ -1,0 +1,71 @@
+package raftlog
+
+import (
+	"bytes"
+	"errors"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
+
+// TestTablesAreWrittenWhole wants a real file system: others have no cache to go past.
+func TestTablesAreWrittenWhole(t *testing.T) {
+	want := make([]byte, 3*pieceBytes+1000)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(want)
+	for name, fs := range map[string]tableFS{
+		"cached":   newTableFS(vfs.Default, false),
+		"uncached": newTableFS(vfs.Default, true),
+		"refused":  newTableFS(refusingOnce{vfs.Default}, true),
+	} {
+		for _, syncAt := range []int{0, 1, pieceBytes, 2*pieceBytes + 1, len(want)} {
+			path := filepath.Join(t.TempDir(), "1.sst")
+			f, err := fs.Create(path, vfs.WriteCategoryUnspecified)
+			if err != nil {
+				t.Fatal(err)
+			}
+			err = errors.Join(writeBlocks(f, want[:syncAt]), f.SyncData())
+			if got, _ := os.ReadFile(path); err != nil || !bytes.Equal(got, want[:syncAt]) {
+				t.Errorf("%s: a sync after %d bytes leaves %d: %v", name, syncAt, len(got), err)
+			}
+			err = errors.Join(writeBlocks(f, want[syncAt:]), f.Close())
+			if got, _ := os.ReadFile(path); err != nil || !bytes.Equal(got, want) {
+				t.Errorf("%s, synced at %d: the file has other bytes, %d of %d: %v", name, syncAt, len(got), len(want), err)
+			}
+		}
+	}
+}
+
+func writeBlocks(f vfs.File, data []byte) error {
+	for block := range slices.Chunk(data, 70_001) {
+		if _, err := f.Write(block); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// refusingOnce is a file system that lets a file be set to direct writes, and refuses the first of them.
+type refusingOnce struct{ vfs.FS }
+
+func (r refusingOnce) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := r.FS.Create(name, category)
+	return &refusingFile{File: f}, err
+}
+
+type refusingFile struct {
+	vfs.File
+
+	writes int
+}
+
+func (f *refusingFile) Write(p []byte) (int, error) {
+	if f.writes++; f.writes == 1 && len(p) == pieceBytes && setDirect(f.Fd(), true) == nil {
+		return 0, &os.PathError{Op: "write", Err: syscall.EINVAL}
+	}
+	return f.File.Write(p)
+}
