@@ -200,16 +200,23 @@ func TestLM056_ToUsers(t *testing.T) {
 func TestAnAnswerStaysBehindItsQuestion(t *testing.T) {
 	s := newShard(t)
 	s.still = true
-	for range 10 {
+	const pairs = 2 * moreForTies
+	for range pairs {
 		s.up("ann", "?")
 		s.down("!", "ann")
 	}
-	all := s.history("ann", ask.History{Limit: 100})
-	if got, want := texts(all), strings.TrimSpace(strings.Repeat("? ! ", 10)); got != want {
+	all := s.history("ann", ask.History{Limit: 1000})
+	if got, want := texts(all), strings.TrimSpace(strings.Repeat("? ! ", pairs)); got != want {
 		t.Errorf("the history is %q, want %q", got, want)
 	}
+	for newer, want := range map[bool]int{false: pairs - 1, true: pairs + 1} {
+		got := s.history("ann", ask.History{Limit: 1, Newer: newer, Start: placeOf(&all[pairs])})
+		if len(got) != 1 || got[0].ID != all[want].ID {
+			t.Errorf("newer %v: beside the one in the middle is %v, want number %d", newer, got, want)
+		}
+	}
 	gone := ask.Place{Time: all[0].Timestamp, Message: "deleted"}
-	if got := s.history("ann", ask.History{Limit: 100, Start: gone}); len(got) != len(all) {
+	if got := s.history("ann", ask.History{Limit: 1000, Start: gone}); len(got) != len(all) {
 		t.Errorf("before a message of that time which is gone: %q, want all", texts(got))
 	}
 }

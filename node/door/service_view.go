@@ -13,28 +13,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// moreForTies is how many messages more than asked for each log is asked for:
-// those of the very time of a place may turn out to lie beyond it.
-const moreForTies = 50
+// Each log is asked for more messages than are wanted: those of the very time of the start
+// may turn out to lie before it. Where that is too few, it is asked again for more.
+const (
+	moreForTies = 50
+	mostForTies = 12_800
+)
 
-// ServiceHistory returns the history of a service as a user sees it: what it said
-// to its subscribers, if he is one, to him and to all, and what he said to it, by
-// time, and within a millisecond log by log. The app names a user too. The question is about the service.
+// ServiceHistory returns the history of a service as a user sees it: what it said to its
+// subscribers, if they are one, to them and to all, and what they said to it, by time, and
+// within a millisecond log by log. The app names a user too. The question is about the service.
 func ServiceHistory(ctx context.Context, log Log, app wire.AppID, user wire.UserID, q ask.History) (*ask.HistoryPage, error) {
-	view := &serviceView{History: q, log: log, app: app, user: user}
-	thread, ok := state.ThreadOf(q.Conversation, user)
-	var reading sync.WaitGroup
-	errs := make([]error, 3)
-	reading.Go(func() { errs[0] = view.conversation(ctx, q.Conversation) })
-	reading.Go(func() { errs[1] = view.broadcasts(ctx) })
-	if ok && user != "" {
-		reading.Go(func() { errs[2] = view.conversation(ctx, thread) })
+	for more := moreForTies; ; more *= 4 {
+		view := &serviceView{History: q, log: log, app: app, user: user, more: more}
+		if err := view.gather(ctx); err != nil {
+			return nil, err
+		}
+		if view.ties() < more || more >= mostForTies {
+			return &ask.HistoryPage{Messages: view.page(), Preset: state.PresetSystem}, nil
+		}
 	}
-	reading.Wait()
-	if err := errors.Join(errs...); err != nil {
-		return nil, err
-	}
-	return &ask.HistoryPage{Messages: view.page(), Preset: state.PresetSystem}, nil
 }
 
 // serviceView gathers what a user sees of a service.
@@ -44,6 +42,7 @@ type serviceView struct {
 	log  Log
 	app  wire.AppID
 	user wire.UserID
+	more int // messages than are wanted, of each log
 
 	mu       sync.Mutex
 	messages []logMessage
@@ -59,6 +58,28 @@ type logMessage struct {
 // compare keeps the order of each log, which ids of one time need not have.
 func (m logMessage) compare(other logMessage) int {
 	return cmp.Or(cmp.Compare(m.Timestamp, other.Timestamp), cmp.Compare(m.log, other.log), cmp.Compare(m.Seq, other.Seq))
+}
+
+func (v *serviceView) gather(ctx context.Context) error {
+	var reading sync.WaitGroup
+	errs := make([]error, 3)
+	reading.Go(func() { errs[0] = v.conversation(ctx, v.Conversation) })
+	reading.Go(func() { errs[1] = v.broadcasts(ctx) })
+	if thread, ok := state.ThreadOf(v.Conversation, v.user); ok && v.user != "" {
+		reading.Go(func() { errs[2] = v.conversation(ctx, thread) })
+	}
+	reading.Wait()
+	return errors.Join(errs...)
+}
+
+// ties counts the messages of the very time of the start.
+func (v *serviceView) ties() (n int) {
+	for _, m := range v.messages {
+		if m.Timestamp == v.Start.Time {
+			n++
+		}
+	}
+	return n
 }
 
 // conversation reads the service's own log, or the user's thread. Who may not
@@ -105,7 +126,7 @@ func (v *serviceView) asked() int {
 	if v.Limit <= 0 {
 		return 0
 	}
-	return v.Limit + moreForTies
+	return v.Limit + v.more
 }
 
 // placeIn is a place as one log is asked about it. The place may be a message of
@@ -148,8 +169,8 @@ func (v *serviceView) page() []ask.Message {
 }
 
 // beyond returns the test whether a message lies before a bound (side -1) or behind it (1).
-// A bound whose message is gone includes all of its time: a page may then repeat
-// a message, and misses none.
+// A bound whose message is gone, or not of the wanted type, includes all of its time: better a
+// message twice than a hole.
 func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
 	at := slices.IndexFunc(v.messages, func(m logMessage) bool { return m.ID == bound.Message && m.Timestamp == bound.Time })
 	included := bound.Included || at < 0 && bound.Message != ""
