@@ -50,7 +50,8 @@ type tableFile struct {
 	pieces *sync.Pool
 	piece  *piece // nil once the file is closed
 	filled int
-	direct bool // writes go past the kernel's cache
+	direct bool  // writes go past the kernel's cache
+	err    error // the first of a write: the file has a hole from then on
 }
 
 // Write implements vfs.File.
@@ -68,14 +69,18 @@ func (f *tableFile) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// flush writes what has gathered. What the file system does not take directly, such as the
-// short piece at the end, goes through its cache, and so does all behind it.
+// flush writes what has gathered.
 func (f *tableFile) flush() error {
-	if f.filled == 0 {
-		return nil
+	if f.filled > 0 && f.err == nil {
+		f.err = f.write(f.piece[:f.filled])
 	}
-	rest := f.piece[:f.filled]
 	f.filled = 0
+	return f.err
+}
+
+// write writes a piece. What the file system does not take directly, such as the
+// short one at the end, goes through its cache, and so does all behind it.
+func (f *tableFile) write(rest []byte) error {
 	if f.direct {
 		if len(rest) == pieceBytes {
 			n, err := f.File.Write(rest)
@@ -107,6 +112,12 @@ func (f *tableFile) SyncData() error {
 		return err
 	}
 	return f.File.SyncData()
+}
+
+// SyncTo implements vfs.File. It is never a full sync, since the last piece has not been written.
+func (f *tableFile) SyncTo(length int64) (fullSync bool, err error) {
+	_, err = f.File.SyncTo(length)
+	return false, err
 }
 
 // Close implements vfs.File.

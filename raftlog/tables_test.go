@@ -20,7 +20,7 @@ func TestTablesAreWrittenWhole(t *testing.T) {
 	for name, fs := range map[string]tableFS{
 		"cached":   newTableFS(vfs.Default, false),
 		"uncached": newTableFS(vfs.Default, true),
-		"refused":  newTableFS(refusingOnce{vfs.Default}, true),
+		"refused":  newTableFS(failingOnce{vfs.Default, syscall.EINVAL}, true),
 	} {
 		for _, syncAt := range []int{0, 1, pieceBytes, 2*pieceBytes + 1, len(want)} {
 			path := filepath.Join(t.TempDir(), "1.sst")
@@ -40,6 +40,18 @@ func TestTablesAreWrittenWhole(t *testing.T) {
 	}
 }
 
+func TestTableWithAHoleIsNeverSynced(t *testing.T) {
+	f, err := newTableFS(failingOnce{vfs.Default, syscall.ENOSPC}, false).Create(filepath.Join(t.TempDir(), "1.sst"), vfs.WriteCategoryUnspecified)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, err := range []error{writeBlocks(f, make([]byte, 2*pieceBytes)), f.Sync(), f.SyncData(), f.Close()} {
+		if !errors.Is(err, syscall.ENOSPC) {
+			t.Errorf("call %d: %v, want the error of the write", i, err)
+		}
+	}
+}
+
 func writeBlocks(f vfs.File, data []byte) error {
 	for block := range slices.Chunk(data, 70_001) {
 		if _, err := f.Write(block); err != nil {
@@ -49,23 +61,29 @@ func writeBlocks(f vfs.File, data []byte) error {
 	return nil
 }
 
-// refusingOnce is a file system that lets a file be set to direct writes, and refuses the first of them.
-type refusingOnce struct{ vfs.FS }
+// failingOnce is a file system that fails the first whole piece of a file. With EINVAL it refuses
+// a direct write, and so only where a file can be set to those.
+type failingOnce struct {
+	vfs.FS
 
-func (r refusingOnce) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
-	f, err := r.FS.Create(name, category)
-	return &refusingFile{File: f}, err
+	errno syscall.Errno
 }
 
-type refusingFile struct {
+func (r failingOnce) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := r.FS.Create(name, category)
+	return &failingFile{File: f, errno: r.errno}, err
+}
+
+type failingFile struct {
 	vfs.File
 
+	errno  syscall.Errno
 	writes int
 }
 
-func (f *refusingFile) Write(p []byte) (int, error) {
-	if f.writes++; f.writes == 1 && len(p) == pieceBytes && setDirect(f.Fd(), true) == nil {
-		return 0, &os.PathError{Op: "write", Err: syscall.EINVAL}
+func (f *failingFile) Write(p []byte) (int, error) {
+	if f.writes++; f.writes == 1 && len(p) == pieceBytes && (f.errno != syscall.EINVAL || setDirect(f.Fd(), true) == nil) {
+		return 0, &os.PathError{Op: "write", Err: f.errno}
 	}
 	return f.File.Write(p)
 }
