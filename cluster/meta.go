@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -71,7 +70,7 @@ type Meta struct {
 	proposals chan *proposal
 	refreshes chan chan refreshed
 
-	handed atomic.Uint64 // where the log ended after the last HandOver
+	handed struct{ term, index uint64 } // where the log ended after the last HandOver
 
 	stop   context.CancelFunc
 	closed chan struct{}  // closed when Close begins
@@ -274,12 +273,13 @@ func (m *Meta) Resign() error {
 // Raft can hang in a hand-over to a voter that has not taken the entries of the try before, and
 // then refuses all commands. So a voter that lacks those is refused.
 func (m *Meta) HandOver(to raftnet.Server, applied uint64) error {
-	if want := m.handed.Load(); applied < want {
+	if want := m.handed.index; m.handed.term == m.raft.CurrentTerm() && applied < want {
 		return fmt.Errorf("hand over the meta group: node %s has applied entry %d, want %d", to.Node, applied, want)
 	}
 	s := to.Raft(raft.Voter)
+	m.handed.term = m.raft.CurrentTerm()
 	err := m.raft.LeadershipTransferToServer(s.ID, s.Address).Error()
-	m.handed.Store(m.raft.LastIndex())
+	m.handed.index = m.raft.LastIndex()
 	if err != nil {
 		return fmt.Errorf("hand over the meta group to node %s: %w", to.Node, err)
 	}
