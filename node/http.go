@@ -128,8 +128,7 @@ func (w *web) master(next http.HandlerFunc) http.HandlerFunc {
 		case err == nil:
 			next(rw, r)
 		case wire.CodeOf(err) == wire.CodeUnavailable:
-			rw.Header().Set(HeaderDone, "no")
-			refuseWeb(rw, http.StatusServiceUnavailable, err)
+			notHere(rw, err)
 		default:
 			answer(rw, http.StatusUnauthorized, map[string]string{"error": "send X-Quorate-App and Authorization: Bearer with its master key"})
 		}

@@ -16,10 +16,7 @@ func TestRemovedNodeEndsAtOnce(t *testing.T) {
 				gone := c.nodes[3]
 				c.wish(cluster.Wish{Do: cluster.Drain, Node: gone.id})
 				c.operate(http.MethodPost, "/v1/cluster/work", cluster.Wish{Do: cluster.Remove, Node: gone.id}, nil)
-				time.Sleep(10 * time.Millisecond) // of the bubble's clock
-				if own, _ := c.nodes[0].node.table().Node(gone.id); own.State != cluster.NodeRemoved {
-					t.Fatalf("it is %s", own.State)
-				}
+				c.awaitRemoval(gone)
 				if asked {
 					if got := c.web(gone, http.MethodGet, "/v1/cluster/status", "", testMaster); got.Header().Get(HeaderDone) != "no" {
 						t.Errorf("it answers %d %.200s", got.Code, got.Body)
@@ -33,4 +30,16 @@ func TestRemovedNodeEndsAtOnce(t *testing.T) {
 			})
 		})
 	}
+}
+
+// awaitRemoval returns within milliseconds of when the first node knows of it.
+func (c *testCluster) awaitRemoval(gone *testNode) {
+	c.t.Helper()
+	for range 500 {
+		time.Sleep(10 * time.Millisecond) // of the bubble's clock
+		if own, _ := c.nodes[0].node.table().Node(gone.id); own.State == cluster.NodeRemoved {
+			return
+		}
+	}
+	c.t.Fatalf("node %s is not removed", gone.id)
 }

@@ -230,7 +230,7 @@ func (a *arena) next(size int) {
 	if a.used == len(a.chunks) {
 		a.chunks = append(a.chunks, nil)
 	}
-	if cap(a.chunks[a.used]) < size {
+	if cap(a.chunks[a.used]) < max(size, 1) {
 		a.chunks[a.used] = make([]byte, 0, max(arenaChunk, size))
 	}
 	a.used++

@@ -33,3 +33,10 @@ func TestRowsInOrder(t *testing.T) {
 		o.clear()
 	}
 }
+
+func TestEmptyValueIsNoDeletion(t *testing.T) {
+	o, key := newOverlay(), AppendTable(nil, 1, tableNote)
+	if o.put(key, nil); o.find(key).value == nil {
+		t.Error("the first row of a batch is deleted")
+	}
+}

@@ -20,7 +20,8 @@ type Reader interface {
 	// committed: what is decoded from it shares nothing with it.
 	Get(key []byte) []byte
 	// Scan calls f with the rows in [lo, hi) in order, until it returns false.
-	// Key and value are valid only during the call.
+	// Key and value are valid only during the call. f must not write: whether the
+	// scan then sees that would depend on where a replica's batch began.
 	Scan(lo, hi []byte, f func(key, value []byte) bool)
 	// ScanBack is Scan from the other end.
 	ScanBack(lo, hi []byte, f func(key, value []byte) bool)

@@ -10,7 +10,7 @@ import (
 type Options struct {
 	// Applied is told, after it can be read and on the goroutine of Apply, what
 	// each entry changed that edges or sweepers want to know. It must not
-	// block. Default: nobody is told.
+	// block, nor keep the messages: see [Applied]. Default: nobody is told.
 	Applied func(Applied)
 
 	// ScrubAt is handed the rows of a slot as they are right after a Scrub

@@ -1,9 +1,8 @@
 package state
 
 import (
-	"sync"
-
 	"fmt"
+	"sync"
 
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"

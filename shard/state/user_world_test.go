@@ -42,7 +42,10 @@ func newWorldWith(t testing.TB, shards int, opts Options) *world {
 		}
 	})
 	w := &world{t: t, db: db, stamp: 1_000_000_000_000, index: make([]uint64, shards), applied: make([][]kernel.LogEntry, shards)}
-	opts.Applied = func(a Applied) { w.told = append(w.told, a) }
+	opts.Applied = func(a Applied) {
+		a.Appended = nil // it does not outlive the call
+		w.told = append(w.told, a)
+	}
 	for i := range shards {
 		rng := wire.SlotRange{First: wire.Slot(wire.Slots / shards * i), Last: wire.Slot(wire.Slots/shards*(i+1) - 1)}
 		if i == shards-1 {
