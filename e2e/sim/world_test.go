@@ -90,7 +90,8 @@ type life struct {
 }
 
 func newWorld(ctx context.Context, p plan, seed uint64, rec *history.Recorder, logger *slog.Logger) *world {
-	w := &world{app: theApp, plan: p, ctx: ctx, rec: rec, logger: logger, chance: newDice(seed, 2), fine: os.Getenv(fineVariable) != ""}
+	w := &world{app: theApp, plan: p, ctx: ctx, rec: rec, chance: newDice(seed, 2), fine: os.Getenv(fineVariable) != ""}
+	w.logger = slog.New(forkWatch{logger.Handler(), w})
 	w.links = newLinks(w)
 	w.ear = &ear{told: map[wire.ConversationID]map[wire.Offset]int{}, last: map[wire.ConversationID]wire.Offset{}}
 	w.mu.leaders, w.mu.watched = map[wire.ShardID]int{}, map[wire.ShardID]int64{}
