@@ -208,7 +208,7 @@ func (r *fanoutRun) followLean(ctx context.Context, sessions int) (err error) {
 	err = each(ctx, sessions, 64, func(ctx context.Context, i int) (err error) {
 		r.leans[senders+i], err = r.target.dialLean(ctx, i, userOf(r.group(i/online)+"-m", i%online), func(m *leanpb.DirectCommand) {
 			heard[i].Store(true)
-			r.deliver([]byte(m.GetMsg()))
+			r.deliver(append([]byte(m.GetMsg()), m.GetBinaryMsg()...)) // a body that is not UTF-8 comes as bytes
 		})
 		if err != nil {
 			return fmt.Errorf("session %d: %w", i, err)
