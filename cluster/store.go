@@ -48,13 +48,15 @@ func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
-// messages users had not read elsewhere; and with nodes and shards that come and go.
+// messages users had not read elsewhere; with nodes and shards that come and go; and with rows that
+// sends share.
 const (
 	storesLevel    = 2
 	importsLevel   = 3
 	documentsLevel = 4
 	outletsLevel   = 5
 	lifeLevel      = 6
+	bundlesLevel   = 7
 )
 
 // Store returns what is known of a node's store; false for a node that ran
@@ -89,6 +91,13 @@ func KnowsUnread(t *Table) bool { return allKnow(t, outletsLevel, "") }
 
 // KnowsLife tells whether every node understands joins, moves, splits, restores and erasures.
 func KnowsLife(t *Table) bool { return allKnow(t, lifeLevel, "") }
+
+// KnowsBundles tells whether every node understands entries whose sends share rows: one that
+// does not would stop.
+func KnowsBundles(t *Table) bool { return Knows(t, bundlesLevel) }
+
+// Knows tells whether every node reads a format level.
+func Knows(t *Table, level uint32) bool { return allKnow(t, level, "") }
 
 // ErrOldNodes is the answer while not.
 var ErrOldNodes = errors.New("a node runs an earlier version, which cannot do this: upgrade all nodes first")

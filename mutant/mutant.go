@@ -52,6 +52,8 @@ const (
 	LazyTruncation        Mutant = 42 // the end of a log is deleted without a sync
 	OnlyInRing            Mutant = 43 // unsynced entries are not found once they have left the ring
 	OpenGate              Mutant = 44 // heartbeats pass raft's main goroutine after a write has returned
+	UnseenBundle          Mutant = 45 // a command reads past rows that sends of its entry have bundled
+	BundleAtFirst         Mutant = 46 // bundled answers lie in the place of the first
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -105,6 +107,8 @@ var catalog = []struct {
 	{LazyTruncation, "LazyTruncation", "the end of a log is deleted without a sync"},
 	{OnlyInRing, "OnlyInRing", "unsynced entries are not found once they have left the ring"},
 	{OpenGate, "OpenGate", "heartbeats pass raft's main goroutine after a write has returned"},
+	{UnseenBundle, "UnseenBundle", "a command reads past rows that sends of its entry have bundled"},
+	{BundleAtFirst, "BundleAtFirst", "bundled answers lie in the place of the first"},
 }
 
 // All returns every mutant, by number.

@@ -32,7 +32,7 @@ func (n restoring) step(ctx context.Context, s *backup.Step) error {
 	key := restoreSetting(s.App.ID)
 	_, there := n.table().App(s.App.ID)
 	switch begun := n.table().Setting(key); {
-	case s.Level > cluster.FormatLevel:
+	case !cluster.Knows(n.table(), s.Level):
 		return conflict("the backup is of a later version: upgrade the cluster first")
 	case begun != "" && begun != s.Name:
 		return conflict("app %s is half restored from %s: finish that, or use a new cluster", s.App.ID, begun)

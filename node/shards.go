@@ -195,7 +195,7 @@ func (s *shards) place(r holding.Replica) shard.Place {
 // options returns the options of a shard's replica.
 func (s *shards) options(h *hosted) shard.Options {
 	o := s.env.Replicas
-	o.Beat = s.beat
+	o.Beat, o.Bundles = s.beat, func() bool { return cluster.KnowsBundles(s.table()) }
 	o.Clock, o.Full, o.Fatal, o.Scrubs, o.Logger = s.env.Wall, s.full, s.env.Fatal, h.scrubs, s.logger
 	o.LeaderChanged = func(l shard.Leadership) {
 		h.lead(l.Leads && l.Ready)

@@ -36,6 +36,10 @@ type Options struct {
 	// being many and small under load. Default: none, each goes as fast as it can.
 	Beat *Beat
 
+	// Bundles tells whether all replicas understand what [kernel.Bundled] makes. It is asked
+	// for each entry. Default: they do not.
+	Bundles func() bool
+
 	// MaxReads is how many strong reads may wait at once; beyond it they fail
 	// with ErrOverloaded. Default 16384.
 	MaxReads int

@@ -19,15 +19,16 @@ const maxInFlight = 2
 // proposer brings commands into the raft log: one goroutine packs them into
 // entries and proposes these, another tells the answers in the same order.
 type proposer struct {
-	enter  func() (raftApplier, bool) // false while raft is being stopped
-	leave  func()                     // once for each enter, when raft has answered
-	refuse func() error               // non-nil while this replica is not the leader
-	last   func() int64               // stamp of the last applied entry
-	clock  clock.Wall
-	stuck  func() // told that raft has refused for too long because of a transfer
-	limit  time.Duration
-	beat   *Beat
-	seat   seat
+	enter   func() (raftApplier, bool) // false while raft is being stopped
+	leave   func()                     // once for each enter, when raft has answered
+	refuse  func() error               // non-nil while this replica is not the leader
+	last    func() int64               // stamp of the last applied entry
+	clock   clock.Wall
+	stuck   func() // told that raft has refused for too long because of a transfer
+	limit   time.Duration
+	bundles func() bool
+	beat    *Beat
+	seat    seat
 
 	mu struct {
 		sync.Mutex
@@ -63,6 +64,7 @@ type batch struct {
 
 func (p *proposer) init(o Options) {
 	p.clock, p.beat, p.seat.wake = o.Clock, o.Beat, p.signal
+	p.bundles = o.Bundles
 	p.limit = 2 * o.ElectionTimeout
 	p.mu.queue = newQueue(o)
 	p.wake = make(chan struct{}, 1)
@@ -206,6 +208,9 @@ func (p *proposer) propose(b *batch) {
 		// raft, its log and its followers keep the entry: it cannot be reused.
 		p.stamp = max(p.clock.Millis(), p.stamp, p.last())
 		b.entry = kernel.AppendEntry(make([]byte, 0, size), p.stamp, b.cmds)
+		if p.bundles != nil && p.bundles() {
+			b.entry = kernel.Bundled(b.entry)
+		}
 		p.apply(b)
 	}
 	p.batches <- b

@@ -268,6 +268,7 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 		stamp, commands = max(stamp, at), packed
 	}
 	t.beginEntry(e.Index, stamp)
+	t.bundles.inEntry = len(commands) > 0 && e.Data[0] >= bundlingVersion
 	c.subjects.Begin()
 	results := make([]Result, len(commands))
 	for i, encoded := range commands {
@@ -333,6 +334,7 @@ func (t *Txn) command(h *Header, c Command) Result {
 	t.Header = h
 	sub := c.Subject()
 	slot := sub.slot(h.App)
+	t.bundleFor(c, slot, sub.Root == "" || sub.Slots)
 	switch {
 	case t.core.record.Sealed > 0 && !mutant.On(mutant.UnsealedParent): // a planted bug, see package mutant
 		return Refuse(Sealed, "the shard is being split or merged")

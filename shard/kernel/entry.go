@@ -10,7 +10,11 @@ import (
 // MaxCommands is how many commands an entry may pack.
 const MaxCommands = 256
 
-const entryVersion = 1
+// The versions of an entry look alike. In one of the second, commands write rows as a [Bundle].
+const (
+	entryVersion    = 1
+	bundlingVersion = 2
+)
 
 // AppendEntry packs commands, as [EncodeCommand] wrote them, into one entry:
 //
@@ -27,6 +31,13 @@ func AppendEntry(b []byte, stampMillis int64, commands [][]byte) []byte {
 	return b
 }
 
+// Bundled changes an entry so that its commands write fewer rows, and returns it. It is for clusters
+// whose nodes all know format level 7.
+func Bundled(entry []byte) []byte {
+	entry[0] = bundlingVersion
+	return entry
+}
+
 // DecodeEntry reads what AppendEntry wrote. The commands share b.
 func DecodeEntry(b []byte) (stampMillis int64, commands [][]byte, err error) {
 	return decodeEntry(new(bin.Reader), nil, b)
@@ -35,7 +46,7 @@ func DecodeEntry(b []byte) (stampMillis int64, commands [][]byte, err error) {
 // decodeEntry appends the commands to a slice.
 func decodeEntry(in *bin.Reader, to [][]byte, b []byte) (stampMillis int64, commands [][]byte, err error) {
 	in.Reset(b)
-	CheckVersion(in, entryVersion)
+	ReadVersion(in, bundlingVersion)
 	stamp := in.Uvarint()
 	if stamp > 1<<48 {
 		in.Fail(fmt.Errorf("%w: stamp %d", bin.ErrRange, stamp))

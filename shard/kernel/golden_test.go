@@ -40,10 +40,13 @@ func forms() []form {
 		v.version, v.note, err = decodeOutboxValue(b)
 		return v, err
 	}
+	writeToken := func(r tokenRow) []byte { return r.encode() }
 	id := wire.NewMessageID("tea", 1e12, 7)
 	return []form{
 		formOf("token", tokenRow{n: 3, stamp: 1e12, result: Result{MessageID: id, Seq: 7, Offset: 9, Timestamp: 1e12}},
-			func(r tokenRow) []byte { return appendTokenRow(nil, r.n, r.stamp, &r.result) }, decodeTokenRow),
+			writeToken, decodeTokenRow),
+		formOf("token, bundled", tokenRow{n: 3, stamp: 1e12, result: Result{Seq: 7}, later: []laterAnswer{{4, Result{Seq: 8}}, {6, Result{Seq: 9}}}},
+			writeToken, decodeTokenRow),
 		formOf("outbox", outboxValue{5, OutboxNote{On: true, Gone: true, At: 1e12, By: "ann", ContentType: "text", Body: []byte("bye")}},
 			writeValue, readValue),
 		formOf("outbox, a will", outboxValue{5, OutboxNote{On: true, At: 1e12, Body: []byte("bye"), NoteMore: NoteMore{ID: "w1", Mentions: []wire.UserID{"bob"}}}},
@@ -67,9 +70,9 @@ func TestGolden(t *testing.T) {
 			}
 		case "keys":
 			s := Scope{Slot: 0x0102, App: "app", Root: "tea"}
-			native := tokenMemory{h: &Header{Token: Token{Instance: [16]byte{1, 2}, N: 300}}, scope: s, Answers: Answers{Native: 0x1c}}
+			native := tokenMemory{h: &Header{Token: Token{Instance: [16]byte{1, 2}}}, scope: s, Answers: Answers{Native: 0x1c}}
 			random := tokenMemory{scope: s, Answers: Answers{Random: 0x24}}
-			fmt.Fprintf(&b, "native token: %x\n", native.nativeKey(nil))
+			fmt.Fprintf(&b, "native token: %x\n", native.nativeKey(nil, 300))
 			fmt.Fprintf(&b, "random token: %x\n", append(random.halfKey(nil, 44444), "dt"...))
 			fmt.Fprintf(&b, "key of an inbox row: %x\n", inboxKey(&OutboxRef{Kind: 3, App: "app", Conversation: "tea", User: "ann"}))
 		}
@@ -84,7 +87,7 @@ func TestFormsRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Errorf("decode %s: %v", f.name, err)
 		}
-		if diff := cmp.Diff(f.value, got, cmp.AllowUnexported(tokenRow{}, outboxValue{})); diff != "" {
+		if diff := cmp.Diff(f.value, got, cmp.AllowUnexported(tokenRow{}, laterAnswer{}, outboxValue{})); diff != "" {
 			t.Errorf("%s (-encoded +decoded):\n%s", f.name, diff)
 		}
 		for n := range b {
@@ -113,7 +116,7 @@ func FuzzForms(f *testing.F) {
 		if err != nil {
 			t.Fatalf("%s: decoded %x to %+v, which encodes to %x: %v", form.name, b, got, again, err)
 		}
-		if diff := cmp.Diff(got, back, cmp.AllowUnexported(tokenRow{}, outboxValue{})); diff != "" {
+		if diff := cmp.Diff(got, back, cmp.AllowUnexported(tokenRow{}, laterAnswer{}, outboxValue{})); diff != "" {
 			t.Fatalf("%s (-first +second):\n%s", form.name, diff)
 		}
 	})

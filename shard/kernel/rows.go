@@ -82,5 +82,6 @@ func AnswerIn(value []byte) (Result, error) {
 // WithAnswer returns a token's row, which [AnswerIn] could read, with another answer.
 func WithAnswer(value []byte, r *Result) []byte {
 	row, _ := decodeTokenRow(value)
-	return appendTokenRow(nil, row.n, row.stamp, r)
+	row.result = *r
+	return row.encode()
 }

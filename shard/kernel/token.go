@@ -3,11 +3,9 @@ package kernel
 import (
 	"bytes"
 	"encoding/binary"
-	"fmt"
 
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
-	"github.com/quorate/quorate/wire/bin"
 )
 
 // tokenMillis is how long a random token is remembered, and the ring of a client
@@ -30,16 +28,21 @@ const maxNativeAge = tokenMillis - 60*60*1000
 // tokenRing is what apply keeps in memory of one client instance's native
 // tokens: the highest n that has a row. A command with a higher one cannot be a
 // repetition, so its row need not be read.
-type tokenRing struct{ highest uint64 }
+type tokenRing struct {
+	highest uint64
+	bundle  Bundle
+	first   uint64 // n of the bundle's first answer
+}
 
 // tokenMemory remembers what one command was answered, under its token.
 //
 // A native token's row is its place in a ring of 256; the 256th later command
 // overwrites it, and a sweep removes a ring that has not been used for 24 h. A
 // random token's row is gone for apply when it is past its time, and a sweep
-// removes those of half a day when the last of them is. Both are
+// removes those of half a day when the last of them is.
 //
-//	| version, 1 | n, 0 if random | stamp | result |
+// Answers that are bundled lie in the place of the last of them: when that is overwritten,
+// all of them are out of the window.
 type tokenMemory struct {
 	t     *Txn
 	h     *Header
@@ -48,8 +51,6 @@ type tokenMemory struct {
 
 	Answers
 }
-
-const tokenRowVersion = 1
 
 // recall returns the answer to a command that must not be done: the
 // remembered one, or a refusal of a retry that is too old to be known.
@@ -70,24 +71,27 @@ func (m *tokenMemory) recallNative() (Result, bool) {
 	if n > m.ring.highest {
 		return m.unknown()
 	}
-	t.KeyBuf = m.nativeKey(t.KeyBuf[:0])
-	v := t.Get(t.KeyBuf)
-	if v == nil {
-		return m.unknown()
+	t.WriteBundle(&m.ring.bundle)
+	for at := n; at-n <= min(tokenSpan-1, m.ring.highest-n); at++ {
+		t.KeyBuf = m.nativeKey(t.KeyBuf[:0], at)
+		v := t.Get(t.KeyBuf)
+		if v == nil {
+			continue
+		}
+		row, err := decodeTokenRow(v)
+		if err != nil {
+			t.Fail(err)
+			return Result{}, true
+		}
+		if result, ok := row.answerTo(n); ok {
+			result.Again = true
+			return result, true
+		}
+		if at == n && row.n > n {
+			return Refuse(TooOld, "later commands have taken the token's place"), true
+		}
 	}
-	row, err := decodeTokenRow(v)
-	switch {
-	case err != nil:
-		t.Fail(err)
-		return Result{}, true
-	case row.n == n:
-		row.result.Again = true
-		return row.result, true
-	case row.n > n:
-		return Refuse(TooOld, "later commands have taken the token's place"), true
-	default:
-		return m.unknown()
-	}
+	return m.unknown()
 }
 
 // unknown decides about a token that has no row. Within the window its command
@@ -113,7 +117,7 @@ func (m *tokenMemory) findRing() *tokenRing {
 		if err != nil {
 			t.Fail(err)
 		}
-		ring.highest = max(ring.highest, row.n)
+		ring.highest = max(ring.highest, row.last())
 		return true
 	})
 	t.core.rings.Put(prefix, ring)
@@ -186,9 +190,7 @@ func (m *tokenMemory) remember(r *Result) {
 	t := m.t
 	switch {
 	case m.h.Token.isNative():
-		t.KeyBuf = m.nativeKey(t.KeyBuf[:0])
-		t.ValBuf = appendTokenRow(t.ValBuf[:0], m.h.Token.N, t.Stamp, r)
-		t.Put(t.KeyBuf, t.ValBuf)
+		m.rememberNative(r)
 		if m.ring.highest == 0 {
 			t.SetTimer(t.Stamp+tokenLife(), timerTokenRing, m.ringKey(nil))
 		}
@@ -198,37 +200,29 @@ func (m *tokenMemory) remember(r *Result) {
 	}
 }
 
+func (m *tokenMemory) rememberNative(r *Result) {
+	t, n, b := m.t, m.h.Token.N, &m.ring.bundle
+	alone := len(r.Users) > 0 // an erasure looks for users in a row's first answer
+	if b.Open() && !alone && n > m.ring.highest && n-m.ring.first < tokenSpan {
+		b.Value = appendLaterAnswer(b.Value, n, r)
+		if !mutant.On(mutant.BundleAtFirst) { // a planted bug, see package mutant
+			b.Key[len(b.Key)-1] = ringPlace(n)
+		}
+		return
+	}
+	t.KeyBuf = m.nativeKey(t.KeyBuf[:0], n)
+	t.ValBuf = appendTokenRow(t.ValBuf[:0], n, t.Stamp, r)
+	t.OpenBundle(b, t.KeyBuf, t.ValBuf)
+	m.ring.first = n
+}
+
 func (m *tokenMemory) ringKey(b []byte) []byte {
 	return append(m.scope.Key(b, m.Native), m.h.Token.Instance[:]...)
 }
 
-func (m *tokenMemory) nativeKey(b []byte) []byte {
-	return append(m.ringKey(b), byte(m.h.Token.N%wire.TokenWindow))
-}
+func (m *tokenMemory) nativeKey(b []byte, n uint64) []byte { return append(m.ringKey(b), ringPlace(n)) }
 
-// tokenRow is the decoded row of a token.
-type tokenRow struct {
-	n      uint64
-	stamp  int64
-	result Result
-}
-
-func appendTokenRow(b []byte, n uint64, stamp int64, r *Result) []byte {
-	b = append(b, tokenRowVersion)
-	b = bin.AppendUvarint(b, n)
-	b = bin.AppendUvarint(b, uint64(stamp))
-	return EncodeResult(b, *r)
-}
-
-func decodeTokenRow(b []byte) (tokenRow, error) {
-	in := bin.NewReader(b)
-	CheckVersion(in, tokenRowVersion)
-	row := tokenRow{n: in.Uvarint(), stamp: int64(in.Uvarint()), result: readResult(in)}
-	if err := in.Close(); err != nil {
-		return tokenRow{}, fmt.Errorf("decode a token's row: %w", err)
-	}
-	return row, nil
-}
+func ringPlace(n uint64) byte { return byte(n % wire.TokenWindow) }
 
 // sweepTokens removes the random tokens of half a day; a timer named the beginning
 // of their rows, when the last of them was past its time.

@@ -4,8 +4,9 @@ package kernel
 // belongs to the entry and the command that are being applied.
 type Txn struct {
 	batch
-	core  *Core
-	dirty []DirtyRow
+	core    *Core
+	dirty   []DirtyRow
+	bundles bundles
 
 	// Of the entry.
 	Index  uint64
@@ -38,6 +39,7 @@ func (t *Txn) beginEntry(index uint64, stamp int64) {
 
 // endEntry writes what is dirty and returns the chain's link.
 func (t *Txn) endEntry() uint64 {
+	t.writeBundles()
 	t.flushDirty()
 	return t.chain.Sum64()
 }
@@ -76,6 +78,7 @@ func (t *Txn) reset() error {
 func (t *Txn) clear() {
 	clear(t.dirty)
 	t.dirty = t.dirty[:0]
+	t.dropBundles()
 	t.Header = nil
 }
 

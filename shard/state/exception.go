@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"slices"
 
@@ -25,24 +26,67 @@ import (
 
 // exceptions is the running sum of a user's unread exceptions, once read.
 type exceptions struct {
-	known bool
-	sum   int64
+	known  bool
+	sum    int64
+	bundle kernel.Bundle
+	last   wire.Seq // of the bundle's last exception
 }
 
-const exceptionVersion = 1
+// exceptionRow is the decoded E row:
+//
+//	| version, 1 | sum | step | step | ... | 0 |
+//
+// Each step leads from the sequence in the key on to another own message of the same entry, which
+// lowers the sum by one. A row without steps has the first version, and ends with the sum.
+type exceptionRow struct {
+	sum   int64
+	steps []uint64
+}
+
+const (
+	exceptionVersion       = 1
+	exceptionBundleVersion = 2
+)
 
 func appendException(b []byte, sum int64) []byte {
 	return bin.AppendVarint(append(b, exceptionVersion), sum)
 }
 
-func decodeException(b []byte) (int64, error) {
-	in := bin.NewReader(b)
-	kernel.CheckVersion(in, exceptionVersion)
-	sum := in.Varint()
-	if err := in.Close(); err != nil {
-		return 0, fmt.Errorf("decode an unread exception: %w", err)
+// appendStep adds a step to a row.
+func appendStep(row []byte, step uint64) []byte {
+	if row[0] == exceptionBundleVersion {
+		row = row[:len(row)-1]
 	}
-	return sum, nil
+	row[0] = exceptionBundleVersion
+	return append(bin.AppendUvarint(row, step), 0)
+}
+
+func decodeException(b []byte) (exceptionRow, error) {
+	in := bin.NewReader(b)
+	version := kernel.ReadVersion(in, exceptionBundleVersion)
+	row := exceptionRow{sum: in.Varint()}
+	for version == exceptionBundleVersion && len(row.steps) < kernel.MaxCommands {
+		step := in.Uvarint()
+		if step == 0 {
+			break
+		}
+		row.steps = append(row.steps, step)
+	}
+	if err := in.Close(); err != nil {
+		return exceptionRow{}, fmt.Errorf("decode an unread exception: %w", err)
+	}
+	return row, nil
+}
+
+// after returns the sum so many sequences after the row's own.
+func (r exceptionRow) after(distance uint64) int64 {
+	for i, step := range r.steps {
+		if step > distance {
+			return r.sum - int64(i)
+		}
+		distance -= step
+	}
+	return r.sum - int64(len(r.steps))
 }
 
 // exceptionSum returns E(p): a user's running sum at the last exception at or
@@ -51,11 +95,12 @@ func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq)
 	var sum int64
 	lo := s.NameNumber(nil, tableException, string(user), 0)
 	hi := s.NameNumber(nil, tableException, string(user), uint64(p)+1)
-	r.ScanBack(lo, hi, func(_, v []byte) bool {
-		var err error
-		if sum, err = decodeException(v); err != nil {
+	r.ScanBack(lo, hi, func(k, v []byte) bool {
+		row, err := decodeException(v)
+		if err != nil {
 			r.Fail(err)
 		}
+		sum = row.after(uint64(p) - binary.BigEndian.Uint64(k[len(k)-8:]))
 		return false
 	})
 	return sum
@@ -63,14 +108,19 @@ func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq)
 
 // except adds to a user's running sum at a sequence, the conversation's newest.
 func (t *txn) except(s kernel.Scope, user wire.UserID, seq wire.Seq, delta int64) {
-	m := t.member(s, user)
-	if !m.exceptions.known {
-		m.exceptions = exceptions{known: true, sum: exceptionSum(t, s, user, seq)}
+	e := &t.member(s, user).exceptions
+	if !e.known {
+		*e = exceptions{known: true, sum: exceptionSum(t, s, user, seq)}
 	}
-	m.exceptions.sum += delta
-	t.KeyBuf = s.NameNumber(t.KeyBuf[:0], tableException, string(user), uint64(seq))
-	t.ValBuf = appendException(t.ValBuf[:0], m.exceptions.sum)
-	t.Put(t.KeyBuf, t.ValBuf)
+	e.sum += delta
+	if e.bundle.Open() && delta == -1 {
+		e.bundle.Value = appendStep(e.bundle.Value, uint64(seq-e.last))
+	} else {
+		t.KeyBuf = s.NameNumber(t.KeyBuf[:0], tableException, string(user), uint64(seq))
+		t.ValBuf = appendException(t.ValBuf[:0], e.sum)
+		t.OpenBundle(&e.bundle, t.KeyBuf, t.ValBuf)
+	}
+	e.last = seq
 }
 
 // recallRow is the decoded R row: for whom the message had counted.

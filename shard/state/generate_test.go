@@ -75,7 +75,11 @@ func (g *generator) pack() []byte {
 		g.sent = append(g.sent, packed{c: &kernel.Sweep{}})
 		commands = append(commands, kernel.EncodeCommand(nil, kernel.Header{App: scriptApp}, &kernel.Sweep{Timers: []kernel.Timer{timer}}))
 	}
-	return kernel.AppendEntry(nil, g.lead.now, commands)
+	entry := kernel.AppendEntry(nil, g.lead.now, commands)
+	if g.lead.index%4 > 0 {
+		return kernel.Bundled(entry)
+	}
+	return entry
 }
 
 // told moves the place of an outlet: often somebody else has moved it.

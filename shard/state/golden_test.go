@@ -107,7 +107,8 @@ func forms() []form {
 			Offset: 3, Kind: EntryJoined, Stamp: 1e12, Actor: "ann", Conversation: "tea", ConversationOffset: 4, Tag: "t",
 			Device: "d", Login: 5, Reason: "r",
 		}, writeEntry, readEntry),
-		formOf("exception", int64(-3), func(v int64) []byte { return appendException(nil, v) }, decodeException),
+		formOf("exception", exceptionRow{sum: -3}, writeException, decodeException),
+		formOf("exception, bundled", exceptionRow{sum: -3, steps: []uint64{1, 200}}, writeException, decodeException),
 		formOf("recalled", recallRow{"ann", []wire.UserID{"bob"}}, func(r recallRow) []byte { return appendRecalled(nil, r) }, decodeRecalled),
 		formOf("day", wire.Seq(300), func(s wire.Seq) []byte { return appendDay(nil, s) }, decodeDay),
 		formOf("result, all fields", result, writeResult, kernel.DecodeResult),
@@ -122,6 +123,14 @@ func forms() []form {
 				return e, err
 			}),
 	}
+}
+
+func writeException(r exceptionRow) []byte {
+	b := appendException(nil, r.sum)
+	for _, step := range r.steps {
+		b = appendStep(b, step)
+	}
+	return b
 }
 
 type goldenEntry struct {
@@ -382,7 +391,7 @@ func TestUnknownStops(t *testing.T) {
 	good := kernel.EncodeCommand(nil, kernel.Header{App: scriptApp, Actor: "ann"}, &CreateConversation{ID: "tea", Preset: PresetBasic})
 	newerCommand, newerEntry := append([]byte(nil), good...), kernel.AppendEntry(nil, 1, [][]byte{good})
 	newerCommand[0]++
-	newerEntry[0]++
+	kernel.Bundled(newerEntry)[0]++
 	for _, tc := range []struct {
 		name string
 		data []byte

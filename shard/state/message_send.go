@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SendMessage appends a message to a conversation. It writes four keys: the
-// message, the conversation's head (once an entry), the sender's unread
-// exception where unread is counted, and the token.
+// SendMessage appends a message to a conversation. It writes the message. The
+// conversation's head, the sender's unread exception where unread is counted, and
+// the token are rows that the sends of one entry share.
 type SendMessage struct {
 	Conversation wire.ConversationID
 	From         wire.UserID // for the app: whom it speaks as; empty: itself. A user speaks as himself
@@ -28,6 +28,9 @@ type SendMessage struct {
 }
 
 func (*SendMessage) Kind() kernel.Kind { return kindSendMessage }
+
+// Bundles implements [kernel.Bundler]: a send reads exceptions only of those who have none in memory.
+func (*SendMessage) Bundles() {}
 
 func (c *SendMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 

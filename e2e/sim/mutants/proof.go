@@ -66,6 +66,8 @@ var proofs = []proof{
 	{mutant: mutant.LazyTruncation, pkg: "raftlog", test: "TestWhatWaitsTakesAllAlong"},
 	{mutant: mutant.OnlyInRing, pkg: "raftlog", test: "TestUnsyncedEntriesAreRead"},
 	{mutant: mutant.OpenGate, pkg: "raftnet", test: "TestGateIsOpenOnlyInsideAWrite"},
+	{mutant: mutant.UnseenBundle, pkg: "shard/state", test: "TestSweepSeesBundledAnswers"},
+	{mutant: mutant.BundleAtFirst, pkg: "shard/state", test: "TestBundlesChangeNoAnswer"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

@@ -1,0 +1,91 @@
+package kernel
+
+import (
+	"fmt"
+
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// tokenRow is the decoded row of a token:
+//
+//	| version, 1 | n, 0 if random | stamp | result | n, result | n, result | ... | 0 |
+//
+// A row with one answer has the first version, and ends with that answer.
+type tokenRow struct {
+	n      uint64
+	stamp  int64
+	result Result
+	later  []laterAnswer // by rising n
+}
+
+// laterAnswer is that to a later command of the same ring and entry.
+type laterAnswer struct {
+	n      uint64
+	result Result
+}
+
+const (
+	tokenRowVersion    = 1
+	tokenBundleVersion = 2
+
+	// tokenSpan is how many numbers one row may reach over, and so how many rows a retry looks at.
+	tokenSpan = 16
+)
+
+func appendTokenRow(b []byte, n uint64, stamp int64, r *Result) []byte {
+	b = append(b, tokenRowVersion)
+	b = bin.AppendUvarint(b, n)
+	b = bin.AppendUvarint(b, uint64(stamp))
+	return EncodeResult(b, *r)
+}
+
+// appendLaterAnswer adds an answer to a row.
+func appendLaterAnswer(row []byte, n uint64, r *Result) []byte {
+	if row[0] == tokenBundleVersion {
+		row = row[:len(row)-1]
+	}
+	row[0] = tokenBundleVersion
+	return append(EncodeResult(bin.AppendUvarint(row, n), *r), 0)
+}
+
+func (r *tokenRow) encode() []byte {
+	b := appendTokenRow(nil, r.n, r.stamp, &r.result)
+	for i := range r.later {
+		b = appendLaterAnswer(b, r.later[i].n, &r.later[i].result)
+	}
+	return b
+}
+
+func decodeTokenRow(b []byte) (tokenRow, error) {
+	in := bin.NewReader(b)
+	version := ReadVersion(in, tokenBundleVersion)
+	row := tokenRow{n: in.Uvarint(), stamp: int64(in.Uvarint()), result: readResult(in)}
+	for version == tokenBundleVersion && len(row.later) < tokenSpan {
+		n := in.Uvarint()
+		if n == 0 {
+			break
+		}
+		row.later = append(row.later, laterAnswer{n: n, result: readResult(in)})
+	}
+	if err := in.Close(); err != nil {
+		return tokenRow{}, fmt.Errorf("decode a token's row: %w", err)
+	}
+	return row, nil
+}
+
+// last returns the highest n that the row answers.
+func (r *tokenRow) last() uint64 {
+	if len(r.later) == 0 {
+		return r.n
+	}
+	return r.later[len(r.later)-1].n
+}
+
+func (r *tokenRow) answerTo(n uint64) (Result, bool) {
+	for i := range r.later {
+		if r.later[i].n == n {
+			return r.later[i].result, true
+		}
+	}
+	return r.result, r.n == n
+}
