@@ -79,6 +79,7 @@ type end struct {
 func (e end) Send(to wire.NodeID, _ wire.ShardID, frame []byte, u Urgency) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	frame = slices.Clone(frame)
 	k := kind(frame[1])
 	e.mu.sent[k]++
 	if e.mu.cut[[2]wire.NodeID{e.self, to}] {

@@ -14,7 +14,7 @@ const (
 // Network carries the raft traffic of all shards between nodes. The node makes
 // it out of its connections; the simulator makes it out of queues in memory.
 type Network interface {
-	// Send hands a frame to a node. It takes ownership of the frame, does not
+	// Send hands a frame to a node. It keeps no part of the frame, does not
 	// wait for an answer and may lose the frame. An error means that it is
 	// lost already.
 	Send(to wire.NodeID, shard wire.ShardID, frame []byte, u Urgency) error

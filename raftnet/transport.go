@@ -3,6 +3,8 @@ package raftnet
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -141,12 +143,18 @@ func (t *Transport) sendHeartbeat(to wire.NodeID, id uint64, args *raft.AppendEn
 }
 
 func (t *Transport) sendAppend(to wire.NodeID, id uint64, args *raft.AppendEntriesRequest) error {
-	b, err := appendAppend(appendHead(make([]byte, 0, appendSize(args)), kindAppend, id), args)
+	room := frames.Get().(*[]byte)
+	defer frames.Put(room)
+	b, err := appendAppend(appendHead(slices.Grow((*room)[:0], appendSize(args)), kindAppend, id), args)
 	if err != nil {
 		return err
 	}
+	*room = b
 	return t.send(to, b, Now)
 }
+
+// frames is the memory in which appends are encoded.
+var frames = sync.Pool{New: func() any { return new([]byte) }} //nolint:gochecknoglobals // a pool
 
 func (t *Transport) decodeAppendAnswer(body []byte, resp *raft.AppendEntriesResponse) error {
 	err := decodeAppendAnswer(body, resp)

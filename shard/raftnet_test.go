@@ -54,6 +54,7 @@ func (s socket) Send(to wire.NodeID, _ wire.ShardID, frame []byte, u raftnet.Urg
 	if s.rng.IntN(100) == 0 {
 		return nil
 	}
+	frame = slices.Clone(frame)
 	delay := 500 * time.Microsecond
 	if u == raftnet.Soon {
 		delay += 15 * time.Millisecond

@@ -263,13 +263,14 @@ func (f *frames) Send(to wire.NodeID, id wire.ShardID, frame []byte, u raftnet.U
 		return nil
 	}
 	if w.chance.chance(faults.twice) {
-		_ = f.Network.Send(to, id, slices.Clone(frame), u)
+		_ = f.Network.Send(to, id, frame, u)
 	}
 	if w.chance.chance(faults.late) {
 		// It is overtaken by what is sent meanwhile.
+		late := slices.Clone(frame)
 		time.AfterFunc(w.chance.duration(0, faults.lateBy), func() {
 			if !f.l.died.Load() {
-				_ = f.Network.Send(to, id, frame, u)
+				_ = f.Network.Send(to, id, late, u)
 			}
 		})
 		return nil
