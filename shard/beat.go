@@ -10,7 +10,7 @@ import (
 // one write to each follower and one sync on each disk, which is most of what a round costs.
 //
 // A beat ends when all its rounds are answered. The next begins after a rest, in which the
-// answers bring new commands. While commands are few there is no beat, and nothing waits.
+// answers bring new commands; it is over when as many wait as the last beat had. While commands are few there is no beat, and nothing waits.
 type Beat struct {
 	gap time.Duration // between the commands of a node that is just still calm
 
@@ -23,6 +23,7 @@ type Beat struct {
 		flying   int       // its rounds without an answer
 		next     time.Time // when another may begin
 		waiting  []*seat
+		queued   int         // their commands
 		timer    *time.Timer // for next, while somebody waits
 	}
 }
@@ -32,14 +33,15 @@ const (
 	calmBurst = 32
 	// longestBeat keeps a shard that is stuck from holding up the others.
 	longestBeat = 25 * time.Millisecond
-	// restPercent is how long the rest is, of what the rounds took. From 20 to 120 it makes little difference.
-	restPercent = 60
+	// restPercent is how long the rest is at most, of what the rounds took.
+	restPercent = 150
 )
 
 // seat is one proposer's place in the beat, guarded by its lock.
 type seat struct {
 	wake   func() // must not block
 	waits  bool
+	queued int    // commands, while it waits
 	called uint64 // by this beat, and has not proposed yet
 }
 
@@ -60,7 +62,8 @@ func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool)
 	owed := max(b.mu.paid.Sub(now), 0)
 	if calm := owed < calmBurst*b.gap; s.called == 0 && !calm && !urgent {
 		if !s.waits {
-			s.waits, b.mu.waiting = true, append(b.mu.waiting, s)
+			s.waits, s.queued, b.mu.waiting = true, commands, append(b.mu.waiting, s)
+			b.mu.queued += commands
 			b.callLocked(now)
 		}
 		if s.called == 0 {
@@ -73,6 +76,22 @@ func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool)
 	number, s.called = s.called, 0
 	return number, true
 }
+
+// grow tells of one more command of a seat that join has told to wait.
+func (b *Beat) grow(s *seat) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !s.waits {
+		return
+	}
+	s.queued++
+	if b.mu.queued++; b.restedLocked() {
+		b.callLocked(time.Now())
+	}
+}
+
+// restedLocked tells whether a longer rest would hardly bring more commands.
+func (b *Beat) restedLocked() bool { return b.mu.flying == 0 && b.mu.queued >= b.mu.commands }
 
 // leave is for a seat that proposes nothing for now: no beat waits for it.
 func (b *Beat) leave(s *seat) {
@@ -89,6 +108,7 @@ func (b *Beat) leave(s *seat) {
 
 func (b *Beat) riseLocked(s *seat) {
 	if s.waits {
+		b.mu.queued -= s.queued
 		s.waits, b.mu.waiting = false, slices.DeleteFunc(b.mu.waiting, func(other *seat) bool { return other == s })
 	}
 }
@@ -107,17 +127,18 @@ func (b *Beat) answered(number uint64) {
 		return
 	}
 	now := time.Now()
-	length := now.Sub(b.mu.began)
-	if b.mu.commands > 1 { // who sends one after another would only be slowed
-		length += length * restPercent / 100
-	}
+	length := now.Sub(b.mu.began) * (100 + restPercent) / 100
 	b.mu.next = b.mu.began.Add(min(length, longestBeat))
 	b.callLocked(now)
 }
 
 // callLocked begins a beat of those who wait, now or when it is due.
 func (b *Beat) callLocked(now time.Time) {
-	switch rest := b.mu.next.Sub(now); {
+	rest := b.mu.next.Sub(now)
+	if b.restedLocked() {
+		rest = 0
+	}
+	switch {
 	case len(b.mu.waiting) == 0:
 	case rest > 0 && b.mu.timer == nil:
 		b.mu.timer = time.AfterFunc(rest, b.due)
@@ -130,7 +151,7 @@ func (b *Beat) callLocked(now time.Time) {
 			s.waits, s.called = false, b.mu.number
 			s.wake()
 		}
-		b.mu.waiting = nil
+		b.mu.waiting, b.mu.queued = nil, 0
 	}
 }
 

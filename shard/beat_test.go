@@ -55,7 +55,8 @@ func TestBeat(t *testing.T) {
 		want     string
 	}{
 		"a calm node waits for nothing":              {true, 5 * time.Millisecond, "ab....a", "a: 1 at 0s, 1 at 6ms, b: 1 at 1ms,"},
-		"a busy one proposes together, after a rest": {false, 5 * time.Millisecond, "ab.b..ab", "a: 1 at 0s, 1 at 13ms, b: 2 at 5ms, 1 at 13ms,"},
+		"a busy one proposes together, after a rest": {false, 5 * time.Millisecond, "abbb..ab", "a: 1 at 0s, 1 at 17.5ms, b: 3 at 5ms, 1 at 17.5ms,"},
+		"the rest ends when as many wait again":      {false, 5 * time.Millisecond, "abbb..ab....b", "a: 1 at 0s, 1 at 12ms, b: 3 at 5ms, 2 at 12ms,"},
 		"a stuck shard holds up one beat":            {false, time.Second, "ab" + strings.Repeat(".", 38) + "b", "a: 1 at 0s, b: 1 at 25ms, 1 at 40ms,"},
 		"a held shard holds up nobody":               {false, 5 * time.Millisecond, "abH...a", "a: 1 at 0s, 1 at 6ms, b:"},
 		"no rest follows a lone command":             {false, 5 * time.Millisecond, "aa", "a: 1 at 0s, 1 at 5ms, b:"},

@@ -91,6 +91,9 @@ func (p *proposer) submit(c call) error {
 		p.counters.refused.Add(1)
 		return err
 	}
+	if p.mu.resting {
+		p.beat.grow(&p.seat)
+	}
 	// The goroutine need not be woken for each call: only when it may act.
 	free := p.mu.inFlight == 0 && !p.mu.resting || p.mu.inFlight < maxInFlight && p.mu.queue.full()
 	act := p.mu.held == 0 && free
