@@ -161,7 +161,7 @@ func (s *shards) open(r holding.Replica) (err error) {
 	}
 	h.net = raftnet.New(s.self.Node, r.Shard, net, raftnet.Options{
 		Generation: r.Generation,
-		Gate:       gate, Disk: eager,
+		Gate:       gate, Disk: eager, Busy: s.beat.Busy,
 		Applied: func() uint64 { return h.state.Record().Applied }, Installs: s.limit, Logger: s.logger,
 	})
 	h.replica, err = shard.Open(

@@ -27,6 +27,10 @@ type Options struct {
 	// Disk must be set if the log does not wait for its syncs.
 	Disk Disk
 
+	// Busy tells whether rounds follow each other closely. While they do, one follower that the
+	// majority does not need gets its entries a little later. Nil: all get them at once.
+	Busy func() bool
+
 	// Installs bounds how many snapshots this node receives at once; its
 	// transports share it. Default: one of its own, of 1.
 	Installs *Limiter

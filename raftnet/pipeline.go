@@ -64,7 +64,7 @@ func (t *Transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 // Consumer returns the channel of answered appends.
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 
-// AppendEntries sends an append, and waits while too many are under way. It
+// AppendEntries sends an append, and waits while too many are under way, or the follower is spare. It
 // may shorten it: what is left in args is what was sent.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	if p.t.demoted.holds(p.to, args) {
@@ -92,13 +92,13 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 		return nil, err
 	}
 	if mutant.On(mutant.AckBeforeCommit) { // a planted bug, see package mutant
-		last := args.PrevLogEntry + uint64(len(args.Entries))
-		early := &raft.AppendEntriesResponse{Term: args.Term, LastLog: last, Success: true}
+		early := &raft.AppendEntriesResponse{Term: args.Term, LastLog: lastOf(args), Success: true}
 		select {
 		case p.done <- &flight{args: args, resp: early, start: now}:
 		default:
 		}
 	}
+	p.pause(args)
 	return f, nil
 }
 
@@ -149,6 +149,7 @@ func (p *pipeline) land(f *flight, err error) {
 	if err != nil {
 		*f.resp = raft.AppendEntriesResponse{}
 	}
+	p.offerSpare(f.args)
 	close(f.over)
 	if !mutant.On(mutant.AckBeforeCommit) || !f.resp.Success && len(p.done) < cap(p.done) { // a planted bug, see package mutant
 		p.done <- f // launch left room
@@ -213,6 +214,7 @@ func (p *pipeline) end() {
 		return
 	}
 	p.mu.ended = true
+	p.t.spare.CompareAndSwap(p, nil)
 	close(p.ended)
 	if p.mu.timer != nil {
 		p.mu.timer.Stop()

@@ -29,7 +29,8 @@ type Transport struct {
 	*link
 	server  *server
 	pending pending
-	hurry   atomic.Int64 // strong reads that wait
+	hurry   atomic.Int64             // strong reads that wait
+	spare   atomic.Pointer[pipeline] // of the spare follower
 	demoted demotions
 }
 

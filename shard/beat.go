@@ -50,6 +50,15 @@ func NewBeat(calm int) *Beat {
 	return &Beat{gap: time.Second / time.Duration(calm)}
 }
 
+// Busy tells whether commands are so many that there is a beat.
+func (b *Beat) Busy() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.busyLocked(time.Now())
+}
+
+func (b *Beat) busyLocked(now time.Time) bool { return b.mu.paid.Sub(now) >= calmBurst*b.gap }
+
 // join tells whether a round may begin now, and of which beat it is: 0 is none. If it may not, the
 // seat is woken in time. An urgent round never waits.
 func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool) {
@@ -59,8 +68,7 @@ func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool)
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now()
-	owed := max(b.mu.paid.Sub(now), 0)
-	if calm := owed < calmBurst*b.gap; s.called == 0 && !calm && !urgent {
+	if s.called == 0 && b.busyLocked(now) && !urgent {
 		if !s.waits {
 			s.waits, s.queued, b.mu.waiting = true, commands, append(b.mu.waiting, s)
 			b.mu.queued += commands
@@ -71,6 +79,7 @@ func (b *Beat) join(s *seat, commands int, urgent bool) (number uint64, ok bool)
 		}
 	}
 	b.riseLocked(s)
+	owed := max(b.mu.paid.Sub(now), 0)
 	b.mu.paid = now.Add(min(owed+time.Duration(commands)*b.gap, 2*calmBurst*b.gap))
 	b.mu.commands += commands
 	number, s.called = s.called, 0

@@ -1,0 +1,58 @@
+package raftnet
+
+import (
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/virtual"
+)
+
+// TestSpareFollower writes one entry after the other, each in a round of up to 2 ms.
+func TestSpareFollower(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		var busy atomic.Bool
+		g := newGroup(t, 1)
+		g.options.Busy = busy.Load
+		g.net.set(func() { g.net.mu.fifo = true })
+		g.startAll()
+		defer g.stopAll()
+		l, written := g.leader(), 0
+		write := func(entries int) (appends int, longest time.Duration) {
+			before := g.net.count(kindAppend)
+			for range entries {
+				began := time.Now()
+				written++
+				g.write(l, written, written)
+				longest = max(longest, time.Since(began))
+			}
+			return g.net.count(kindAppend) - before, longest
+		}
+		write(10)
+		if appends, _ := write(200); appends < 390 {
+			t.Errorf("a calm leader has sent %d appends for 200 entries, want one to each follower", appends)
+		}
+
+		busy.Store(true)
+		if appends, longest := write(200); appends > 250 || longest > 3*time.Millisecond {
+			t.Errorf("a busy leader has sent %d appends for 200 entries, and one took %v", appends, longest)
+		}
+		g.agree(written)
+
+		write(50)
+		spare := l.trans.spare.Load()
+		if spare == nil {
+			t.Fatal("no follower is spare")
+		}
+		for _, id := range g.others(l.id) {
+			if id != spare.to {
+				g.stop(id)
+			}
+		}
+		began := time.Now()
+		write(100)
+		if took, most := time.Since(began), 200*time.Millisecond+3*sparePause; took > most {
+			t.Errorf("with the spare follower alone 100 entries took %v, want %v at most", took, most)
+		}
+	})
+}
