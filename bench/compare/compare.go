@@ -7,9 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"sync"
-	"syscall"
 	"time"
 )
 
@@ -74,7 +72,7 @@ const (
 // comparison is one run of this program.
 type comparison struct {
 	quorate, nats, dir, out string
-	rounds, records         int
+	rounds, records, turns  int
 	base                    load
 	inFlight                []int
 	progress                io.Writer
@@ -90,6 +88,7 @@ func newComparison(flags *flag.FlagSet, progress io.Writer) *comparison {
 	flags.StringVar(&c.dir, "dir", "data/compare", "where the clusters keep their data, for as long as they run")
 	flags.IntVar(&c.rounds, "rounds", 3, "rounds of what the ratios are made of")
 	flags.IntVar(&c.records, "records", 1, "rounds of what is measured for the record; 0: none")
+	flags.IntVar(&c.turns, "turns", 4, "turns of each system in a round, which share the duration and the warm-up")
 	return c
 }
 
@@ -116,8 +115,8 @@ func compareNATS(ctx context.Context, args []string, out, progress io.Writer) er
 }
 
 func (c *comparison) validate() error {
-	if c.rounds < 1 || c.records < 0 || c.base.duration < time.Second {
-		return fmt.Errorf("%w: want a round at least, and a second", errMisused)
+	if c.rounds < 1 || c.records < 0 || c.turns < 1 || c.base.duration < time.Second {
+		return fmt.Errorf("%w: want a round and a turn at least, and a second", errMisused)
 	}
 	return nil
 }
@@ -147,10 +146,10 @@ func (c *comparison) run(ctx context.Context) (*result, error) {
 	setups := c.setups(self)
 	r := newResult(c, setups)
 	r.Commit, r.NATS = commit(ctx), natsVersion(ctx, c.nats)
-	for _, turn := range plan(setups, c.rounds, c.records) {
-		fmt.Fprintf(c.progress, "%s  round %d: %v\n", time.Now().Format(time.TimeOnly), turn.round, setups[turn.setup])
-		if err := c.measure(ctx, r, turn.setup); err != nil {
-			return nil, fmt.Errorf("%v, round %d: %w", setups[turn.setup], turn.round, err)
+	for i, round := range plan(setups, c.rounds, c.records) {
+		fmt.Fprintf(c.progress, "%s  round %d\n", time.Now().Format(time.TimeOnly), i+1)
+		if err := c.measure(ctx, r, round); err != nil {
+			return nil, fmt.Errorf("round %d: %w", i+1, err)
 		}
 	}
 	return r, nil
@@ -173,66 +172,6 @@ func (c *comparison) setups(self string) []setup {
 		all[i].record = i >= 3
 	}
 	return all
-}
-
-// turn is one cluster's turn.
-type turn struct{ round, setup int }
-
-// plan interleaves the setups, and turns their order around in every second
-// round.
-func plan(setups []setup, rounds, records int) []turn {
-	var all []turn
-	for round := 1; round <= max(rounds, records); round++ {
-		var these []turn
-		for i, s := range setups {
-			if s.record && round <= records || !s.record && round <= rounds {
-				these = append(these, turn{round: round, setup: i})
-			}
-		}
-		if round%2 == 0 {
-			slices.Reverse(these)
-		}
-		all = append(all, these...)
-	}
-	return all
-}
-
-// measure starts a cluster and puts each load on it.
-func (c *comparison) measure(ctx context.Context, r *result, which int) (err error) {
-	if err := os.MkdirAll(c.dir, 0o700); err != nil {
-		return fmt.Errorf("make a directory: %w", err)
-	}
-	dir, err := os.MkdirTemp(c.dir, "turn-")
-	if err != nil {
-		return fmt.Errorf("make a directory: %w", err)
-	}
-	defer func() {
-		if err == nil || ctx.Err() != nil { // else the logs are worth keeping
-			err = errors.Join(err, os.RemoveAll(dir))
-		}
-		syscall.Sync() // what is left must not burden the next one
-	}()
-	synced, err := probeDisk(dir)
-	if err != nil {
-		return err
-	}
-	cluster, err := r.setups[which].system.start(ctx, dir)
-	if err != nil {
-		return fmt.Errorf("start the cluster: %w", err)
-	}
-	defer cluster.stop()
-	for _, n := range c.inFlight {
-		l := c.base
-		l.inFlight = n
-		s, err := observe(ctx, cluster, l)
-		if err != nil {
-			return fmt.Errorf("%d in flight: %w", n, err)
-		}
-		s.SyncMS = synced
-		r.add(which, n, s)
-		fmt.Fprintf(c.progress, "          %d in flight: %v\n", n, s)
-	}
-	return ctx.Err()
 }
 
 var errFailedMessages = errors.New("messages failed")

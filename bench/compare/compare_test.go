@@ -84,11 +84,23 @@ func TestOwnProcessorTimeIsRead(t *testing.T) {
 func TestPlanInterleavesAndTurnsAround(t *testing.T) {
 	setups := []setup{{System: "a"}, {System: "b"}, {System: "c", record: true}}
 	var got []string
-	for _, turn := range plan(setups, 3, 1) {
-		got = append(got, fmt.Sprint(turn.round, setups[turn.setup].System))
+	for i, round := range plan(setups, 3, 1) {
+		for _, which := range round {
+			got = append(got, fmt.Sprint(i+1, setups[which].System))
+		}
 	}
-	if want := "1a 1b 1c 2b 2a 3a 3b"; strings.Join(got, " ") != want {
+	if want := "1a 1b 2b 2a 3a 3b 4c"; strings.Join(got, " ") != want {
 		t.Errorf("%v, want %s", got, want)
+	}
+}
+
+func TestASlowTurnCountsInFull(t *testing.T) {
+	turn := func(messages int, cpu float64) *sample {
+		return &sample{loadReport: loadReport{Completed: float64(messages), Messages: messages, Seconds: 1}, ServerCPU: cpu}
+	}
+	m := meanOf([]*sample{turn(300, 10), turn(100, 30)})
+	if m.Completed != 200 || m.ServerCPU != 15 || m.Seconds != 2 {
+		t.Errorf("%+v, want 200 a second for 2 s, at 15 µs each", m)
 	}
 }
 

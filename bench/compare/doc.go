@@ -17,8 +17,9 @@
 //   - Both are measured from outside: processor time is read from /proc, of
 //     the servers and of the load, at the begin and the end of the measured
 //     time.
-//   - Rounds are interleaved and the order alternates; what is reported is
-//     the median, and how far the rounds lie apart.
+//   - In a round the clusters run side by side, and have the load in short turns, one
+//     at a time. A round's figures are the means of its turns. What is reported is
+//     the median of the rounds, and how far they lie apart.
 //   - Leaders are spread evenly over the nodes before a measurement begins, in
 //     both systems.
 //   - A process is ended by its id, and waited for.
