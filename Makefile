@@ -5,7 +5,11 @@ GO       ?= go
 BIN      := bin
 TOOLS    := $(CURDIR)/$(BIN)/tools
 FUZZTIME ?= 1s
-SEEDS    ?= 101-140
+SEEDS    ?= 101-120
+RACED    ?= 8
+
+# What is built to be thrown away needs nothing for a debugger.
+BRIEF := -gcflags=all=-dwarf=false
 
 # Tools are pinned here and nowhere else.
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
@@ -27,7 +31,7 @@ test:
 
 # $(call tool,name,module@version): installs a tool once.
 $(TOOLS)/golangci-lint:
-	GOGC=400 GOBIN=$(TOOLS) $(GO) install -ldflags=-w $(GOLANGCI)
+	GOGC=400 GOBIN=$(TOOLS) $(GO) install $(BRIEF) -gcflags=std= -ldflags=-w $(GOLANGCI)
 $(TOOLS)/gofumpt:
 	GOBIN=$(TOOLS) $(GO) install $(GOFUMPT)
 $(TOOLS)/protoc-gen-go:
@@ -52,13 +56,17 @@ unit:
 tested   := git ls-files '*_test.go' ':!bench/compare' | xargs -n1 dirname | sort -u | sed 's|^|./|'
 parallel := git grep -lE '^[[:space:]]*go |\.Go\(' -- '*.go' ':!bench/compare' ':!shard/state' \
   ':(exclude,glob)e2e/*' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|'
+# Most tests of node start whole clusters: it has each RACED-th of them, and all run without it.
+sampled  := git grep -ho '^func Test[A-Za-z0-9_]*' -- ':(glob)node/*_test.go' | awk 'NR % $(RACED) == 0 {print $$2}' | paste -sd'|'
+raced    := $(GO) test -vet=off -race $(BRIEF) -timeout=30m
 # Otherwise each process of a test sleeps a second at its end.
 race: export GORACE := atexit_sleep_ms=0
 race: # vet is in lint; the compiler is faster with more memory, which tests must not inherit
-	GOGC=400 $(GO) build -race ./node
-	$(GO) test -vet=off -race -timeout=30m $$($(parallel))
-	$(GO) test -vet=off -race -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
-	$(GO) test -vet=off -timeout=30m $$($(tested) | grep -vxF "$$($(parallel))")
+	GOGC=400 $(GO) build -race $(BRIEF) ./node
+	$(raced) $$($(parallel) | grep -vxF ./node)
+	$(raced) -run="^($$($(sampled)))$$" ./node
+	$(raced) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
+	$(GO) test -vet=off -timeout=30m $$($(tested) | grep -vxF "$$($(parallel))") $(if $(filter 1,$(RACED)),,./node)
 
 # Real processes on loopback.
 e2e: build

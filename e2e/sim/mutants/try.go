@@ -36,7 +36,7 @@ func (b *bench) build(ctx context.Context, wanted []proof) error {
 		if pkg := wanted[i].pkg; pkg != "" {
 			flags[pkg] = nil
 		} else {
-			flags[simulator] = nil
+			flags[simulator] = []string{"-gcflags=all=-dwarf=false"} // as ./e2e/sim/run builds it
 		}
 	}
 	if _, ok := flags[simulator]; ok {
@@ -45,7 +45,7 @@ func (b *bench) build(ctx context.Context, wanted []proof) error {
 			return err
 		}
 		if err == nil { // without it a mutant is found all the same, but perhaps with another seed each time
-			flags[simulator] = []string{"-overlay", path}
+			flags[simulator] = append(flags[simulator], "-overlay", path)
 		}
 	}
 	for pkg, more := range flags {

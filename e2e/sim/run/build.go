@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/quorate/quorate/e2e/sim/overlay"
+	"github.com/quorate/quorate/mutant"
 )
 
 // built is a simulator to run.
@@ -27,7 +28,8 @@ func build(ctx context.Context, dir string, o *options, stderr io.Writer) (*buil
 		return &built{binary: o.binary, replayable: true}, nil
 	}
 	b := &built{binary: filepath.Join(dir, "sim.test"), replayable: true}
-	args := []string{"test", "-c", "-vet=off", "-o", b.binary}
+	// Mutants do nothing until one is chosen. With them this is the program that "make mutants" builds, too.
+	args := []string{"test", "-c", "-vet=off", "-gcflags=all=-dwarf=false", "-ldflags=-w", "-tags", mutant.Tag, "-o", b.binary}
 	files := filepath.Join(dir, "overlay")
 	if err := os.Mkdir(files, 0o700); err != nil {
 		return nil, err
@@ -40,9 +42,6 @@ func build(ctx context.Context, dir string, o *options, stderr io.Writer) (*buil
 		return nil, err
 	default:
 		args = append(args, "-overlay", path)
-	}
-	if o.mutant != "" {
-		args = append(args, "-tags", "mutants")
 	}
 	cmd := exec.CommandContext(ctx, "go", append(args, simulator)...) //nolint:gosec // our own arguments
 	cmd.Env = append(os.Environ(), "GOGC=400", "CGO_ENABLED=0")       // a call into C gives the processor away, as a system call does
