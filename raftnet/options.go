@@ -28,7 +28,8 @@ type Options struct {
 	Disk Disk
 
 	// Busy tells whether rounds follow each other closely. While they do, one follower that the
-	// majority does not need gets its entries a little later. Nil: all get them at once.
+	// majority does not need gets its entries a little later. It wants Applied. Nil: all
+	// get them at once.
 	Busy func() bool
 
 	// Installs bounds how many snapshots this node receives at once; its

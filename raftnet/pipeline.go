@@ -25,6 +25,7 @@ type pipeline struct {
 	slots chan struct{}          // Options.MaxInFlight appends under way
 	done  chan raft.AppendFuture // answered; has room for more than can be under way
 	ended chan struct{}          // closed or given up
+	spare spareState
 	mu    struct {
 		sync.Mutex
 		flying []*flight // in the order of sending

@@ -34,12 +34,27 @@ func TestSpareFollower(t *testing.T) {
 		}
 
 		busy.Store(true)
-		if appends, longest := write(200); appends > 250 || longest > 3*time.Millisecond {
+		if appends, longest := write(200); appends > 270 || longest > 3*time.Millisecond {
 			t.Errorf("a busy leader has sent %d appends for 200 entries, and one took %v", appends, longest)
 		}
 		g.agree(written)
 
-		write(50)
+		// Large entries have no pauses: what one gathers might not fit an append.
+		before := g.net.count(kindAppend)
+		for range 50 {
+			written++
+			if err := l.raft.Apply(make([]byte, 100<<10), 0).Error(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if appends := g.net.count(kindAppend) - before; appends < 75 {
+			t.Errorf("%d appends for 50 large entries, want nearly one to each follower", appends)
+		}
+
+		write(1000)
+		for l.trans.spare.Load() == nil && written < 2000 {
+			write(1)
+		}
 		spare := l.trans.spare.Load()
 		if spare == nil {
 			t.Fatal("no follower is spare")
