@@ -10,7 +10,8 @@ import (
 // one write to each follower and one sync on each disk, which is most of what a round costs.
 //
 // A beat ends when all its rounds are answered. The next begins after a rest, in which the
-// answers bring new commands; it is over when as many wait as the last beat had. While commands are few there is no beat, and nothing waits.
+// answers bring new commands; it is over when as many wait as the last beat had.
+// While commands are few there is no beat, and nothing waits.
 type Beat struct {
 	gap time.Duration // between the commands of a node that is just still calm
 

@@ -23,19 +23,19 @@ type bundles struct {
 	inEntry   bool // the entry's version has them
 	inCommand bool // and the command is a Bundler
 	opened    []*Bundle
-	spare     []Bundle // the memory of those that were written
+	free      []Bundle // the memory of those that were written
 }
 
-// OpenBundle writes what a bundle has, and begins it anew with a copy of a row. A command that may not
-// leave it open has the row written at once.
+// OpenBundle puts a copy of a row into a bundle, after it has written the row that was there.
+// Where the command may not bundle, the new row is written too, and the bundle stays closed.
 func (t *Txn) OpenBundle(b *Bundle, key, value []byte) {
 	t.WriteBundle(b)
 	if !t.bundles.inCommand {
 		t.Put(key, value)
 		return
 	}
-	if last := len(t.bundles.spare) - 1; last >= 0 {
-		*b, t.bundles.spare = t.bundles.spare[last], t.bundles.spare[:last]
+	if last := len(t.bundles.free) - 1; last >= 0 {
+		*b, t.bundles.free = t.bundles.free[last], t.bundles.free[:last]
 	}
 	b.Key, b.Value = append(b.Key[:0], key...), append(b.Value[:0], value...)
 	t.bundles.opened = append(t.bundles.opened, b)
@@ -45,7 +45,7 @@ func (t *Txn) OpenBundle(b *Bundle, key, value []byte) {
 func (t *Txn) WriteBundle(b *Bundle) {
 	if b.Open() {
 		t.Put(b.Key, b.Value)
-		t.bundles.spare, *b = append(t.bundles.spare, *b), Bundle{}
+		t.bundles.free, *b = append(t.bundles.free, *b), Bundle{}
 	}
 }
 
@@ -53,11 +53,19 @@ func (t *Txn) WriteBundle(b *Bundle) {
 func (t *Txn) bundleFor(c Command, slot wire.Slot, several bool) {
 	_, bundler := c.(Bundler)
 	t.bundles.inCommand = t.bundles.inEntry && bundler
-	if bundler || mutant.On(mutant.UnseenBundle) { // a planted bug, see package mutant
-		return
+	switch {
+	case bundler, mutant.On(mutant.UnseenBundle): // a planted bug, see package mutant
+	case several:
+		t.writeBundles()
+	default:
+		t.WriteBundlesOf(slot)
 	}
+}
+
+// WriteBundlesOf writes those of a slot. A command calls it before it reads in another slot than its subject's.
+func (t *Txn) WriteBundlesOf(slot wire.Slot) {
 	for _, b := range t.bundles.opened {
-		if b.Open() && (several || KeySlot(b.Key) == slot) {
+		if b.Open() && KeySlot(b.Key) == slot {
 			t.WriteBundle(b)
 		}
 	}

@@ -73,13 +73,13 @@ func (t *Txn) Discard(key []byte) {
 	t.Delete(key)
 }
 
-// AnswerIn returns what a token's row remembers.
+// AnswerIn returns the first answer in a token's row: no later one names users.
 func AnswerIn(value []byte) (Result, error) {
 	row, err := decodeTokenRow(value)
 	return row.result, err
 }
 
-// WithAnswer returns a token's row, which [AnswerIn] could read, with another answer.
+// WithAnswer returns a token's row, which [AnswerIn] could read, with another first answer.
 func WithAnswer(value []byte, r *Result) []byte {
 	row, _ := decodeTokenRow(value)
 	row.result = *r

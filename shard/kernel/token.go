@@ -26,7 +26,7 @@ func tokenLife() int64 {
 const maxNativeAge = tokenMillis - 60*60*1000
 
 // tokenRing is what apply keeps in memory of one client instance's native
-// tokens: the highest n that has a row. A command with a higher one cannot be a
+// tokens: the highest n that was done. A command with a higher one cannot be a
 // repetition, so its row need not be read.
 type tokenRing struct {
 	highest uint64

@@ -86,7 +86,9 @@ func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
 
 // apply moves one member's cursors and returns where they are.
 func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool, refusal kernel.Refusal) {
-	c := t.conversation(conversationScope(h.App, m.Conversation))
+	scope := conversationScope(h.App, m.Conversation)
+	t.WriteBundlesOf(scope.Slot)
+	c := t.conversation(scope)
 	if refusal := c.live(t.Stamp); refusal != kernel.None {
 		return now, false, refusal
 	}

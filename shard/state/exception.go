@@ -18,8 +18,8 @@ import (
 // C is kept in each message's row (Message.Count) and for the floor in the
 // head. E is a row (conversation, user, sequence) with the sum so far, this one
 // included: −1 for an own message that was counted, +1 for one that counts only
-// for this user; E(p) is the last row at or below p. R is a row (conversation,
-// sequence) for a counted message that was recalled where that lowers unread;
+// for this user; E(p) is the last row at or below p, with its steps up to p. R is a row
+// (conversation, sequence) for a counted message that was recalled where that lowers unread;
 // it says for whom the message counted: all but its sender, or the targets but
 // the sender. A trim keeps each user's last exception at or below the floor, so
 // for p below the floor both C and E are taken at the floor.

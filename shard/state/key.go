@@ -23,7 +23,7 @@ const (
 	tableCursor       byte = 0x19 // | user |                 read and delivered cursors
 	tableBlocked      byte = 0x1a // | user |                 the user must not be added; told by the user's slot
 	tableImported     byte = 0x1b // | message id |           sequence of a message whose id was not made here
-	tableToken        byte = 0x1c // | instance, 16 | n mod 256, 1 |  native token's answer
+	tableToken        byte = 0x1c // | instance, 16 | n mod 256, 1 |  native token's answer, after those that are bundled with it
 	tableBanned       byte = 0x21 // | user |                 the user is kept out
 	tableMuted        byte = 0x22 // | user |                 the user may not speak, where no members are stored
 	tableDeviceCursor byte = 0x23 // | n, 1 | user, n | device |  how far the device was handed the conversation
