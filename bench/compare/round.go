@@ -95,13 +95,36 @@ func (c *comparison) inTurn(ctx context.Context, clusters []running, inFlight in
 				return nil, err
 			}
 			samples[i] = append(samples[i], s)
-			syscall.Sync() // what is left must not burden the next one
+			if err := awaitRest(ctx, cluster); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return samples, nil
 }
 
-// meanOf joins turns of one length. It is no median: a turn with a compaction counts in full.
+// awaitRest waits for a cluster's flushes and compactions, which must not burden the next one.
+func awaitRest(ctx context.Context, cluster running) error {
+	const moment, longest = 100 * time.Millisecond, 10 * time.Second
+	var before time.Duration
+	for range longest / moment {
+		used, err := cpuOf(cluster.servers())
+		if err != nil {
+			return err
+		}
+		if used-before <= moment/5 {
+			break
+		}
+		before = used
+		if err := wait(ctx, moment); err != nil {
+			return err
+		}
+	}
+	syscall.Sync()
+	return nil
+}
+
+// meanOf joins turns of one length. It is no median: a slow turn counts in full.
 func meanOf(turns []*sample) *sample {
 	var m sample
 	for _, s := range turns {
