@@ -222,10 +222,10 @@ func TestTokenIsGoodOnce(t *testing.T) {
 		}
 		used, old := c.token(), c.token()
 		refused(used, "n1", "there is a node n1")
-		earlier := joinRequest(used, "n9")
-		earlier.Level--
-		if _, err := (welcoming{c.nodes[0].node}).admit(t.Context(), earlier); err == nil || !strings.Contains(err.Error(), "upgrade it first") {
-			t.Errorf("a node of an earlier version: %v", err)
+		earlier := joinRequest(used, "n1")
+		earlier.Level, earlier.Lost = earlier.Level-1, true
+		if _, err := (welcoming{c.nodes[0].node}).admit(t.Context(), earlier); err == nil || !strings.Contains(err.Error(), "upgrade it") {
+			t.Errorf("an earlier version in the place of a lost disk: %v", err)
 		}
 		c.newcomer(used)
 		refused(used, "n9", "n2 has used this token")

@@ -33,7 +33,7 @@ func (n restoring) step(ctx context.Context, s *backup.Step) error {
 	_, there := n.table().App(s.App.ID)
 	switch begun := n.table().Setting(key); {
 	case !cluster.Knows(n.table(), s.Level):
-		return conflict("the backup is of a later version: upgrade the cluster first")
+		return conflict("the backup is of a later version than a node: upgrade the cluster first")
 	case begun != "" && begun != s.Name:
 		return conflict("app %s is half restored from %s: finish that, or use a new cluster", s.App.ID, begun)
 	case begun != "" && s.Do == backup.StepEnd:

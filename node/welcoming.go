@@ -99,8 +99,8 @@ func (n welcoming) admit(ctx context.Context, r *JoinRequest) (Config, error) {
 	if err := cluster.Try(n.table(), c).Err(); err != nil {
 		return Config{}, err
 	}
-	if cluster.Knows(n.table(), r.Level+1) {
-		return Config{}, cluster.Result{Refusal: cluster.RefusedInvalid, Text: "all nodes of the cluster run a later version, whose data this one cannot read: upgrade it first"}.Err()
+	if r.Lost && cluster.Knows(n.table(), r.Level+1) { // the command itself refuses a new node
+		return Config{}, cluster.Result{Refusal: cluster.RefusedInvalid, Text: "this program is older than the cluster's: upgrade it"}.Err()
 	}
 	if err := decide(ctx, n.meta, c); err != nil {
 		return Config{}, err
