@@ -19,7 +19,7 @@
 //     time.
 //   - In a round the clusters run side by side, and have the load in short turns, one
 //     at a time. A round's figures are the means of its turns. What is reported is
-//     the median of the rounds, and how far they lie apart.
+//     the median of the rounds, and how far they lie apart. Ratios are of all rounds together.
 //   - Leaders are spread evenly over the nodes before a measurement begins, in
 //     both systems.
 //   - A process is ended by its id, and waited for.

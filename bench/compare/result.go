@@ -178,13 +178,14 @@ func (r *result) cpuRatio(inFlight int) float64 {
 	return (theirs.ServerCPU + theirs.ClientCPU) / (ours.ServerCPU + ours.ClientCPU)
 }
 
-// compared are the medians that the ratios are made of.
+// compared is what the ratios are made of: all rounds together. Two medians may be of
+// different rounds, and so of a machine that was faster for one system than for the other.
 func (r *result) compared(streams, inFlight int) (ours, theirs *sample) {
 	if c := r.find(setup{System: quorateName, Sync: syncAlways, Groups: shards}, inFlight); c != nil {
-		ours = &c.Median
+		ours = meanOf(c.Rounds)
 	}
 	if c := r.find(setup{System: natsName, Sync: syncAlways, Groups: streams}, inFlight); c != nil {
-		theirs = &c.Median
+		theirs = meanOf(c.Rounds)
 	}
 	return ours, theirs
 }

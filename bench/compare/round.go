@@ -124,7 +124,7 @@ func awaitRest(ctx context.Context, cluster running) error {
 	return nil
 }
 
-// meanOf joins turns of one length. It is no median: a slow turn counts in full.
+// meanOf joins turns, or rounds, of one length. It is no median: a slow turn counts in full.
 func meanOf(turns []*sample) *sample {
 	var m sample
 	for _, s := range turns {

@@ -142,7 +142,7 @@ func (r *result) markdown() string {
 		})
 	}
 	ratio := r.ratios()
-	return fmt.Sprintf("%s, commit %s, nats-server %s, %s; medians of rounds of %.0f s.\n\n%s\nA new cluster of Quorate to NATS with 8 streams, both durable: **%.2f times** at 64 in flight, **%.2f times** at 512\n(by the processor time of a message, which depends less on what else a machine does: %.2f and %.2f times).\nTo NATS with a single stream: **%.2f** and **%.2f times**.\n",
+	return fmt.Sprintf("%s, commit %s, nats-server %s, %s; medians of rounds of %.0f s.\n\n%s\nA new cluster of Quorate to NATS with 8 streams, both durable, over all rounds: **%.2f times** at 64 in flight, **%.2f times** at 512\n(by the processor time of a message, which depends less on what else a machine does: %.2f and %.2f times).\nTo NATS with a single stream: **%.2f** and **%.2f times**.\n",
 		r.Machine, r.Commit, r.NATS, r.At, r.Seconds, markdownTable(heads, rows), ratio.Ratio64, ratio.Ratio512, r.cpuRatio(64), r.cpuRatio(512), ratio.Single64, ratio.Single512)
 }
 
