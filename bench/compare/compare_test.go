@@ -151,7 +151,7 @@ func example() *result {
 	r.At, r.Commit, r.Machine, r.NATS = "2026-01-02T03:04:05Z", "abcdef", "a machine, 2 cores", "v2"
 	for i, completed := range []float64{20_000, 8_000, 18_000, 30_000, 12_000, 22_000} {
 		s := &sample{
-			loadReport: loadReport{Completed: completed, Latency: latency{P50: 2, P99: 20, P999: 30, Max: 40}},
+			loadReport: loadReport{Completed: completed, Messages: int(8 * completed), Latency: latency{P50: 2, P99: 20, P999: 30, Max: 40}},
 			ServerCPU:  1e6 / completed, ClientCPU: 10, Others: 0.1, SyncMS: latency{P50: 0.5, P99: 4},
 		}
 		r.add(i%3, 64, s)
@@ -176,6 +176,15 @@ func TestTableAndRatioLine(t *testing.T) {
 	}
 	if want := map[string]float64{"ratio_64": 2.5, "ratio_512": 2.5, "single_64": 1.25, "single_512": 1.25}; !cmp.Equal(last, want) {
 		t.Error(cmp.Diff(want, last))
+	}
+}
+
+func TestRatiosAreOfAllRounds(t *testing.T) {
+	r := example()
+	r.add(0, 64, &sample{loadReport: loadReport{Completed: 10_000, Messages: 80_000}})
+	r.add(2, 64, &sample{loadReport: loadReport{Completed: 35_000, Messages: 280_000}})
+	if got := r.ratios().Single64; got != 0.8 {
+		t.Errorf("%v, want 60,000 to 75,000", got)
 	}
 }
 
