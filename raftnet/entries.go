@@ -46,6 +46,9 @@ func cut(m *raft.AppendEntriesRequest, maxBytes int) {
 	}
 }
 
+// lastOf is the index at which an append ends.
+func lastOf(m *raft.AppendEntriesRequest) uint64 { return m.PrevLogEntry + uint64(len(m.Entries)) }
+
 // appendSize is at least the size of the append's frame.
 func appendSize(m *raft.AppendEntriesRequest) int {
 	n := headBytes + len(m.ID) + 64

@@ -15,7 +15,7 @@ func cutCommit(m *raft.AppendEntriesRequest) {
 	if mutant.On(mutant.CommitUnmatched) { // a planted bug, see package mutant
 		return
 	}
-	m.LeaderCommitIndex = min(m.LeaderCommitIndex, m.PrevLogEntry+uint64(len(m.Entries)))
+	m.LeaderCommitIndex = min(m.LeaderCommitIndex, lastOf(m))
 }
 
 // skipApplied removes from an append what this replica has applied, and tells

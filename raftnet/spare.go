@@ -69,7 +69,3 @@ func (p *pipeline) unneededFor(pause time.Duration, sent uint64) bool {
 	}
 	return p.t.opts.Applied() > sent
 }
-
-func lastOf(args *raft.AppendEntriesRequest) uint64 {
-	return args.PrevLogEntry + uint64(len(args.Entries))
-}
