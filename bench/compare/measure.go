@@ -104,18 +104,11 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 	if len(wanted) == 0 {
 		return nil
 	}
-	if err := os.MkdirAll(s.dir, 0o700); err != nil {
-		return fmt.Errorf("make a directory: %w", err)
-	}
-	dir, err := os.MkdirTemp(s.dir, "suite-")
+	dir, err := scratch(s.dir, "suite-")
 	if err != nil {
-		return fmt.Errorf("make a directory: %w", err)
+		return err
 	}
-	defer func() {
-		if err == nil || ctx.Err() != nil { // else the logs are worth keeping
-			err = errors.Join(err, os.RemoveAll(dir))
-		}
-	}()
+	defer func() { err = leave(ctx, dir, err) }()
 	others, err := othersNow(ctx)
 	if err != nil {
 		return err

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -33,17 +32,12 @@ func plan(setups []setup, rounds, records int) [][]int {
 
 // measure starts a cluster of each setup of a round, and puts each load on them.
 func (c *comparison) measure(ctx context.Context, r *result, round []int) (err error) {
-	if err := os.MkdirAll(c.dir, 0o700); err != nil {
-		return fmt.Errorf("make a directory: %w", err)
-	}
-	dir, err := os.MkdirTemp(c.dir, "round-")
+	dir, err := scratch(c.dir, "round-")
 	if err != nil {
-		return fmt.Errorf("make a directory: %w", err)
+		return err
 	}
 	defer func() {
-		if err == nil || ctx.Err() != nil { // else the logs are worth keeping
-			err = errors.Join(err, os.RemoveAll(dir))
-		}
+		err = leave(ctx, dir, err)
 		syscall.Sync() // what is left must not burden the next one
 	}()
 	synced, err := probeDisk(dir)
