@@ -2,6 +2,7 @@ package node
 
 import (
 	"io"
+	"net/http"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -54,5 +55,25 @@ func TestMetaLeaderKeepsItsVote(t *testing.T) {
 		leader := c.nodes[slices.IndexFunc(c.nodes, func(n *testNode) bool { return n.node.meta.IsLeader() })]
 		drained.Store(leader.node)
 		c.wish(cluster.Wish{Do: cluster.Drain, Node: leader.id, Fewer: true})
+	})
+}
+
+// TestLeaderLostAfterAMoveThatOneMissed: n4 gets the vote of n3 in the meta group while n2 is away.
+// Then n1 is gone, and n2 has to vote for a node that it does not know as a voter.
+func TestLeaderLostAfterAMoveThatOneMissed(t *testing.T) {
+	bubble(t, func(_ *testing.T, c *testCluster) {
+		n1, n2, n3, n4 := c.nodes[0], c.nodes[1], c.nodes[2], c.newcomer(c.token())
+		c.wish(cluster.Wish{Do: cluster.Rebalance})
+		c.stop(n2)
+		c.eventually("n3 is drained", func() bool {
+			var p cluster.Progress
+			c.operate(http.MethodPost, "/v1/cluster/work", cluster.Wish{Do: cluster.Drain, Node: n3.id}, &p)
+			status, err := n4.node.meta.Status()
+			return err == nil && status.Votes && !slices.Contains(status.Voters, n3.id)
+		})
+		c.crash(n1)
+		c.crash(n3)
+		c.start(n2)
+		c.eventually("n4 leads the meta group", n4.node.meta.IsLeader)
 	})
 }

@@ -255,6 +255,12 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 			index, _ := meta.LastSnapshot()
 			return max(index, meta.Applied())
 		},
+		Members: func() (members []raftnet.Member) {
+			if meta := n.early.Load(); meta != nil {
+				members, _ = meta.Members()
+			}
+			return members
+		},
 		Logger: n.env.Logger,
 	})
 	meta, err := cluster.Open(n.cfg.Node, stores,

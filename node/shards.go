@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/columns"
@@ -159,10 +160,17 @@ func (s *shards) open(r holding.Replica) (err error) {
 	if differs != nil {
 		net = void{}
 	}
+	var opened atomic.Pointer[shard.Replica] // candidates ask before Open has returned
 	h.net = raftnet.New(s.self.Node, r.Shard, net, raftnet.Options{
 		Generation: r.Generation,
 		Gate:       gate, Disk: eager, Busy: s.beat.Busy,
 		Applied: func() uint64 { return h.state.Record().Applied }, Installs: s.limit, Logger: s.logger,
+		Members: func() (members []raftnet.Member) {
+			if replica := opened.Load(); replica != nil {
+				members, _ = replica.Membership().Members()
+			}
+			return members
+		},
 	})
 	h.replica, err = shard.Open(
 		s.place(r),
@@ -171,6 +179,7 @@ func (s *shards) open(r holding.Replica) (err error) {
 	if err != nil {
 		return errors.Join(err, h.net.Close())
 	}
+	opened.Store(h.replica)
 	group.SetBacklog(h.replica.Backlog)
 	if differs != nil {
 		if err := s.retire(h, differs); err != nil {

@@ -200,6 +200,7 @@ func (h *history) Restore(r io.ReadCloser) error {
 
 // replica is one raft node of a test.
 type replica struct {
+	running atomic.Pointer[raft.Raft] // for the transport, which runs first
 	id      wire.NodeID
 	raft    *raft.Raft
 	history *history
@@ -276,9 +277,17 @@ func (g *group) start(id wire.NodeID) *replica {
 	r := &replica{id: id, store: raft.NewInmemStore(), snaps: raft.NewInmemSnapshotStore(), history: &history{pad: g.pad}, gate: &Gate{}}
 	opts := g.options
 	opts.Applied, opts.Gate = r.history.applied.Load, r.gate
+	opts.Members = func() (members []Member) {
+		if running := r.running.Load(); running != nil {
+			members, _ = Members(running)
+		}
+		return members
+	}
 	r.trans = New(id, 1, end{g.net, id}, opts)
-	if err := raft.BootstrapCluster(g.config(id), r.store, r.store, r.snaps, r.trans, g.servers()); err != nil {
-		g.t.Fatal(err)
+	if slices.Contains(g.ids, id) { // else it waits to be admitted
+		if err := raft.BootstrapCluster(g.config(id), r.store, r.store, r.snaps, r.trans, g.servers()); err != nil {
+			g.t.Fatal(err)
+		}
 	}
 	g.run(r)
 	return r
@@ -293,6 +302,7 @@ func (g *group) run(r *replica) {
 	if r.raft, err = raft.NewRaft(g.config(r.id), r.history, log, r.store, r.snaps, r.trans); err != nil {
 		g.t.Fatal(err)
 	}
+	r.running.Store(r.raft)
 	g.nodes[r.id] = r
 }
 

@@ -15,6 +15,11 @@ type Options struct {
 	// against going back.
 	Applied func() uint64
 
+	// Members returns the group's members as this replica's raft has them, or none while it does not run.
+	// It is called for each request of a candidate. Nil: a replica that has missed a change of
+	// voters refuses the new ones.
+	Members func() []Member
+
 	// Generation is which of its stores the node has; see [Server]. Default 1.
 	Generation uint32
 
@@ -70,6 +75,9 @@ type Options struct {
 func (o Options) withDefaults() Options {
 	if o.Applied == nil {
 		o.Applied = func() uint64 { return 0 }
+	}
+	if o.Members == nil {
+		o.Members = func() []Member { return nil }
 	}
 	o.Generation = max(o.Generation, 1)
 	if o.Installs == nil {

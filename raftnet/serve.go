@@ -119,6 +119,12 @@ func (s *server) serveOne(q incoming) {
 		s.serveInstall(q)
 		return
 	}
+	switch m := q.command.(type) {
+	case *raft.RequestVoteRequest:
+		s.vouch(&m.RPCHeader)
+	case *raft.RequestPreVoteRequest:
+		s.vouch(&m.RPCHeader)
+	}
 	m, appends := q.command.(*raft.AppendEntriesRequest)
 	promises := appends && !isHeartbeat(m) // a heartbeat says nothing of entries
 	if promises {
