@@ -311,7 +311,7 @@ func (n *nemesis) losesDisk(context.Context) {
 	if n.lost.Load() || n.dice.chance(50) {
 		for _, i := range n.dice.some(n.dice.between(1, len(n.w.nodes)-1), len(n.w.nodes)) {
 			m := n.w.nodes[i]
-			if l := m.alive(); l == nil || m.lost.Load() || !l.die(0, n.dice.chance(50)) {
+			if l := m.alive(); l == nil || m.lost.Load() || n.w.lastWithDisk(m) || !l.die(0, n.dice.chance(50)) {
 				continue
 			}
 			m.unmount(vfs.NewCrashableMem())
@@ -321,7 +321,7 @@ func (n *nemesis) losesDisk(context.Context) {
 		return
 	}
 	m := n.victim()
-	if l := m.alive(); l == nil || m.lost.Load() || !l.die(0, n.dice.chance(50)) {
+	if l := m.alive(); l == nil || m.lost.Load() || n.w.lastWithDisk(m) || !l.die(0, n.dice.chance(50)) {
 		return
 	}
 	n.lost.Store(true)

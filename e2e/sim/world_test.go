@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"strings"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -246,6 +247,12 @@ func (m *machine) mount() bool {
 	m.mu.fs, m.mu.away = m.mu.away, nil
 	m.lost.Store(false)
 	return true
+}
+
+// lastWithDisk tells whether all other machines are without theirs. If none had one,
+// nothing would tell them from a new cluster, and they would rightly found one.
+func (w *world) lastWithDisk(m *machine) bool {
+	return !slices.ContainsFunc(w.nodes, func(o *machine) bool { return o != m && !o.lost.Load() })
 }
 
 // outlived tells whether an old copy of a machine's disk will be noticed, whoever it meets: all
