@@ -107,6 +107,7 @@ func TestFoundingsStayApart(t *testing.T) {
 				v := mustCreate(t, q, "jerry")
 				acked := sendNumbers(t, v, 0, 50)
 				c.shut(q)
+				time.Sleep(time.Second) // of the bubble's clock: all have the last one, not a majority alone
 				c.crashAll()
 				c.foundAnew(late, func(q *client.Client) { checkHistory(t, q.Conversation(v.ID()), acked) }, app)
 			})
