@@ -11,10 +11,11 @@ import (
 
 // The block cache is a 64th of the memory that the process may use, within these: a
 // cache that does not hold the filters of the tables makes each lookup of what is not
-// there a read of a file. A node that shares its machine takes the least.
+// there a read of a file. A node that shares its machine takes less.
 const (
-	minCacheBytes = 24 << 20
-	maxCacheBytes = 512 << 20
+	sharedCacheBytes = 12 << 20
+	minCacheBytes    = 24 << 20
+	maxCacheBytes    = 512 << 20
 )
 
 // The indexes of conversations and objects have an eighth of the memory together, and at least
@@ -29,7 +30,7 @@ func batchBytes(replicas int) int { return min(max(2<<20/max(replicas, 1), 64<<1
 
 func cacheFor(memory uint64, shared bool) int64 {
 	if shared {
-		return minCacheBytes
+		return sharedCacheBytes
 	}
 	return int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
 }

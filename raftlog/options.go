@@ -72,7 +72,7 @@ type Options struct {
 
 	// MemTableBytes is the size of a memtable of the state store; the log's is a
 	// quarter of it. Up to four are kept while the disk is behind,
-	// and then writes stall. Default 24 MiB.
+	// and then writes stall. Default 20 MiB.
 	MemTableBytes int
 
 	// Compactions bounds the compactions that both stores run at once. Each
@@ -130,7 +130,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.RecentBytes, 4<<20)
 	setDefault(&o.RecentTotalBytes, 6<<20)
 	setDefault(&o.CacheBytes, 64<<20)
-	setDefault(&o.MemTableBytes, 24<<20)
+	setDefault(&o.MemTableBytes, 20<<20)
 	setDefault(&o.Compactions, 2)
 	setDefault(&o.stageTableBytes, 64<<20)
 	// Planted bugs: see package mutant.
