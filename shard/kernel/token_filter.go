@@ -34,7 +34,7 @@ const (
 
 // mayHave tells whether a token's key may have a row that counts now.
 func (f *tokenFilter) mayHave(key []byte, now int64) bool {
-	for len(f.parts) > 0 && f.parts[0].newest+tokenLife() <= now {
+	for len(f.parts) > 0 && f.parts[0].newest+tokenMillis <= now {
 		f.parts = f.parts[1:]
 	}
 	if now < f.completeFrom {
@@ -66,7 +66,7 @@ func (f *tokenFilter) grow() {
 	}
 	f.parts = append(f.parts, newTokenPart(size))
 	if len(f.parts) > maxParts {
-		f.completeFrom = max(f.completeFrom, f.parts[0].newest+tokenLife())
+		f.completeFrom = max(f.completeFrom, f.parts[0].newest+tokenMillis)
 		f.parts = f.parts[1:]
 	}
 }
@@ -81,7 +81,7 @@ func (f *tokenFilter) load(db pebble.Reader, rng wire.SlotRange, answers []Answe
 			return fmt.Errorf("read tokens: %w", err)
 		}
 		if left == 0 {
-			*f = tokenFilter{completeFrom: stamp + tokenLife()}
+			*f = tokenFilter{completeFrom: stamp + tokenMillis}
 			return nil
 		}
 	}
