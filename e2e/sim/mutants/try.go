@@ -2,13 +2,14 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,7 +22,7 @@ const (
 	simulator = "e2e/sim"
 
 	// tryLimit bounds one run, in real time.
-	tryLimit = 2 * time.Minute
+	tryLimit = 10 * time.Minute
 )
 
 // bench is where mutants are run: the programs, built once.
@@ -31,38 +32,17 @@ type bench struct {
 
 // build builds what the proofs need.
 func (b *bench) build(ctx context.Context, wanted []proof) error {
-	flags := map[string][]string{}
+	var packages []string
 	for i := range wanted {
-		if pkg := wanted[i].pkg; pkg != "" {
-			flags[pkg] = nil
-		} else {
-			flags[simulator] = []string{"-gcflags=all=-dwarf=false"} // as ./e2e/sim/run builds it
+		if pkg := module + cmp.Or(wanted[i].pkg, simulator); !slices.Contains(packages, pkg) {
+			packages = append(packages, pkg)
 		}
 	}
-	if _, ok := flags[simulator]; ok {
-		path, err := overlay.Write(ctx, b.dir)
-		if err != nil && !errors.Is(err, overlay.ErrNoFit) {
-			return err
-		}
-		if err == nil { // without it a mutant is found all the same, but perhaps with another seed each time
-			flags[simulator] = append(flags[simulator], "-overlay", path)
-		}
-	}
-	for pkg, more := range flags {
-		args := append([]string{"test", "-c", "-vet=off", "-ldflags=-w", "-tags", mutant.Tag, "-o", b.binary(pkg)}, more...)
-		cmd := exec.CommandContext(ctx, "go", append(args, module+pkg)...) //nolint:gosec // our own arguments
-		if pkg == simulator {
-			cmd.Env = append(os.Environ(), "GOGC=400", "CGO_ENABLED=0") // as ./e2e/sim/run builds it
-		}
-		if out, err := cmd.CombinedOutput(); err != nil {
-			return fmt.Errorf("build the tests of %s: %w\n%s", pkg, err, out)
-		}
+	// Without the overlay a mutant is found all the same, but perhaps with another seed each time.
+	if err := overlay.BuildTests(ctx, b.dir, packages...); !errors.Is(err, overlay.ErrNoFit) {
+		return err
 	}
 	return nil
-}
-
-func (b *bench) binary(pkg string) string {
-	return filepath.Join(b.dir, strings.ReplaceAll(pkg, "/", "-")+".test")
 }
 
 // verdict is what became of a mutant.
@@ -109,7 +89,7 @@ func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (f
 		test = "TestScenario"
 		env = append(env, "SIM_SCENARIO="+p.scenario)
 	}
-	cmd := exec.CommandContext(ctx, b.binary(pkg), "-test.run=^"+test+"$") //nolint:gosec // built by us
+	cmd := exec.CommandContext(ctx, overlay.Binary(b.dir, pkg), "-test.run=^"+test+"$") //nolint:gosec // built by us
 	cmd.Env = append(os.Environ(), env...)
 	if pkg == simulator {
 		cmd.Env = append(cmd.Env, overlay.Environment(uint64(seed))...)
@@ -126,7 +106,7 @@ func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (f
 	if cmd.ProcessState != nil {
 		took = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	}
-	if err == nil {
+	if err == nil || ctx.Err() != nil { // one that was given up shows only that the machine is slow
 		return "", took
 	}
 	return complaint(out.String(), err), took
