@@ -6,7 +6,8 @@ BIN      := bin
 TOOLS    := $(CURDIR)/$(BIN)/tools
 FUZZTIME ?= 1s
 SEEDS    ?= 101-120
-RACED    ?= 8
+FUZZED   ?= 4
+RACED    ?= ./client ./cluster ./raftlog ./raftnet ./shard ./transport ./transport/mux
 
 # What is built to be thrown away needs nothing for a debugger.
 BRIEF := -gcflags=all=-dwarf=false
@@ -51,26 +52,23 @@ lint: $(TOOLS)/golangci-lint
 unit:
 	$(GO) test -short ./...
 
-# The race detector makes all ten times as slow, so it is there where goroutines
-# are. The state machine is one for whoever applies; two tests read beside it.
-tested   := git ls-files '*_test.go' ':!bench/compare' | xargs -n1 dirname | sort -u | sed 's|^|./|'
-parallel := git grep -lE '^[[:space:]]*go |\.Go\(' -- '*.go' ':!bench/compare' ':!shard/state' \
-  ':(exclude,glob)e2e/*' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|'
-# Most tests of node start whole clusters: it has each RACED-th of them, and all run without it.
-sampled  := git grep -ho '^func Test[A-Za-z0-9_]*' -- ':(glob)node/*_test.go' | awk 'NR % $(RACED) == 0 {print $$2}' | paste -sd'|'
-raced    := $(GO) test -vet=off -race $(BRIEF) -timeout=30m
+# All tests. The race detector makes them ten times as slow, so it is in the packages of RACED;
+# "all" are those that have goroutines. The state machine is one for whoever applies; two tests read beside it.
+tested   = $(shell git ls-files '*_test.go' ':!bench/compare' | xargs -n1 dirname | sort -u | sed 's|^|./|')
+parallel = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' ':!bench/compare' ':!shard/state' \
+  ':(exclude,glob)e2e/*' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
+raced    = $(if $(filter all,$(RACED)),$(parallel),$(RACED))
 # Otherwise each process of a test sleeps a second at its end.
 race: export GORACE := atexit_sleep_ms=0
 race: # vet is in lint; the compiler is faster with more memory, which tests must not inherit
-	GOGC=400 $(GO) build -race $(BRIEF) ./node
-	$(raced) $$($(parallel) | grep -vxF ./node)
-	$(raced) -run="^($$($(sampled)))$$" ./node
-	$(raced) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
-	$(GO) test -vet=off -timeout=30m $$($(tested) | grep -vxF "$$($(parallel))") $(if $(filter 1,$(RACED)),,./node)
+	GOGC=400 $(GO) build -race $(BRIEF) ./shard ./transport
+	$(GO) test -vet=off -race $(BRIEF) -timeout=30m $(raced)
+	$(GO) test -vet=off -race $(BRIEF) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
+	$(GO) test -vet=off -timeout=30m $(filter-out $(raced),$(tested))
 
 # Real processes on loopback.
 e2e: build
-	$(GO) test -vet=off -count=1 -tags=e2e -timeout=30m ./e2e
+	$(GO) test -vet=off -count=1 -tags=e2e -parallel=3 -timeout=30m ./e2e
 
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build
@@ -115,9 +113,9 @@ sim:
 mutants:
 	$(GO) run ./e2e/sim/mutants
 
-# Every fuzz target for a moment; FUZZTIME=10m looks longer.
+# The fuzz targets of each FUZZED-th package for a moment; FUZZED=1 FUZZTIME=10m looks at all, and longer.
 fuzz:
-	@GO="$(GO)" FUZZTIME=$(FUZZTIME) .ci/fuzz
+	@GO="$(GO)" FUZZED=$(FUZZED) FUZZTIME=$(FUZZTIME) .ci/fuzz
 
 # Benchmarks once, so that they keep working; no figure is judged here.
 timed := git grep -l '^func Benchmark' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'

@@ -52,6 +52,7 @@ func shortly(scenario string, args ...string) []string {
 // TestBench runs each measurement of a running cluster once, for a moment. It is
 // about what they say, not about how fast the cluster is.
 func TestBench(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 17900)
 	t.Run("ingest", func(t *testing.T) {
 		for _, transport := range []string{"ws", "quic"} {
@@ -140,6 +141,7 @@ func TestBench(t *testing.T) {
 
 // TestBenchOwn runs the measurements that start clusters of their own.
 func TestBenchOwn(t *testing.T) {
+	t.Parallel()
 	c := &Cluster{t: t, binary: binary(t)}
 	t.Run("failover", func(t *testing.T) {
 		var f struct {

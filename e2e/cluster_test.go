@@ -31,6 +31,7 @@ func create(t *testing.T, c *Cluster, servers []string) string {
 // TestFollowedFromAnotherNode: a conversation created on one node is read and
 // followed live from another, over QUIC and over WebSocket.
 func TestFollowedFromAnotherNode(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 17400)
 	conv := create(t, c, []string{c.HTTP(0)})
 	for _, server := range []string{c.HTTP(1), c.QUIC(2)} {

@@ -11,6 +11,7 @@ import (
 // TestCommands does with the program what an operator does: looks around, renews a
 // key after a leak, and clears up.
 func TestCommands(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 18060)
 	line := func(args ...string) map[string]any {
 		t.Helper()

@@ -19,6 +19,7 @@ import (
 // disk. Whichever of the two processes comes first, and whatever the operator says of
 // the disk, the second one ends and says what to do, and the node goes on with its data.
 func TestCopiedConfiguration(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 21100)
 	conv := create(t, c, nil)
 	acked := map[uint64]Message{}

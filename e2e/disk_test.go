@@ -66,6 +66,7 @@ func freeMiB(t *testing.T, dir string) uint64 {
 // again, it heals. When another program eats the reserve too, the nodes end
 // with one clear line, and come back with everything that was acknowledged.
 func TestFullDisk(t *testing.T) {
+	t.Parallel()
 	disk := smallDisk(t, 1500)
 	c := Start(t, 17700, "--dir", filepath.Join(disk, "cluster"))
 	conv := create(t, c, nil)
@@ -121,6 +122,7 @@ func TestFullDisk(t *testing.T) {
 // time and refuses what is written. Either way it comes back with everything it
 // has acknowledged.
 func TestNoSpaceAtAll(t *testing.T) {
+	t.Parallel()
 	disk := smallDisk(t, 500)
 	c := Start(t, 17800, "--nodes", "1", "--dir", filepath.Join(disk, "cluster"))
 	conv := create(t, c, nil)

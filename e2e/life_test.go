@@ -188,6 +188,7 @@ func TestLifeRollingRestart(t *testing.T) {
 
 // TestReplaceAndRefuse replaces a node, and then those come who must not.
 func TestReplaceAndRefuse(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 28700)
 	load := c.steady()
 	defer load.stop()
@@ -222,6 +223,7 @@ func TestReplaceAndRefuse(t *testing.T) {
 
 // TestFlippedByteInAStore: the node names the file, and gets its data anew by itself.
 func TestFlippedByteInAStore(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 28900)
 	load := c.steady()
 	defer load.stop()
@@ -273,6 +275,7 @@ func TestRollingUpgrade(t *testing.T) {
 
 // TestWholeDirectoryIsLost, with configuration and certificates: one command brings the node back, at another address.
 func TestWholeDirectoryIsLost(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 29200)
 	load := c.steady()
 	defer load.stop()

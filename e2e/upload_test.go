@@ -27,6 +27,7 @@ func (f then) Read([]byte) (int, error) {
 // TestUploadsWhileNodesDie: each node in turn is killed in the middle of an upload. Whoever sends the file again until
 // that is acknowledged finds it at every node, once, and each disk has it once.
 func TestUploadsWhileNodesDie(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 23100)
 	want := map[string][]byte{}
 	for i := range c.Nodes {

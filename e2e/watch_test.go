@@ -46,6 +46,7 @@ func prometheus(t *testing.T, c *Cluster) func(query string) bool {
 }
 
 func TestDashboardAndAlerts(t *testing.T) {
+	t.Parallel()
 	if _, err := exec.LookPath("prometheus"); err != nil {
 		t.Skip("there is no prometheus")
 	}
