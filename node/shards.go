@@ -151,18 +151,34 @@ func (s *shards) open(r holding.Replica) (err error) {
 	if err := s.survive(r, raftnet.Stores{Log: group, Stable: group, Snapshots: snapshots}); err != nil {
 		return err
 	}
-	gate, eager := &raftnet.Gate{}, raftlog.Eager{Group: group}
-	log, err := gate.Log(eager)
-	if err != nil {
-		return fmt.Errorf("find the end of the raft log of shard %d: %w", r.Shard, err)
-	}
 	net := s.net
 	if differs != nil {
 		net = void{}
 	}
+	if err := s.startRaft(h, net, group, snapshots); err != nil {
+		return err
+	}
+	if differs != nil {
+		if err := s.retire(h, differs); err != nil {
+			return err
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.mu.byID[r.Shard] = h
+	return nil
+}
+
+// startRaft gives a replica whose state is open its transport and its raft.
+func (s *shards) startRaft(h *hosted, net raftnet.Network, group *raftlog.Group, snapshots *raftlog.Snapshots) error {
+	gate, eager := &raftnet.Gate{}, raftlog.Eager{Group: group}
+	log, err := gate.Log(eager)
+	if err != nil {
+		return fmt.Errorf("find the end of the raft log of shard %d: %w", h.id, err)
+	}
 	var opened atomic.Pointer[shard.Replica] // candidates ask before Open has returned
-	h.net = raftnet.New(s.self.Node, r.Shard, net, raftnet.Options{
-		Generation: r.Generation,
+	h.net = raftnet.New(s.self.Node, h.id, net, raftnet.Options{
+		Generation: h.life.Generation,
 		Gate:       gate, Disk: eager, Busy: s.beat.Busy,
 		Applied: func() uint64 { return h.state.Record().Applied }, Installs: s.limit, Logger: s.logger,
 		Members: func() (members []raftnet.Member) {
@@ -173,7 +189,7 @@ func (s *shards) open(r holding.Replica) (err error) {
 		},
 	})
 	h.replica, err = shard.Open(
-		s.place(r),
+		s.place(h.life.Replica),
 		shard.Stores{Log: log, Await: eager.Await, Stable: group, Snapshots: snapshots},
 		h.state, h.net, s.options(h))
 	if err != nil {
@@ -181,14 +197,6 @@ func (s *shards) open(r holding.Replica) (err error) {
 	}
 	opened.Store(h.replica)
 	group.SetBacklog(h.replica.Backlog)
-	if differs != nil {
-		if err := s.retire(h, differs); err != nil {
-			return err
-		}
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.mu.byID[r.Shard] = h
 	return nil
 }
 
