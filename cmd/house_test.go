@@ -37,7 +37,7 @@ var floors = map[string]int{
 	"cmd/leancloud": 1, "cmd/leancloud/source": 2, "cmd/leancloud/bring": 12,
 	"cmd/quorate":     14,
 	"e2e":             14,
-	"e2e/sim/overlay": 0, "e2e/sim": 14, "e2e/sim/mutants": 14, "e2e/sim/run": 14,
+	"e2e/sim/overlay": 1, "e2e/sim": 14, "e2e/sim/mutants": 14, "e2e/sim/run": 14,
 	"e2e/sim/history": 6, "e2e/sim/check": 7, "e2e/sim/load": 13,
 }
 
