@@ -197,7 +197,7 @@ func (n admission) settle(own identity.Identity, v identity.Verdict) error {
 		own = identity.New(n.cfg.Cluster, n.cfg.Node, 1)
 		own.InUse = v.Do == identity.Run // its data are from before stores had identities
 	}
-	if len(v.First) > 0 && own.Generation == 1 && !own.InUse {
+	if len(v.First) > 0 && !own.InUse {
 		own.First = v.First
 	} else if named {
 		return nil
@@ -235,7 +235,9 @@ func (n admission) claim(ctx context.Context, view *identity.View, v identity.Ve
 		switch {
 		case err == nil:
 		case strings.Contains(err.Error(), theyWait): // perhaps for this one, and would say so
-			return "the nodes that answer wait, too: a majority must have their data. If one alone has not lost its disk, stop that and start it with --accept-loss", nil
+			return "the nodes that answer wait, too: " + wantsMajority, nil
+		case !view.HasLeader():
+			return "no node that answers reaches a majority: " + wantsMajority, nil
 		default:
 			return fmt.Sprintf("the cluster has not heard of its new store yet: %v", err), nil
 		}
@@ -243,8 +245,12 @@ func (n admission) claim(ctx context.Context, view *identity.View, v identity.Ve
 	return "the cluster has just heard of its new store", nil
 }
 
-// theyWait is in the answer of a node that waits.
-const theyWait = " waits: "
+const (
+	// theyWait is in the answer of a node that waits.
+	theyWait = " waits: "
+	// wantsMajority is what an operator does when the cluster cannot hear of a new store.
+	wantsMajority = "a majority must have their data. If one alone has not lost its disk, stop that and start it with --accept-loss"
+)
 
 func (n admission) others() []wire.NodeID { return company(n).others() }
 

@@ -100,18 +100,28 @@ func TestFoundingsStayApart(t *testing.T) {
 		"first": -5 * time.Second, "earlier": -1500 * time.Millisecond, "moment before": -100 * time.Millisecond,
 		"together": 0, "moment after": 100 * time.Millisecond, "later": 3 * time.Second,
 	} {
-		t.Run(name+", named", func(t *testing.T) {
-			bubble(t, func(t *testing.T, c *testCluster) {
-				app := func(*client.Options) {}
-				q := c.dial("tom", c.nodes[0], app)
-				v := mustCreate(t, q, "jerry")
-				acked := sendNumbers(t, v, 0, 50)
-				c.shut(q)
-				time.Sleep(time.Second) // of the bubble's clock: all have the last one, not a majority alone
-				c.crashAll()
-				c.foundAnew(late, func(q *client.Client) { checkHistory(t, q.Conversation(v.ID()), acked) }, app)
+		for kind, replaced := range map[string]bool{"named": false, "replaced": true} {
+			t.Run(name+", "+kind, func(t *testing.T) {
+				bubble(t, func(t *testing.T, c *testCluster) {
+					if n1 := c.nodes[0]; replaced { // its disk is its second one
+						c.crash(n1)
+						n1.fs, n1.start = vfs.NewCrashableMem(), Start{DiskLost: true}
+						c.start(n1)
+						c.awaitServing(n1)
+						c.awaitVotes(n1, 2)
+						n1.start = Start{}
+					}
+					app := func(*client.Options) {}
+					q := c.dial("tom", c.nodes[0], app)
+					v := mustCreate(t, q, "jerry")
+					acked := sendNumbers(t, v, 0, 50)
+					c.shut(q)
+					time.Sleep(time.Second) // of the bubble's clock: all have the last one, not a majority alone
+					c.crashAll()
+					c.foundAnew(late, func(q *client.Client) { checkHistory(t, q.Conversation(v.ID()), acked) }, app)
+				})
 			})
-		})
+		}
 		for kind, upgraded := range map[string]bool{"released": false, "upgraded": true} {
 			t.Run(name+", "+kind, func(t *testing.T) {
 				foundingBubble(t, func(t *testing.T, c *testCluster) {

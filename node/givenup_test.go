@@ -145,3 +145,22 @@ func TestLossIsKnownAtOnce(t *testing.T) {
 		}
 	})
 }
+
+// TestTwoDisksLostBesideARunningNode: both are told the way out, whichever node they have asked last.
+func TestTwoDisksLostBesideARunningNode(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.crash(c.nodes[0])
+		c.crash(c.nodes[1])
+		logs := []*diary{{}, {}}
+		for i, n := range c.nodes[:2] {
+			n.fs, n.start, n.tune = vfs.NewCrashableMem(), Start{DiskLost: true}, func(e *Env) { e.Logger = logs[i].logger() }
+			c.start(n)
+		}
+		time.Sleep(time.Minute) // of the bubble's clock
+		for _, log := range logs {
+			if said := log.take(); !strings.Contains(said, "--accept-loss") || strings.Contains(said, "internal error") {
+				t.Errorf("a node without its disk says:\n%s", said)
+			}
+		}
+	})
+}

@@ -174,15 +174,12 @@ func (v *View) replace(at *Answer) Verdict {
 }
 
 // foundedAnew tells whether those who answer are of another cluster, which was
-// founded without this node's first store. Founders have written down which stores they
-// have. Those of one cluster share some, and never differ in one: where a majority may
+// founded without this node's store. Founders have written down which stores they
+// have, and who came later has copied that. Those of one cluster share some, and never differ in one: where a majority may
 // found it, one can have begun before it saw this one.
 func (v *View) foundedAnew(at *Answer) bool {
 	own := v.Directory.Identity
-	if own.Generation > 1 {
-		return false // it was claimed
-	}
-	same := false
+	same := own.Generation > 1 // a store that was claimed shows another founding only by founders that differ
 	for _, a := range v.Answers {
 		for node, store := range a.First {
 			switch {
@@ -291,6 +288,12 @@ func (v *View) claim(at *Answer) Verdict {
 	// Generation 1 is for those who found the cluster. If the cluster does not know
 	// that this node was one, its store may have voted all the same.
 	return Verdict{Do: Claim, Generation: known.Generation + 1, Lost: known.Generation}
+}
+
+// HasLeader tells whether somebody who answers is in touch with the meta group's leader.
+func (v *View) HasLeader() bool {
+	at := v.record()
+	return at != nil && at.Sure
 }
 
 // record returns the answer of who knows best what the meta group knows, or nil.

@@ -35,7 +35,7 @@ type Identity struct {
 	Generation uint32      `json:"generation"` // 1 is the node's first store; each lost disk makes it one more
 
 	// First are the stores of the cluster's first nodes, once founding has begun.
-	// A node that was not there has none.
+	// A store that came later has them from the node that let it in.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
 	// InUse is written before raft runs for the first time. From then on missing
