@@ -5,6 +5,7 @@ package e2e
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -143,6 +144,7 @@ func TestBench(t *testing.T) {
 func TestBenchOwn(t *testing.T) {
 	t.Parallel()
 	c := &Cluster{t: t, binary: binary(t)}
+	port := strconv.Itoa(room(t, 18400)) // one by chance could be that of a node which another test has killed
 	t.Run("failover", func(t *testing.T) {
 		var f struct {
 			figures
@@ -151,7 +153,7 @@ func TestBenchOwn(t *testing.T) {
 			Lost         int     `json:"lost"`
 			Silent       int     `json:"silent"`
 		}
-		bench(t, c, &f, "failover", "--conversations", "200", "--rate", "100", "--before", "1s", "--after", "5s", "--dir", t.TempDir())
+		bench(t, c, &f, "failover", "--conversations", "200", "--rate", "100", "--before", "1s", "--after", "5s", "--port", port, "--dir", t.TempDir())
 		// 600 under the load, and one in each conversation.
 		if f.Lost != 0 || f.Silent != 0 || f.Acknowledged != 800 || f.Longest <= 0 {
 			t.Errorf("%+v", f)
@@ -164,7 +166,7 @@ func TestBenchOwn(t *testing.T) {
 			} `json:"comparisons"`
 		}
 		out, _ := c.Try(nil, "bench", "cost", "--rate", "100", "--rounds", "1", "--warmup", "100ms", "--duration", "1s",
-			"--members", "2,600", "--stored", "10,20", "--json", "--dir", t.TempDir()) // so short, the costs may well differ
+			"--members", "2,600", "--stored", "10,20", "--json", "--port", port, "--dir", t.TempDir()) // so short, the costs may well differ
 		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 || f.Comparisons[0].Ratio <= 0 || f.Comparisons[1].Ratio <= 0 {
 			t.Errorf("%v of %s", err, out)
 		}

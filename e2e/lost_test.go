@@ -62,7 +62,7 @@ func TestLostDisk(t *testing.T) {
 // identities get them, and then a lost disk is noticed as any other.
 func TestLostDiskAfterAnUpgrade(t *testing.T) {
 	t.Parallel()
-	c := StartIn(t, binary(t), unpack(t, releases+"/v0.0.0-20261126121845-88eceed9682a.tar.gz"), 17530)
+	c := StartIn(t, binary(t), unpack(t, releases+"/v0.0.0-20261126121845-88eceed9682a.tar.gz"), 18300)
 	conv := create(t, c, nil)
 	acked := map[uint64]Message{}
 	for m := range sendMany(t, c, nil, conv, 20) {

@@ -145,8 +145,8 @@ func unpack(t *testing.T, path string) string {
 // TestReleasedDataOpens: what a release has stored opens, is all there, and the
 // cluster goes on.
 func TestReleasedDataOpens(t *testing.T) {
-	t.Parallel()
 	time.Local = time.UTC // as the answers have it
+	t.Parallel()
 	paths, err := filepath.Glob(releases + "/*.tar.gz")
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no data of releases: %v", err)

@@ -23,6 +23,8 @@ const (
 
 	// tryLimit bounds one run, in real time.
 	tryLimit = 10 * time.Minute
+	// givenUp is what went wrong in such a run. It shows nothing, with the mutant or without.
+	givenUp = "it was given up"
 )
 
 // bench is where mutants are run: the programs, built once.
@@ -59,7 +61,7 @@ func (b *bench) judge(ctx context.Context, p *proof) verdict {
 	v := verdict{proof: p, text: "nothing was wrong"}
 	for v.seed = 1; v.seed <= p.tries() && ctx.Err() == nil; v.seed++ {
 		failed, took := b.try(ctx, p, v.seed, p.mutant)
-		if v.took += took; failed == "" {
+		if v.took += took; failed == "" || failed == givenUp {
 			continue
 		}
 		without, took := b.try(ctx, p, v.seed, mutant.None)
@@ -106,10 +108,14 @@ func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (f
 	if cmd.ProcessState != nil {
 		took = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	}
-	if err == nil || ctx.Err() != nil { // one that was given up shows only that the machine is slow
+	switch {
+	case err == nil:
 		return "", took
+	case ctx.Err() != nil:
+		return givenUp, took
+	default:
+		return complaint(out.String(), err), took
 	}
-	return complaint(out.String(), err), took
 }
 
 // resultPrefix begins the line in which the simulator says what became of a seed.
