@@ -10,7 +10,7 @@ import (
 //
 // raft 1.8.0 refuses a candidate that is no voter in the configuration which this replica has, however
 // old that is. One that was away while a voter was replaced would never vote for the new one, and
-// could not win itself: without the third voter the group would have no leader for ever.
+// could not win itself: if the leader of three is lost then, the two others never elect one.
 //
 // raft looks up the request's ID for that and for nothing else; the vote goes to its address. So
 // the request gets the ID of a voter. A server that really was removed gains nothing by

@@ -11,8 +11,7 @@
 //	Network ─ deliver ─┬─ queue ─ guard ─ Consumer() ─ raft's main goroutine
 //	                   └─ heartbeat while that writes its log: raft's handler, at once
 //
-// Between the network and raft stand three guards against what raft v1.8.0 does
-// not check itself:
+// Between the network and raft stand four guards against faults of raft v1.8.0:
 //
 //   - A follower never goes back. A snapshot not newer than what it has applied is
 //     answered with success and not installed; entries it has applied are skipped, and
@@ -21,6 +20,8 @@
 //     the last entry that the request names.
 //   - A term never goes back: raft's handler of heartbeats is called only while raft's
 //     main goroutine is inside its log; see [Gate].
+//   - A candidate is weighed by its term and its log alone, also by a replica that has
+//     not heard yet that it is a voter.
 //
 // What always holds:
 //

@@ -7,7 +7,7 @@ import (
 )
 
 // Options tune a Transport. The zero value is ready to use, but without the
-// guard against going back: a production replica sets Applied.
+// guards: a production replica sets Applied, Members and Gate.
 type Options struct {
 	// Applied returns the index of the last entry that this replica has
 	// applied, never below its last snapshot and never falling. It is called
