@@ -165,10 +165,10 @@ func TestBenchOwn(t *testing.T) {
 				Ratio float64 `json:"ratio"`
 			} `json:"comparisons"`
 		}
-		out, _ := c.Try(nil, "bench", "cost", "--rate", "100", "--rounds", "1", "--warmup", "100ms", "--duration", "1s",
+		out, failed := c.Try(nil, "bench", "cost", "--rate", "100", "--rounds", "1", "--warmup", "100ms", "--duration", "1s",
 			"--members", "2,600", "--stored", "10,20", "--json", "--port", port, "--dir", t.TempDir()) // so short, the costs may well differ
 		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 || f.Comparisons[0].Ratio <= 0 || f.Comparisons[1].Ratio <= 0 {
-			t.Errorf("%v of %s", err, out)
+			t.Errorf("%v of %s; the command: %v", err, out, failed)
 		}
 	})
 }

@@ -50,6 +50,9 @@ func (c *benchCostCmd) Run(ctx context.Context, e *env) (err error) {
 		}
 		t.Progress = e.say
 		targets = append(targets, t)
+		if c.Port != 0 {
+			c.Port += 10 * c.Nodes // the second cluster has the ports behind those of the first
+		}
 	}
 	s.Large = targets[1]
 	return e.measure(ctx, s, targets[0], c.JSON)
