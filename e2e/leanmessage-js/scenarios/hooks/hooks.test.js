@@ -149,14 +149,14 @@ area('hooks', () => {
     const { devices: [tom, jerry], rooms: [toms] } = await world.chat(['tom', 'jerry']);
     await toms.add([world.id('spike')]);
     const sent = await toms.send(text(tom, 'tea?'));
-    await toms.remove([world.id('spike')]);
     const told = (hook, matches) => until(hook, async () => (await heard(world, (call) => call.hook === hook && matches(call)))[0]);
     const here = ({ convId }) => convId === toms.id;
     await told('onIMConversationStarted', here);
     await told('onIMConversationAdded', (call) => here(call) && call.members.includes(world.id('spike')) && call.initBy === tom.id);
-    await told('onIMConversationRemoved', (call) => here(call) && call.members.includes(world.id('spike')));
     const { msgId, fromPeer, onlinePeers, offlinePeers } = await told('onIMMessageSent', here);
     assert.deepEqual({ msgId, fromPeer, onlinePeers, offlinePeers }, { msgId: sent.id, fromPeer: tom.id, onlinePeers: [jerry.id], offlinePeers: [world.id('spike')] });
+    await toms.remove([world.id('spike')]); // only now: a hook hears of those who are members when it is called
+    await told('onIMConversationRemoved', (call) => here(call) && call.members.includes(world.id('spike')));
     await told('onIMClientOnline', ({ peerId }) => peerId === jerry.id);
     await jerry.im.close();
     const { closeCode } = await told('onIMClientOffline', ({ peerId }) => peerId === jerry.id);
