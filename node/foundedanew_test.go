@@ -103,13 +103,8 @@ func TestFoundingsStayApart(t *testing.T) {
 		for kind, replaced := range map[string]bool{"named": false, "replaced": true} {
 			t.Run(name+", "+kind, func(t *testing.T) {
 				bubble(t, func(t *testing.T, c *testCluster) {
-					if n1 := c.nodes[0]; replaced { // its disk is its second one
-						c.crash(n1)
-						n1.fs, n1.start = vfs.NewCrashableMem(), Start{DiskLost: true}
-						c.start(n1)
-						c.awaitServing(n1)
-						c.awaitVotes(n1, 2)
-						n1.start = Start{}
+					if replaced {
+						c.replaceDisk(c.nodes[0])
 					}
 					app := func(*client.Options) {}
 					q := c.dial("tom", c.nodes[0], app)

@@ -120,6 +120,17 @@ func (c *testCluster) awaitVotes(n *testNode, generation uint32) {
 	c.t.Fatalf("%s does not vote everywhere: %s", n.id, missing)
 }
 
+// replaceDisk gives a node its second disk, and returns when that votes everywhere.
+func (c *testCluster) replaceDisk(n *testNode) {
+	c.t.Helper()
+	c.crash(n)
+	n.fs, n.start = vfs.NewCrashableMem(), Start{DiskLost: true}
+	c.start(n)
+	c.awaitServing(n)
+	c.awaitVotes(n, 2)
+	n.start = Start{}
+}
+
 // missingVotes says where a node's store of that generation has no vote, as far as
 // the node knows.
 func (c *testCluster) missingVotes(n *testNode, generation uint32) (missing string) {
@@ -321,12 +332,7 @@ func TestFoundedAnew(t *testing.T) {
 func TestCopiesWithoutNames(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		n3 := c.nodes[2]
-		c.crash(n3)
-		n3.fs, n3.start = vfs.NewCrashableMem(), Start{DiskLost: true}
-		c.start(n3)
-		c.awaitServing(n3)
-		c.awaitVotes(n3, 2)
-		n3.start = Start{}
+		c.replaceDisk(n3)
 		c.crashAll()
 		for _, n := range c.nodes {
 			if err := n.fs.Remove("data/store.json"); err != nil {
