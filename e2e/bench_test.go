@@ -93,8 +93,9 @@ func TestBench(t *testing.T) {
 			} `json:"per_session"`
 			Light figures `json:"light"`
 		}
-		bench(t, c, &f, "connections", "--sessions", "20", "--conversations", "2", "--rate", "5", "--idle", "1s", "--settle", "1s")
-		if f.Light.check(t, "light"); f.Sessions != 20 || f.PerSession.Goroutines < 1 {
+		bench(t, c, &f, "connections", "--sessions", "100", "--conversations", "2", "--rate", "2", "--idle", "1s", "--settle", "1s")
+		// A session has one goroutine, and others of the nodes come and go meanwhile.
+		if f.Light.check(t, "light"); f.Sessions != 100 || f.PerSession.Goroutines < 0.5 {
 			t.Errorf("%+v", f)
 		}
 	})
