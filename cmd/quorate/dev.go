@@ -179,13 +179,13 @@ func (d *devCluster) watch(exe string, n *devNode) {
 		d.e.say("node %s was removed from the cluster, and has ended", n.place.name)
 		return
 	}
-	why := "it exited by itself"
+	why := "it was told to stop"
 	if err != nil {
 		why = err.Error()
 	}
 	d.e.say("node %s (pid %d) has ended: %s. The others go on. Its log is %s; start it again with:\n  %s serve --config %s",
 		n.place.name, n.cmd.Process.Pid, why, filepath.Join(n.place.dir, "quorate.log"), exe, n.place.config)
-	if n.cmd.ProcessState.Exited() { // by itself, so it has said why
+	if err != nil && n.cmd.ProcessState.Exited() { // by itself, so it has said why
 		d.e.say("the end of its log:\n%s", lastLines(n.log.Name(), 3))
 	}
 }
