@@ -48,6 +48,10 @@ type Info struct {
 	Existed     bool      // of Create: it was there already
 	Muted       bool      // only owners and managers may speak
 	Join        Join      // of Get: who may come in by himself; 0: the node does not say
+
+	Policy  *Policy   // of Get; nil: the node does not say
+	Skipped []Refusal // of Create: who did not become a member
+	Changes []byte    // in an [EntryUpdated]: JSON object of the name and the properties that were set
 }
 
 func infoOf(p *pb.Conversation) *Info {
@@ -58,6 +62,7 @@ func infoOf(p *pb.Conversation) *Info {
 		LastSeq: wire.Seq(p.GetLastSeq()), LastOffset: wire.Offset(p.GetLastOffset()), LastMessage: timeOf(p.GetLastMessageMillis()),
 		Properties: p.GetProperties(), Unique: p.GetUnique(), Expires: timeOf(p.GetExpiresMillis()),
 		Existed: p.GetExisted(), Muted: p.GetMuted(), Join: Join(p.GetJoin()),
+		Policy: policyOf(p.GetPolicy()), Skipped: each(p.GetSkipped(), refusalOf), Changes: p.GetChanges(),
 	}
 }
 
@@ -81,6 +86,11 @@ type NewConversation struct {
 	// ID is chosen by the app. Empty: 24 random hex digits, or, of a unique
 	// one, what the cluster finds.
 	ID wire.ConversationID
+
+	Preset   Preset        // instead of Kind
+	Policy   *Policy       // what is to be otherwise than that says
+	Managers []wire.UserID // members who are managers from the start
+	Owner    wire.UserID   // for the app: the member who owns it
 }
 
 // Create makes a conversation, or finds a unique one that is there already.
@@ -91,8 +101,9 @@ func (c *Client) Create(ctx context.Context, n NewConversation) (*Info, error) {
 		n.ID = wire.NewConversationID(c.link.opts.Wall().Unix(), rand.Uint64())
 	}
 	resp, err := c.link.change(ctx, op, n.ID, &pb.Request{Op: &pb.Request_CreateConversation{CreateConversation: &pb.CreateConversation{
-		Kind: pb.Kind(n.Kind), Name: n.Name, Members: textsOf(n.Members), Unique: n.Unique, Id: string(n.ID),
+		Kind: pb.Kind(n.Kind), Name: n.Name, Members: texts(n.Members), Unique: n.Unique, Id: string(n.ID),
 		Properties: n.Properties, TtlSeconds: uint32(n.TTL / time.Second), Join: pb.Join(n.Join),
+		Preset: pb.Preset(n.Preset), Policy: n.Policy.encode(), Managers: texts(n.Managers), Owner: string(n.Owner),
 	}}})
 	if err != nil {
 		return nil, err

@@ -36,6 +36,9 @@ const (
 
 // encodeSend is encode for a SendMessage.
 func encodeSend(conversation wire.ConversationID, d Draft) ([]byte, error) {
+	if d.carries() {
+		return encode(opSend, &pb.Request{Op: &pb.Request_SendMessage{SendMessage: d.encode(conversation)}})
+	}
 	size := sizeString(string(conversation)) + sizeString(string(d.Body)) + sizeString(d.ContentType) + sizeString(d.Push)
 	valid := utf8.ValidString(string(conversation)) && utf8.ValidString(d.ContentType) && utf8.ValidString(d.Push)
 	for _, list := range [][]wire.UserID{d.Mentions, d.Targets} {

@@ -52,6 +52,8 @@ type Entry struct {
 	Destroyed    bool                // left, because the conversation is gone
 	Device       string
 	Text         string
+
+	Detail *Detail
 }
 
 // size is what an entry weighs in a queue, about.
@@ -124,6 +126,8 @@ func (e *Entry) ofUserLog(p *pb.LogEntry) {
 		if what.Blocked.GetUnblocked() {
 			e.Kind = EntryUnblocked
 		}
+	default:
+		e.ofChat(p)
 	}
 }
 
@@ -146,12 +150,4 @@ func idsOf(users []string) []wire.UserID {
 		ids[i] = wire.UserID(u)
 	}
 	return ids
-}
-
-func textsOf(users []wire.UserID) []string {
-	texts := make([]string, len(users))
-	for i, u := range users {
-		texts[i] = string(u)
-	}
-	return texts
 }

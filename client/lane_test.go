@@ -270,8 +270,8 @@ func TestEncodeSendIsProtobuf(t *testing.T) {
 		age := got.GetRequest().GetAgeMillis()
 		want := &pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: &pb.Request{Id: 300, N: 7, AgeMillis: age, Op: &pb.Request_SendMessage{
 			SendMessage: &pb.SendMessage{
-				Conversation: "tea", Body: d.Body, ContentType: d.ContentType, Mentions: textsOf(d.Mentions),
-				MentionAll: d.MentionAll, Targets: textsOf(d.Targets), Transient: d.Transient,
+				Conversation: "tea", Body: d.Body, ContentType: d.ContentType, Mentions: texts(d.Mentions),
+				MentionAll: d.MentionAll, Targets: texts(d.Targets), Transient: d.Transient,
 			},
 		}}}}
 		if !proto.Equal(got, want) || age < 1000 || age > 60_000 {

@@ -48,7 +48,8 @@ type link struct {
 		succeeded time.Time       // when a call last had an answer that was no "ask again"
 		following following
 		rooms     map[string]bool // entered, and entered again by each session
-		err       error           // why the client has ended
+		watching  watching
+		err       error // why the client has ended
 	}
 }
 
@@ -408,6 +409,7 @@ func (l *link) begin(s *session) {
 	for _, room := range slices.Sorted(maps.Keys(l.mu.rooms)) {
 		enterAgainLocked(l, room)
 	}
+	watchAgainLocked(l)
 	l.kickLocked()
 }
 

@@ -40,14 +40,14 @@ type Skipped struct {
 // Add makes users members.
 func (v *Conversation) Add(ctx context.Context, users ...wire.UserID) ([]Skipped, error) {
 	return v.over(ctx, "member.add", &pb.Request{Op: &pb.Request_AddMembers{
-		AddMembers: &pb.AddMembers{Conversation: string(v.id), Users: textsOf(users)},
+		AddMembers: &pb.AddMembers{Conversation: string(v.id), Users: texts(users)},
 	}})
 }
 
 // Remove ends the membership of users.
 func (v *Conversation) Remove(ctx context.Context, users ...wire.UserID) ([]Skipped, error) {
 	return v.over(ctx, "member.remove", &pb.Request{Op: &pb.Request_RemoveMembers{
-		RemoveMembers: &pb.RemoveMembers{Conversation: string(v.id), Users: textsOf(users)},
+		RemoveMembers: &pb.RemoveMembers{Conversation: string(v.id), Users: texts(users)},
 	}})
 }
 
@@ -59,14 +59,14 @@ func (v *Conversation) join(ctx context.Context, user wire.UserID) error {
 // Mute forbids members to speak, for a time or, with 0, until Unmute.
 func (v *Conversation) Mute(ctx context.Context, d time.Duration, users ...wire.UserID) ([]Skipped, error) {
 	return v.over(ctx, "member.mute", &pb.Request{Op: &pb.Request_Mute{
-		Mute: &pb.Mute{Conversation: string(v.id), Users: textsOf(users), Seconds: uint32((d + time.Second - 1) / time.Second)},
+		Mute: &pb.Mute{Conversation: string(v.id), Users: texts(users), Seconds: uint32((d + time.Second - 1) / time.Second)},
 	}})
 }
 
 // Unmute lets members speak again.
 func (v *Conversation) Unmute(ctx context.Context, users ...wire.UserID) ([]Skipped, error) {
 	return v.over(ctx, "member.unmute", &pb.Request{Op: &pb.Request_Mute{
-		Mute: &pb.Mute{Conversation: string(v.id), Users: textsOf(users), Unmute: true},
+		Mute: &pb.Mute{Conversation: string(v.id), Users: texts(users), Unmute: true},
 	}})
 }
 
@@ -92,14 +92,15 @@ func (v *Conversation) Members(ctx context.Context, after string, limit int) (pa
 	if p == nil {
 		return nil, "", wrongAnswer(op, resp)
 	}
-	for _, m := range p.GetMembers() {
-		page = append(page, Member{
-			User: wire.UserID(m.GetUser()), Role: Role(m.GetRole()), Nickname: m.GetNickname(),
-			Joined: timeOf(m.GetJoinedMillis()), JoinedAt: wire.Offset(m.GetJoinedOffset()),
-			Muted: m.GetMutedUntilMillis() != 0, Until: untilOf(m.GetMutedUntilMillis()),
-		})
+	return each(p.GetMembers(), memberOf), p.GetNext(), nil
+}
+
+func memberOf(m *pb.Member) Member {
+	return Member{
+		User: wire.UserID(m.GetUser()), Role: Role(m.GetRole()), Nickname: m.GetNickname(),
+		Joined: timeOf(m.GetJoinedMillis()), JoinedAt: wire.Offset(m.GetJoinedOffset()),
+		Muted: m.GetMutedUntilMillis() != 0, Until: untilOf(m.GetMutedUntilMillis()),
 	}
-	return page, p.GetNext(), nil
 }
 
 // over sends a command over several users and returns for whom it was refused.

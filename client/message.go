@@ -30,6 +30,18 @@ type Draft struct {
 	// Push is what devices show whose users are away: a text, or push data in JSON, of
 	// at most wire.MaxBodyBytes. Empty: the app's own notice.
 	Push string
+
+	Elements []Element // instead of Body and ContentType
+
+	// ClientID is the sender's own id, of at most 64 bytes. For a day, a second message of
+	// theirs with it into this conversation is the first one again, from any client.
+	ClientID string
+
+	Custom   []byte         // the app's, at most 2 KiB; in an edit, nil leaves it as it is
+	ReplyTo  wire.MessageID // a message that the user can read
+	Quote    string         // a part of its text, at most 512 bytes
+	Traits   Trait
+	Platform string
 }
 
 // Text is a draft of plain text.
@@ -59,6 +71,8 @@ type Message struct {
 	Edited       time.Time // zero: as it was sent
 	Recalled     bool      // the body is empty
 	Transient    bool
+
+	Extras
 }
 
 // Text returns what the message says, if it is a text: the body of a plain one, or
@@ -83,7 +97,7 @@ func messageOf(p *pb.Message, conversation string) Message {
 		Conversation: wire.ConversationID(conversation), From: wire.UserID(p.GetFrom()), Time: timeOf(p.GetTimestampMillis()),
 		Body: p.GetBody(), ContentType: p.GetContentType(),
 		Mentions: idsOf(p.GetMentions()), MentionAll: p.GetMentionAll(), Targets: idsOf(p.GetTargets()),
-		Edited: timeOf(p.GetEditedMillis()), Recalled: p.GetRecalled(), Transient: p.GetTransient(),
+		Edited: timeOf(p.GetEditedMillis()), Recalled: p.GetRecalled(), Transient: p.GetTransient(), Extras: extrasOf(p),
 	}
 }
 
@@ -142,13 +156,10 @@ func (v *Conversation) sent(resp *pb.Response) (Sent, error) {
 	}, nil
 }
 
-// Edit replaces a message of the user. Of the draft, the body, its type and the
-// mentions count.
+// Edit replaces a message, whatever it has become meanwhile: see [MessageRef.Replace]. Of the
+// draft, the body, its type, the elements, the custom data and the mentions count.
 func (v *Conversation) Edit(ctx context.Context, id wire.MessageID, d Draft) error {
-	_, err := v.link.change(ctx, "message.edit", v.id, &pb.Request{Op: &pb.Request_EditMessage{EditMessage: &pb.EditMessage{
-		Conversation: string(v.id), Id: string(id), Body: d.Body, ContentType: d.ContentType,
-		Mentions: textsOf(d.Mentions), MentionAll: d.MentionAll,
-	}}})
+	_, err := v.link.change(ctx, "message.edit", v.id, &pb.Request{Op: &pb.Request_EditMessage{EditMessage: d.edit(v.id, id)}})
 	return err
 }
 

@@ -112,6 +112,16 @@ type Handlers struct {
 	// other devices.
 	Cursor func(Cursor)
 
+	// Receipt is told how many have read one of the user's messages, in a conversation
+	// that the client subscribes to. Some may be dropped: ask again after Connected.
+	Receipt func(Receipt)
+
+	// Chats is told of the user's chats, see [Chats.Watch].
+	Chats func(ChatsChanged)
+
+	// Person is told of users, see [People.Watch].
+	Person func(Person)
+
 	// Refused is told why the cluster did not do a request for now, and how long
 	// after it was written. It is asked again by itself, so this is for those who
 	// watch how busy a cluster is.

@@ -48,8 +48,8 @@ func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
-// messages users had not read elsewhere; with nodes and shards that come and go; and with rows that
-// sends share.
+// messages users had not read elsewhere; with nodes and shards that come and go; with rows that
+// sends share; and with chats and people.
 const (
 	storesLevel    = 2
 	importsLevel   = 3
@@ -57,6 +57,7 @@ const (
 	outletsLevel   = 5
 	lifeLevel      = 6
 	bundlesLevel   = 7
+	chatsLevel     = 8
 )
 
 // Store returns what is known of a node's store; false for a node that ran
@@ -95,6 +96,10 @@ func KnowsLife(t *Table) bool { return allKnow(t, lifeLevel, "") }
 // KnowsBundles tells whether every node understands entries whose sends share rows: one that
 // does not would stop.
 func KnowsBundles(t *Table) bool { return Knows(t, bundlesLevel) }
+
+// KnowsChats tells whether every node understands policies, what messages carry, lists of
+// chats, people and presence: one that does not would stop.
+func KnowsChats(t *Table) bool { return Knows(t, chatsLevel) }
 
 // Knows tells whether every node reads a format level.
 func Knows(t *Table, level uint32) bool { return allKnow(t, level, "") }

@@ -54,6 +54,9 @@ const (
 	OpenGate              Mutant = 44 // heartbeats pass raft's main goroutine after a write has returned
 	UnseenBundle          Mutant = 45 // a command reads past rows that sends of its entry have bundled
 	BundleAtFirst         Mutant = 46 // bundled answers lie in the place of the first
+	UnstirredChat         Mutant = 47 // the members' lists are not told that a cold conversation is warm
+	OneSidedParting       Mutant = 48 // who is taken off a list of friends is not told
+	OnlineForEver         Mutant = 49 // a new leader does not look who of those that were online is gone
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -109,6 +112,9 @@ var catalog = []struct {
 	{OpenGate, "OpenGate", "heartbeats pass raft's main goroutine after a write has returned"},
 	{UnseenBundle, "UnseenBundle", "a command reads past rows that sends of its entry have bundled"},
 	{BundleAtFirst, "BundleAtFirst", "bundled answers lie in the place of the first"},
+	{UnstirredChat, "UnstirredChat", "the members' lists are not told that a cold conversation is warm"},
+	{OneSidedParting, "OneSidedParting", "who is taken off a list of friends is not told"},
+	{OnlineForEver, "OnlineForEver", "a new leader does not look who of those that were online is gone"},
 }
 
 // All returns every mutant, by number.

@@ -92,7 +92,11 @@ func (b *backend) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
-	if err := b.takePlace(ctx, id, hello, name); err != nil {
+	held, err := checkUser(ctx, b.router, id)
+	if err == nil {
+		err = b.takePlace(ctx, id, hello, name)
+	}
+	if err != nil {
 		return session.Grant{}, err
 	}
 	id.Device = hello.GetDevice()
@@ -100,7 +104,7 @@ func (b *backend) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
-	return session.Grant{Identity: id, Welcome: &pb.Welcome{
+	return session.Grant{Identity: id, Face: held.face, Welcome: &pb.Welcome{
 		Session: name, Node: string(b.self), User: string(id.User), SessionToken: token, Nodes: b.nodes(),
 		ServerMillis: b.wall.Millis(), Cluster: b.cluster,
 	}}, nil
@@ -122,8 +126,24 @@ func (b *backend) app(ctx context.Context, id wire.AppID) (cluster.App, error) {
 	return app, nil
 }
 
-// takePlace checks that the user was not signed out since the token was issued,
-// and takes what outlives the session: its tag and its will.
+// checkUser checks that the user was not signed out since the token was issued.
+func checkUser(ctx context.Context, router *route.Router, id auth.Identity) (userAnswer, error) {
+	const op = "session.open"
+	if id.User == "" {
+		return userAnswer{}, nil
+	}
+	held, err := askUser(ctx, router, id.App, id.User, "")
+	switch {
+	case err != nil:
+	case held.banned:
+		err = wire.Errorf(wire.CodeForbidden, op, "the app does not let the user sign in")
+	case id.Issued.Unix() < held.validAfter/1000: // tokens carry seconds
+		err = wire.Errorf(wire.CodeUnauthenticated, op, "the user was signed out after this token was issued")
+	}
+	return held, err
+}
+
+// takePlace takes what outlives the session: its tag and its will.
 func (b *backend) takePlace(ctx context.Context, id auth.Identity, hello *pb.Hello, name string) error {
 	const op = "session.open"
 	if id.User == "" {
@@ -133,22 +153,6 @@ func (b *backend) takePlace(ctx context.Context, id auth.Identity, hello *pb.Hel
 		if err := native.CheckWill(will); err != nil {
 			return err
 		}
-	}
-	slot := wire.SlotOf(id.App, string(id.User))
-	answer, err := b.router.Query(ctx, route.Query{Slot: slot, App: id.App, User: id.User, Request: []byte{queryUser}})
-	if err != nil {
-		return err
-	}
-	held, err := decodeUserAnswer(answer)
-	if err != nil {
-		return err
-	}
-	if held.banned {
-		return wire.Errorf(wire.CodeForbidden, op, "the app does not let the user sign in")
-	}
-	// Tokens carry seconds.
-	if id.Issued.Unix() < held.validAfter/1000 {
-		return wire.Errorf(wire.CodeUnauthenticated, op, "the user was signed out after this token was issued")
 	}
 	h := kernel.Header{App: id.App, Actor: id.User}
 	if hello.GetTag() != "" {
@@ -168,6 +172,7 @@ func (b *backend) takePlace(ctx context.Context, id auth.Identity, hello *pb.Hel
 		User: id.User, Session: name, Node: b.place, Conversation: wire.ConversationID(will.GetConversation()),
 		ContentType: native.StoredType(will.GetContentType()), Body: will.GetBody(),
 	}
+	var err error
 	if line := b.meta.gates.of(id.App); line != nil {
 		err = gated{b, line}.will(ctx, id, set)
 	}
@@ -248,6 +253,7 @@ func (b *backend) Started(s *session.Session) {
 // Ended implements session.Backend.
 func (b *backend) Ended(s *session.Session, clean bool) {
 	b.sessions.remove(s)
+	b.sessions.watches.End(s.ID)
 	leaving{b}.ended(seen(s), clean)
 }
 
@@ -264,23 +270,29 @@ func (b *backend) Do(s *session.Session, req *pb.Request) {
 		App: s.Identity.App, User: s.Identity.User, Instance: s.Instance,
 		Origin: kernel.Origin{Node: string(b.self), Session: s.ID, Request: req.GetId()},
 	}
-	if line := b.meta.gates.of(asker.App); line != nil {
-		gated{b, line}.do(s, asker, req)
-		return
+	if face := s.Face.Load(); face != nil {
+		asker.Face = &face.Face
 	}
-	b.do(s, asker, req)
+	chatting{b}.begin(s, asker, req)
 }
 
-func (b *backend) do(s *session.Session, asker native.Asker, req *pb.Request) {
+// requester is who has asked for something: a session, or a call of the server API.
+type requester interface {
+	Answer(r *pb.Response)
+	AnswerFrame(frame []byte)
+	Fail(id uint64, err error)
+	BeginPage(ctx context.Context) bool
+	EndPage()
+}
+
+// do does a request that has passed the gates.
+func (b *backend) do(s requester, asker native.Asker, req *pb.Request) {
+	if own, ok := s.(*session.Session); ok && (chatting{b}).ofSession(own, asker, req) {
+		return
+	}
 	switch r := req.GetOp().(type) {
-	case *pb.Request_Subscribe:
-		b.subscribe(s, req, r.Subscribe)
-	case *pb.Request_Unsubscribe:
-		b.unsubscribe(s, req, r.Unsubscribe)
 	case *pb.Request_MoveCursor:
 		b.moveCursor(s, asker, req, r.MoveCursor)
-	case *pb.Request_EnterRoom, *pb.Request_LeaveRoom:
-		b.wait(s, req, func(ctx context.Context) (*pb.Response, error) { return b.room(ctx, s, asker, req) })
 	case *pb.Request_CreateConversation:
 		chooseJoin(b.meta.Table(), asker.App, r.CreateConversation)
 		if r.CreateConversation.GetUnique() {
@@ -304,12 +316,16 @@ func (b *backend) do(s *session.Session, asker native.Asker, req *pb.Request) {
 	case *pb.Request_GetUnread:
 		b.wait(s, req, func(ctx context.Context) (*pb.Response, error) { return b.unread(ctx, asker, req, r.GetUnread) })
 	default:
+		if work := (chatting{b}).client(asker).Work(req); work != nil {
+			b.wait(s, req, work)
+			return
+		}
 		b.submit(s, asker, req)
 	}
 }
 
 // submit does a request that is one command, or else one query.
-func (b *backend) submit(s *session.Session, asker native.Asker, req *pb.Request) {
+func (b *backend) submit(s requester, asker native.Asker, req *pb.Request) {
 	change, ok, err := native.Translate(asker, req)
 	if err != nil {
 		s.Fail(req.GetId(), err)
@@ -348,7 +364,7 @@ func maySpeak(b *backend, asker native.Asker, r *pb.SendMessage) bool {
 }
 
 // query does a request that changes nothing.
-func (b *backend) query(s *session.Session, asker native.Asker, req *pb.Request) {
+func (b *backend) query(s requester, asker native.Asker, req *pb.Request) {
 	root, atLeast, err := native.Asks(asker, req)
 	if err != nil {
 		s.Fail(req.GetId(), err)
@@ -376,7 +392,7 @@ func (b *backend) query(s *session.Session, asker native.Asker, req *pb.Request)
 // read can make it hold.
 const maxPages = 512
 
-func (b *backend) beginPage(ctx context.Context, s *session.Session) bool {
+func (b *backend) beginPage(ctx context.Context, s requester) bool {
 	if !s.BeginPage(ctx) {
 		return false
 	}
@@ -389,7 +405,7 @@ func (b *backend) beginPage(ctx context.Context, s *session.Session) bool {
 	}
 }
 
-func (b *backend) endPage(s *session.Session) {
+func (b *backend) endPage(s requester) {
 	s.EndPage()
 	<-b.pages
 }
@@ -406,7 +422,7 @@ func (b *backend) ask(ctx context.Context, asker native.Asker, root string, atLe
 }
 
 // wait does a request that takes several steps, in a goroutine of its own.
-func (b *backend) wait(s *session.Session, req *pb.Request, work func(context.Context) (*pb.Response, error)) {
+func (b *backend) wait(s requester, req *pb.Request, work func(context.Context) (*pb.Response, error)) {
 	b.tasks.Go(func() {
 		ctx, cancel := context.WithTimeout(b.ctx, requestTimeout)
 		defer cancel()

@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -129,7 +128,7 @@ func (c *cursors) send(app wire.AppID, moves []state.CursorMove) {
 }
 
 // moveCursor moves the user's cursors: gathered if he is in no hurry.
-func (b *backend) moveCursor(s *session.Session, asker native.Asker, req *pb.Request, r *pb.MoveCursor) {
+func (b *backend) moveCursor(s requester, asker native.Asker, req *pb.Request, r *pb.MoveCursor) {
 	const op = "cursor.move"
 	if err := wire.ValidID(r.GetConversation()); err != nil {
 		s.Fail(req.GetId(), wire.Errorf(wire.CodeInvalid, op, "conversation %v", err))

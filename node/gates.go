@@ -16,7 +16,6 @@ import (
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/node/native"
-	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -130,7 +129,7 @@ type gated struct {
 }
 
 // do does a request once the gates have let it through.
-func (g gated) do(s *session.Session, asker native.Asker, req *pb.Request) {
+func (g gated) do(s requester, asker native.Asker, req *pb.Request) {
 	act := native.Act(asker, req)
 	if act == nil {
 		g.backend.do(s, asker, req)

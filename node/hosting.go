@@ -57,6 +57,7 @@ func (n hosting) begin(ctx context.Context, h *hosted) {
 	c := &chores{h: h, router: n.router, table: n.table, wall: n.env.Wall.Millis, logger: n.env.Logger.With("shard", h.id)}
 	h.life.chores.Go(func() { c.runOutbox(ctx) })
 	h.life.chores.Go(func() { c.runTimers(ctx) })
+	h.life.chores.Go(func() { c.runPresence(ctx) })
 	n.shards.outside.begin(h)
 	if h.life.Generation > n.shards.self.Generation { // the cluster did not begin with it here
 		n.backend.files.steward.Moved()

@@ -74,6 +74,7 @@ func (n *Node) web() WebHandlers {
 	mux.HandleFunc("PUT /v1/users/{user}/ban", w.master(w.ban))
 	mux.HandleFunc("DELETE /v1/users/{user}/ban", w.master(w.ban))
 	clusterWeb{w}.routes(mux)
+	serverAPI{w}.routes(mux)
 	backupWeb{clusterWeb{w}}.routes(mux)
 	mux.HandleFunc("GET /{$}", w.hello)
 	if n.env.Web != nil {

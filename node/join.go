@@ -1,6 +1,8 @@
 package node
 
 import (
+	"cmp"
+
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/shard/kernel"
@@ -12,10 +14,15 @@ import (
 // Who may come into a new conversation is decided here and put into its command,
 // since apply reads no settings of apps.
 
-// chooseJoin says what the app wants where a client has not said who may join.
+// chooseJoin says what the app wants where a client has not said who may join, or for how long
+// senders can recall.
 func chooseJoin(apps *cluster.Table, app wire.AppID, r *pb.CreateConversation) {
+	if window := chatSettings(apps, app).RecallMillis; r.GetPreset() != 0 && window != nil && (r.Policy == nil || r.Policy.RecallSeconds == nil) {
+		r.Policy = cmp.Or(r.Policy, &pb.Policy{})
+		r.Policy.RecallSeconds = new(uint32(*window / 1000))
+	}
 	basic := r.GetKind() == pb.Kind_KIND_BASIC || r.GetKind() == pb.Kind_KIND_UNSPECIFIED
-	if basic && r.GetJoin() == pb.Join_JOIN_UNSPECIFIED && byInvitation(apps, app) {
+	if basic && r.GetPreset() == 0 && r.GetJoin() == pb.Join_JOIN_UNSPECIFIED && byInvitation(apps, app) {
 		r.Join = pb.Join_JOIN_INVITED
 	}
 }
@@ -24,6 +31,11 @@ func chooseJoin(apps *cluster.Table, app wire.AppID, r *pb.CreateConversation) {
 func fit(apps *cluster.Table, app wire.AppID, c kernel.Command) {
 	if send, ok := c.(*state.SendMessage); ok && len(send.Push) > 0 && !cluster.KnowsOutlets(apps) {
 		send.Push = nil // some node would stop at it
+	}
+	if send, ok := c.(*state.SendMessage); ok {
+		if rules := pairRules(apps, app, send.Conversation); rules != 0 {
+			send.More = &state.SendMore{Rules: rules}
+		}
 	}
 	invite(apps, app, c)
 }

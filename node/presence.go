@@ -100,6 +100,7 @@ func (b leaving) ended(s door.Session, clean bool) {
 	case s.User == "":
 	case clean:
 		b.tasks.Go(func() {
+			chatting(b).goodbye(s)
 			if !holds || b.signOut(s, s.Tag) {
 				b.forgetWill(s)
 			}

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/wire"
@@ -24,6 +25,7 @@ type sessions struct {
 	doors   map[string]door.Session     // those of other doors, by name
 	user    map[userKey]int             // how many each user has here
 	crowded int                         // sessions that have begun since dense was told last
+	watches chat.Watches                // has a lock of its own
 }
 
 const (

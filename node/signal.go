@@ -6,7 +6,6 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -54,7 +53,7 @@ func decodeSignal(b []byte) (signalMessage, error) {
 }
 
 // sendTransient tells who is online, without a place in the log.
-func (b *backend) sendTransient(s *session.Session, asker native.Asker, req *pb.Request, r *pb.SendMessage) {
+func (b *backend) sendTransient(s requester, asker native.Asker, req *pb.Request, r *pb.SendMessage) {
 	const op = "message.send"
 	message, err := native.Transient(asker, r, b.wall.Millis())
 	if err != nil {
@@ -111,6 +110,13 @@ func (s *shards) signal(body []byte) error {
 		return notLeading(h)
 	}
 	err = h.state.MaySpeak(m.app, m.conversation, m.user)
+	if err == nil && state.IsPair(m.conversation) {
+		var silent bool
+		rules := chatSettings(s.outside.gates.meta.Table(), m.app).Pairs
+		if silent, err = h.state.People.Estranged(state.Reader{App: m.app, Conversation: m.conversation, User: m.user}, rules); silent {
+			return nil
+		}
+	}
 	if errors.Is(err, kernel.ErrNotHere) || h.life.ended.Load() {
 		return errReshaped
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/session"
@@ -62,6 +63,8 @@ func (w *watcher) Deliver(b *tail.Batch) bool {
 			if e.Device == "" || e.Device == w.s.Identity.Device {
 				w.s.Close(transport.CloseUnauthenticated, errKicked)
 			}
+		case state.EntryProfile:
+			w.b.tasks.Go(w.check)
 		case state.EntryTagTaken:
 			if w.s.Tag != "" && e.Tag == w.s.Tag {
 				// It may be this session's own login that took it.
@@ -88,16 +91,13 @@ func (w *watcher) check() {
 	s := w.s
 	for s.Open() && w.b.ctx.Err() == nil {
 		ctx, cancel := context.WithTimeout(w.b.ctx, requestTimeout)
-		answer, err := w.b.router.Query(ctx, route.Query{
-			Slot: wire.SlotOf(s.Identity.App, string(s.Identity.User)), App: s.Identity.App, User: s.Identity.User,
-			Request: append([]byte{queryUser}, s.Tag...),
-		})
+		held, err := askUser(ctx, w.b.router, s.Identity.App, s.Identity.User, s.Tag)
 		cancel()
-		if err != nil {
+		if err != nil && !errors.Is(err, errUserAnswer) {
 			_ = clock.Sleep(w.b.ctx, checkPause) // not every error of a query has taken its time
 			continue
 		}
-		held, err := decodeUserAnswer(answer)
+		showFace(s, held.face)
 		switch {
 		case err != nil:
 			s.Close(transport.CloseInternal, err)
@@ -112,17 +112,41 @@ func (w *watcher) check() {
 	}
 }
 
+// showFace gives a session its user's face, unless it has a newer one.
+func showFace(s *session.Session, face *session.Face) {
+	for face != nil {
+		if had := s.Face.Load(); had != nil && had.Updated >= face.Updated || s.Face.CompareAndSwap(had, face) {
+			return
+		}
+	}
+}
+
+func askUser(ctx context.Context, router *route.Router, app wire.AppID, user wire.UserID, tag string) (userAnswer, error) {
+	answer, err := router.Query(ctx, route.Query{Slot: wire.SlotOf(app, string(user)), App: app, User: user, Request: append([]byte{queryUser}, tag...)})
+	if err != nil {
+		return userAnswer{}, err
+	}
+	return decodeUserAnswer(answer)
+}
+
 // userAnswer is what a user's shard says to a query of queryUser:
 //
 //	| version 2 | valid after | session that holds the tag asked for | banned, 1 |
+//
+// and of a user with a profile | updated | name | avatar |.
 type userAnswer struct {
 	validAfter int64 // milliseconds
 	session    string
-	banned     bool // the app does not let him sign in
+	banned     bool // the app does not let them sign in
+	face       *session.Face
 }
 
 func (a userAnswer) encode() []byte {
-	return bin.AppendBool(bin.AppendString(bin.AppendVarint([]byte{userAnswerVersion}, a.validAfter), a.session), a.banned)
+	b := bin.AppendBool(bin.AppendString(bin.AppendVarint([]byte{userAnswerVersion}, a.validAfter), a.session), a.banned)
+	if a.face == nil {
+		return b
+	}
+	return bin.AppendString(bin.AppendString(bin.AppendVarint(b, a.face.Updated), a.face.Name), a.face.Avatar)
 }
 
 const userAnswerVersion = 2
@@ -136,7 +160,13 @@ func decodeUserAnswer(b []byte) (userAnswer, error) {
 		return userAnswer{}, errUserAnswer
 	}
 	a := userAnswer{validAfter: r.Varint(), session: r.String(), banned: r.Bool()}
-	return a, r.Close()
+	if r.Len() > 0 {
+		a.face = &session.Face{Updated: r.Varint(), Face: state.Face{Name: r.String(), Avatar: r.String()}}
+	}
+	if r.Close() != nil {
+		return userAnswer{}, errUserAnswer
+	}
+	return a, nil
 }
 
 // The kinds of queries between nodes: the first byte of the request.
@@ -173,6 +203,9 @@ func (s *shards) answer(ctx context.Context, h *hosted, q route.Query) ([]byte, 
 	case queryUser:
 		answer, err := answerUser(h.state, q.App, q.User, string(request))
 		return answer, true, err
+	case queryChat:
+		answer, err := chat.Execute(h.state, q.App, q.User, request)
+		return answer, true, err
 	case queryTries:
 		answer, err := s.tries.Answer(request)
 		return answer, true, err
@@ -191,6 +224,13 @@ func answerUser(st *state.State, app wire.AppID, user wire.UserID, tag string) (
 		return nil, err
 	}
 	a := userAnswer{validAfter: held.ValidAfter, banned: held.Banned}
+	card, err := st.People.Card(app, user)
+	if err != nil {
+		return nil, err
+	}
+	if card.Updated != 0 {
+		a.face = &session.Face{Face: card.Face, Updated: card.Updated}
+	}
 	for _, t := range held.Tags {
 		if t.Tag == tag {
 			a.session = t.Session

@@ -34,6 +34,11 @@ type Typed struct {
 	} `json:"_lcloc,omitzero"`
 }
 
+// MayBeTyped is a quick look whether a body can be such a one.
+func MayBeTyped(body []byte) bool {
+	return bytes.HasPrefix(body, []byte("{")) && bytes.Contains(body, []byte(`"_lctype"`))
+}
+
 // ParseTyped reads such a body; false: it is another one.
 func ParseTyped(body []byte) (Typed, bool) {
 	var t Typed

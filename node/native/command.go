@@ -32,6 +32,10 @@ type Asker struct {
 	User     wire.UserID
 	Instance [16]byte
 	Origin   kernel.Origin
+
+	Key   string          // of who has no session: stands for the token
+	Face  *state.Face     // of their profile; nil: they have none
+	Rules state.PairRules // of the app, if the request is a send to a pair
 }
 
 // Change is a request that changes something, translated.
@@ -45,7 +49,13 @@ type Change struct {
 // header makes a command's header for a request.
 func header(a Asker, req *pb.Request) kernel.Header {
 	h := kernel.Header{App: a.App, Actor: a.User, Origin: a.Origin, Age: uint64(req.GetAgeMillis())}
-	if req.GetN() > 0 {
+	switch id := req.GetSendMessage().GetClientId(); {
+	case id != "":
+		h.Token = tokenOf(&a, "message", id)
+	case req.GetSendReceipts() != nil: // twice is as once
+	case a.Key != "":
+		h.Token = tokenOf(&a, "key", a.Key)
+	case req.GetN() > 0:
 		h.Token = kernel.Token{Instance: a.Instance, N: req.GetN()}
 	}
 	return h
@@ -68,7 +78,7 @@ func Translate(a Asker, req *pb.Request) (change Change, ok bool, err error) {
 	if command == nil || err != nil {
 		return Change{}, err != nil, err
 	}
-	if req.GetN() == 0 && !req.GetCreateConversation().GetUnique() {
+	if req.GetN() == 0 && a.Key == "" && !req.GetCreateConversation().GetUnique() && req.GetSendReceipts() == nil {
 		return Change{}, true, wire.Errorf(wire.CodeInvalid, op, "a command wants a token: n counts from 1")
 	}
 	change, err = Encode(op, root, header(a, req), command)
@@ -111,7 +121,7 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 		if r.SendMessage.GetTransient() {
 			return op, root, nil, nil
 		}
-		c, err = sendMessage(op, r.SendMessage)
+		c, err = sendMessage(op, &a, r.SendMessage)
 	case *pb.Request_EditMessage:
 		op, root = "message.edit", r.EditMessage.GetConversation()
 		c, err = editMessage(op, r.EditMessage)
@@ -122,6 +132,11 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 		op, root = "conversation.block", string(a.User)
 		id := r.BlockConversation.GetConversation()
 		c, err = &state.BlockConversation{User: a.User, Conversation: wire.ConversationID(id), Unblock: r.BlockConversation.GetUnblock()}, errors.Join(checkUserLog(op, a), checkConversation(op, id))
+	default:
+		k := &checker{op: Name(req)}
+		if c = k.groupCommand(&a, req); c != nil {
+			op, root, err = k.op, c.Subject().Root, k.err
+		}
 	}
 	return op, root, c, err
 }
@@ -220,13 +235,14 @@ func createConversation(r *pb.CreateConversation) (kernel.Command, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &state.CreateConversation{
+	c := &state.CreateConversation{
 		Invited: invited, ID: wire.ConversationID(r.GetId()), Preset: preset, Unique: r.GetUnique(), Name: r.GetName(), Members: users,
 		Properties: set, TTLMillis: int64(r.GetTtlSeconds()) * 1000,
-	}, nil
+	}
+	return c, found(r, c)
 }
 
-// byInvitation tells whether nobody is to join the new conversation by himself. It
+// byInvitation tells whether nobody is to join the new conversation by themselves. It
 // refuses what the kind cannot be.
 func byInvitation(op string, r *pb.CreateConversation) (bool, error) {
 	switch r.GetJoin() {
@@ -243,7 +259,7 @@ func byInvitation(op string, r *pb.CreateConversation) (bool, error) {
 		}
 		return true, nil
 	default:
-		return false, wire.Errorf(wire.CodeInvalid, op, "who may join is %d, want 1 (anyone) or 2 (by invitation only)", r.GetJoin())
+		return false, wire.Errorf(wire.CodeInvalid, op, "who may join is %d, want 1 (anyone) or 2 (by invitation only); the others belong into a policy", r.GetJoin())
 	}
 }
 
@@ -285,12 +301,7 @@ func updateConversation(r *pb.UpdateConversation) (kernel.Command, error) {
 	}
 	c := &state.UpdateConversation{
 		ID: wire.ConversationID(r.GetConversation()), SetName: r.Name != nil, Name: r.GetName(), Set: set, Unset: r.GetUnset(),
-	}
-	if r.Muted != nil {
-		c.Muted = state.SwitchOff
-		if r.GetMuted() {
-			c.Muted = state.SwitchOn
-		}
+		Muted: switchOf(r.Muted),
 	}
 	return c, nil
 }

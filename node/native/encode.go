@@ -19,12 +19,12 @@ func EncodeBatch(b *tail.Batch) ([]byte, error) {
 	for _, e := range b.Entries {
 		log.Entries = append(log.Entries, Entry(e))
 	}
-	return encodeEvents(&pb.Events{Logs: []*pb.LogBatch{log}})
+	return EncodeEvents(&pb.Events{Logs: []*pb.LogBatch{log}})
 }
 
 // EncodeCursor encodes the frame that tells where a member's cursors are.
 func EncodeCursor(c tail.Cursor) ([]byte, error) {
-	return encodeEvents(&pb.Events{Cursors: []*pb.CursorMoved{{
+	return EncodeEvents(&pb.Events{Cursors: []*pb.CursorMoved{{
 		Conversation: string(c.Log.Conversation), User: string(c.User),
 		ReadSeq: uint64(c.Read), DeliveredSeq: uint64(c.Delivered),
 	}}})
@@ -34,10 +34,11 @@ func EncodeCursor(c tail.Cursor) ([]byte, error) {
 func EncodeTransient(t *tail.Transient) ([]byte, error) {
 	m := Message(t.Message)
 	m.Conversation, m.Transient = string(t.Log.Conversation), true
-	return encodeEvents(&pb.Events{Transients: []*pb.Message{m}})
+	return EncodeEvents(&pb.Events{Transients: []*pb.Message{m}})
 }
 
-func encodeEvents(e *pb.Events) ([]byte, error) {
+// EncodeEvents encodes the frame of events.
+func EncodeEvents(e *pb.Events) ([]byte, error) {
 	return proto.Marshal(&pb.ServerFrame{Body: &pb.ServerFrame_Events{Events: e}})
 }
 
@@ -46,11 +47,15 @@ func LogRef(log state.LogKey) *pb.LogRef { return &pb.LogRef{Conversation: strin
 
 // Message translates a message as it is now.
 func Message(m *state.Message) *pb.Message {
-	return &pb.Message{
+	out := &pb.Message{
 		Id: string(m.ID), Seq: uint64(m.Seq), Offset: uint64(m.Offset), From: string(m.From), TimestampMillis: m.Sent(),
 		Body: m.Body, ContentType: ShownType(m.ContentType), Mentions: strs(m.Mentions), MentionAll: m.MentionAll, Targets: strs(m.Targets),
-		EditedMillis: m.Edited, Recalled: m.Recalled,
+		EditedMillis: m.Edited, Recalled: m.Recalled, Elements: elementsOf(ShownType(m.ContentType), m.Body),
 	}
+	if m.More != nil {
+		showMore(out, m)
+	}
+	return out
 }
 
 // Entry translates an entry of a conversation log or a user log. An entry whose
@@ -73,7 +78,7 @@ func Entry(e *state.Entry) *pb.LogEntry {
 	case state.EntryCreated:
 		out.What = &pb.LogEntry_Created{Created: &pb.Conversation{Creator: string(e.Actor), CreatedMillis: e.Stamp, Members: strs(e.Users)}}
 	case state.EntryUpdated:
-		out.What = &pb.LogEntry_Updated{Updated: &pb.Conversation{UpdatedMillis: e.Stamp}}
+		out.What = &pb.LogEntry_Updated{Updated: &pb.Conversation{UpdatedMillis: e.Stamp, Changes: e.Changed}}
 	case state.EntryDestroyed:
 		out.What = &pb.LogEntry_Destroyed{Destroyed: &pb.Destroyed{Expired: e.Expired}}
 	case state.EntryMuted:
@@ -116,7 +121,8 @@ func userEntry(out *pb.LogEntry, e *state.Entry) {
 		out.What = &pb.LogEntry_Blocked{Blocked: &pb.Blocked{Conversation: id}}
 	case state.EntryUnblocked:
 		out.What = &pb.LogEntry_Blocked{Blocked: &pb.Blocked{Conversation: id, Unblocked: true}}
-	default: // a kind that clients need not know: its offset alone
+	default:
+		chatEntry(out, e)
 	}
 }
 

@@ -3,8 +3,10 @@ package native
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -30,12 +32,17 @@ func Act(a Asker, req *pb.Request) *gate.Act {
 		act.Kind, act.Conversation, m.ID = gate.Recall, wire.ConversationID(r.RecallMessage.GetConversation()), wire.MessageID(r.RecallMessage.GetId())
 	case *pb.Request_CreateConversation:
 		c := r.CreateConversation
-		act.Kind, act.Conversation, act.Users = gate.Start, wire.ConversationID(c.GetId()), idsOf(c.GetMembers())
+		act.Kind, act.Conversation, act.Users = gate.Start, wire.ConversationID(c.GetId()), idsOf(slices.Concat(c.GetMembers(), c.GetManagers()))
 		act.Attributes = attributes(c.Name, c.GetProperties(), nil)
 	case *pb.Request_AddMembers:
 		act.Kind, act.Conversation, act.Users = gate.Add, wire.ConversationID(r.AddMembers.GetConversation()), idsOf(r.AddMembers.GetUsers())
 	case *pb.Request_EnterRoom:
 		act.Kind, act.Conversation, act.Users = gate.Add, wire.ConversationID(r.EnterRoom.GetConversation()), []wire.UserID{a.User}
+	case *pb.Request_RequestJoin:
+		act.Kind, act.Conversation, act.Users = gate.Add, wire.ConversationID(r.RequestJoin.GetConversation()), []wire.UserID{a.User}
+	case *pb.Request_OpenPair:
+		other := wire.UserID(r.OpenPair.GetUser())
+		act.Kind, act.Conversation, act.Users, act.Attributes = gate.Start, state.PairOf(a.User, other), []wire.UserID{other}, attributes("", nil, nil)
 	case *pb.Request_RemoveMembers:
 		act.Kind, act.Conversation, act.Users = gate.Remove, wire.ConversationID(r.RemoveMembers.GetConversation()), idsOf(r.RemoveMembers.GetUsers())
 	case *pb.Request_UpdateConversation:

@@ -33,7 +33,7 @@ func ShownType(contentType string) string {
 	return contentType
 }
 
-func sendMessage(op string, r *pb.SendMessage) (kernel.Command, error) {
+func sendMessage(op string, a *Asker, r *pb.SendMessage) (kernel.Command, error) {
 	if err := checkContent(op, r.GetConversation(), r.GetBody(), r.GetContentType()); err != nil {
 		return nil, err
 	}
@@ -48,10 +48,11 @@ func sendMessage(op string, r *pb.SendMessage) (kernel.Command, error) {
 	if err := checkText(op, "push", r.GetPush(), wire.MaxBodyBytes); err != nil {
 		return nil, err
 	}
+	more, err := sendMore(op, a, r)
 	return &state.SendMessage{
 		Conversation: wire.ConversationID(r.GetConversation()), Body: r.GetBody(), ContentType: StoredType(r.GetContentType()),
-		Mentions: mentions, MentionAll: r.GetMentionAll(), Targets: targets, Push: []byte(r.GetPush()),
-	}, nil
+		Mentions: mentions, MentionAll: r.GetMentionAll(), Targets: targets, Push: []byte(r.GetPush()), Receipt: r.GetAskReceipts(), More: more,
+	}, err
 }
 
 func editMessage(op string, r *pb.EditMessage) (kernel.Command, error) {
@@ -65,9 +66,13 @@ func editMessage(op string, r *pb.EditMessage) (kernel.Command, error) {
 	if err != nil {
 		return nil, err
 	}
+	more := state.EditMore{If: r.IfEditedMillis}
+	if r.Custom != nil {
+		more.Custom = new(string(r.GetCustom()))
+	}
 	return &state.EditMessage{
 		Conversation: wire.ConversationID(r.GetConversation()), ID: wire.MessageID(r.GetId()), Body: r.GetBody(),
-		ContentType: StoredType(r.GetContentType()), Mentions: mentions, MentionAll: r.GetMentionAll(),
+		ContentType: StoredType(r.GetContentType()), Mentions: mentions, MentionAll: r.GetMentionAll(), More: more,
 	}, nil
 }
 
@@ -95,8 +100,8 @@ func Transient(a Asker, r *pb.SendMessage, nowMillis int64) (*state.Message, err
 	if err := checkContent(op, r.GetConversation(), r.GetBody(), r.GetContentType()); err != nil {
 		return nil, err
 	}
-	if len(r.GetTargets())+len(r.GetMentions()) > 0 || r.GetMentionAll() {
-		return nil, wire.Errorf(wire.CodeInvalid, op, "a transient message has neither targets nor mentions")
+	if len(r.GetTargets())+len(r.GetMentions()) > 0 || r.GetMentionAll() || carries(r) {
+		return nil, wire.Errorf(wire.CodeInvalid, op, "a transient message has nothing but its content")
 	}
 	return &state.Message{From: a.User, Timestamp: nowMillis, Body: r.GetBody(), ContentType: StoredType(r.GetContentType())}, nil
 }
@@ -116,22 +121,28 @@ func Answer(op string, req *pb.Request, r kernel.Result) *pb.Response {
 		}}
 	case *pb.Request_CreateConversation:
 		resp.Result = &pb.Response_Conversation{Conversation: created(asked.CreateConversation, r)}
+	case *pb.Request_RequestJoin:
+		resp.Result = &pb.Response_Asked{Asked: &pb.Asked{Pending: r.More, Existed: r.Existed}}
+	case *pb.Request_SetExtensions:
+		resp.Result = &pb.Response_Extensions{Extensions: extensions(r.MessageID, r.Seq, state.DecodeExtensions(r.Data))}
 	default:
-		done := &pb.Done{Offset: uint64(r.Offset)}
-		for _, u := range r.Users {
-			refused := Refused(op, u.Refusal, "")
-			done.Skipped = append(done.Skipped, &pb.Skipped{
-				Subject: string(u.User), Error: &pb.Error{Code: uint32(refused.Code), Op: op, Text: refused.Text},
-			})
-		}
-		resp.Result = &pb.Response_Done{Done: done}
+		resp.Result = &pb.Response_Done{Done: &pb.Done{Offset: uint64(r.Offset), Skipped: skipped(op, r.Users)}}
 	}
 	return resp
+}
+
+func skipped(op string, users []kernel.UserResult) (all []*pb.Skipped) {
+	for _, u := range users {
+		refused := Refused(op, u.Refusal, "")
+		all = append(all, &pb.Skipped{Subject: string(u.User), Error: &pb.Error{Code: uint32(refused.Code), Op: op, Text: refused.Text}})
+	}
+	return all
 }
 
 func created(asked *pb.CreateConversation, r kernel.Result) *pb.Conversation {
 	return &pb.Conversation{
 		Id: string(r.Conversation), Name: asked.GetName(), Kind: asked.GetKind(), CreatedMillis: r.Timestamp,
 		UpdatedMillis: r.Timestamp, LastOffset: uint64(r.Offset), LastSeq: uint64(r.Seq), Existed: r.Existed, Unique: asked.GetUnique(),
+		Skipped: skipped("conversation.create", r.Users),
 	}
 }

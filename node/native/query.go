@@ -1,6 +1,7 @@
 package native
 
 import (
+	"cmp"
 	"errors"
 	"math/rand/v2"
 
@@ -58,8 +59,6 @@ func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error
 		op, root = "conversation.get", r.GetConversation.GetConversation()
 	case *pb.Request_ListConversations:
 		return string(a.User), 0, checkUserLog("conversation.list", a)
-	case *pb.Request_ListMembers:
-		op, root = "member.list", r.ListMembers.GetConversation()
 	case *pb.Request_History:
 		op, root, atLeast = "message.history", r.History.GetConversation(), wire.Offset(r.History.GetAtLeastOffset())
 	case *pb.Request_ReadLog:
@@ -70,9 +69,21 @@ func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error
 	case *pb.Request_GetCursors:
 		op, root = "cursor.list", r.GetCursors.GetConversation()
 	default:
-		return "", 0, wire.Errorf(wire.CodeInvalid, op, "this node does not know the request")
+		q, k := chatQueryOf(req)
+		if op, root = k.op, q.conversation; k.err != nil {
+			return "", 0, k.err
+		}
 	}
 	return root, atLeast, checkConversation(op, root)
+}
+
+func chatQueryOf(req *pb.Request) (chatQuery, *checker) {
+	k := &checker{op: cmp.Or(Name(req), "member.list")}
+	q := k.groupQuery(req)
+	if q.answer == nil {
+		k.note(wire.Errorf(wire.CodeInvalid, "request", "this node does not know the request"))
+	}
+	return q, k
 }
 
 // checkUserLog refuses the app itself, which is no user.
@@ -136,9 +147,6 @@ func (e executor) answer(req *pb.Request) (resp *pb.Response, err error) {
 	case *pb.Request_ListConversations:
 		op = "conversation.list"
 		resp, err = e.conversations(r.ListConversations)
-	case *pb.Request_ListMembers:
-		op = "member.list"
-		resp, err = e.members(r.ListMembers)
 	case *pb.Request_History:
 		op = "message.history"
 		resp, err = e.history(r.History)
@@ -152,7 +160,10 @@ func (e executor) answer(req *pb.Request) (resp *pb.Response, err error) {
 		op = "message.unread"
 		resp, err = e.unread(r.GetUnread)
 	default:
-		return nil, wire.Errorf(wire.CodeInvalid, op, "this node does not know the request")
+		q, k := chatQueryOf(req)
+		if op, err = k.op, k.err; err == nil {
+			resp, err = q.answer(e.st, e.reader(q.conversation))
+		}
 	}
 	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
 		return nil, Refused(op, refused.Refusal, refused.Text)
@@ -160,17 +171,27 @@ func (e executor) answer(req *pb.Request) (resp *pb.Response, err error) {
 	return resp, err
 }
 
+func (e executor) reader(conversation string) state.Reader {
+	return state.Reader{App: e.app, Conversation: wire.ConversationID(conversation), User: e.user}
+}
+
 func (e executor) conversation(r *pb.GetConversation) (*pb.Response, error) {
 	id := wire.ConversationID(r.GetConversation())
-	if _, err := e.st.CanRead(e.app, id, e.user); err != nil {
-		return nil, err
+	_, stranger := e.st.CanRead(e.app, id, e.user)
+	if refused, ok := errors.AsType[*kernel.RefusedError](stranger); stranger != nil && (!ok || refused.Refusal != kernel.NotMember) {
+		return nil, stranger
 	}
 	c, err := e.st.Conversation(e.app, id)
 	if err != nil {
 		return nil, err
 	}
 	out := conversation(&c)
-	if n := min(int(r.GetMembers()), wire.MaxPageEntries); n > 0 {
+	if stranger != nil {
+		if !c.Policy.Has(state.FeatureFindable) {
+			return nil, stranger
+		}
+		out.LastSeq, out.LastOffset, out.LastMessageMillis = 0, 0, 0
+	} else if n := min(int(r.GetMembers()), wire.MaxPageEntries); n > 0 {
 		page, err := e.st.Members(e.app, id, "", n)
 		if err != nil {
 			return nil, err
@@ -187,16 +208,10 @@ func conversation(c *state.Conversation) *pb.Conversation {
 		Id: string(c.ID), Name: c.Name, Kind: pb.Kind(c.Policy.Preset), Creator: string(c.Creator),
 		CreatedMillis: c.Created, UpdatedMillis: c.Updated, MemberCount: c.MemberCount,
 		LastSeq: uint64(c.LastSeq), LastOffset: uint64(c.LastOffset), LastMessageMillis: c.LastMessage,
-		Unique: c.Unique, ExpiresMillis: c.Expires, Muted: c.Muted, Join: pb.Join_JOIN_INVITED,
+		Unique: c.Unique, ExpiresMillis: c.Expires, Muted: c.Muted, Join: pb.Join_JOIN_INVITED, Policy: policy(&c.Policy), Properties: Properties(c.Properties),
 	}
 	if c.Policy.Join == state.WhoAnyone {
 		out.Join = pb.Join_JOIN_ANYONE
-	}
-	if len(c.Properties) > 0 {
-		out.Properties = make(map[string][]byte, len(c.Properties))
-	}
-	for _, p := range c.Properties {
-		out.Properties[p.Name] = p.Value
 	}
 	return out
 }
@@ -222,33 +237,6 @@ func (e executor) conversations(r *pb.ListConversations) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Conversations{Conversations: out}}, nil
 }
 
-func (e executor) members(r *pb.ListMembers) (*pb.Response, error) {
-	id := wire.ConversationID(r.GetConversation())
-	if _, err := e.st.CanRead(e.app, id, e.user); err != nil {
-		return nil, err
-	}
-	page, err := e.st.Members(e.app, id, wire.UserID(r.GetAfter()), limit(r.GetLimit(), defaultPage))
-	if err != nil {
-		return nil, err
-	}
-	out := &pb.MemberPage{}
-	for _, m := range page.Members {
-		member := &pb.Member{
-			User: string(m.User), Role: pb.Role(m.Role), Nickname: m.Nickname, JoinedMillis: m.Joined, JoinedOffset: uint64(m.JoinedOffset),
-		}
-		if m.Muted {
-			if member.MutedUntilMillis = m.MutedUntil; m.MutedUntil == 0 {
-				member.MutedUntilMillis = -1
-			}
-		}
-		out.Members = append(out.Members, member)
-	}
-	if page.More && len(page.Members) > 0 {
-		out.Next = string(page.Members[len(page.Members)-1].User)
-	}
-	return &pb.Response{Result: &pb.Response_Members{Members: out}}, nil
-}
-
 func (e executor) history(r *pb.History) (*pb.Response, error) {
 	page, err := e.st.History(state.HistoryQuery{
 		App: e.app, Conversation: wire.ConversationID(r.GetConversation()), Reader: e.user, OldestFirst: r.GetOldestFirst(),
@@ -259,10 +247,7 @@ func (e executor) history(r *pb.History) (*pb.Response, error) {
 		return nil, err
 	}
 	out := &pb.MessagePage{More: page.More, NextSeq: uint64(page.Next), LastSeq: uint64(page.Last), LastOffset: uint64(page.Offset)}
-	for _, m := range page.Messages {
-		out.Messages = append(out.Messages, Message(m))
-	}
-	return &pb.Response{Result: &pb.Response_Messages{Messages: out}}, nil
+	return messages(e.st, e.reader(r.GetConversation()), page.Messages, out)
 }
 
 func (e executor) readLog(r *pb.ReadLog) (*pb.Response, error) {

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -71,8 +72,15 @@ func (o Options) WithDefaults() Options {
 // a read, and most sessions only wait.
 var ErrRenew = errors.New("session: go on in a fresh goroutine")
 
+// Face is what a user's messages show of them, as of one version of their profile.
+type Face struct {
+	state.Face
+	Updated int64
+}
+
 // Grant is what a sign-in gave.
 type Grant struct {
+	Face     *Face
 	Identity auth.Identity
 	Welcome  *pb.Welcome // the session fills in its limits
 }
@@ -98,27 +106,31 @@ type Session struct {
 	ID       uint64
 	Name     string // names the session in the cluster
 	Identity auth.Identity
-	Instance [16]byte    // the space of the client's tokens
-	Tag      string      // the tag it took when it signed in; empty: none
-	Logs     tail.Set    // what it follows
-	HasWill  bool        // it left a will
-	InRoom   atomic.Bool // it is in a chat room
+	Instance [16]byte             // the space of the client's tokens
+	Tag      string               // the tag it took when it signed in; empty: none
+	Logs     tail.Set             // what it follows
+	HasWill  bool                 // it left a will
+	InRoom   atomic.Bool          // it is in a chat room
+	Face     atomic.Pointer[Face] // nil: the user has no profile
 
 	pages   chan struct{} // one for each page that is made or not written yet; nil before the first
-	started bool          // it is signed in; the reading goroutine's own
-	grown   bool          // it has done work that makes a stack grow; the reading goroutine's own
+	reading               // the reading goroutine's own
 	onEnd   func()
 	conn    transport.ClientConn
 	backend Backend
 	opts    *Options
 	writers sync.WaitGroup // the goroutine of drain, if there is one
 
-	// The reading goroutine's own.
-	fresh  time.Time // when the goroutine began
-	unbind func() bool
-
 	mu sync.Mutex
 	q  queue // guarded by mu
+}
+
+// reading is what only the reading goroutine knows.
+type reading struct {
+	started bool      // it is signed in
+	grown   bool      // it has done work that makes a stack grow
+	fresh   time.Time // when the goroutine began
+	unbind  func() bool
 }
 
 // queue is what waits to be written.
@@ -228,6 +240,7 @@ func (s *Session) signIn(ctx context.Context) error {
 	s.Identity, s.Name = grant.Identity, grant.Welcome.GetSession()
 	s.Tag, s.HasWill = hello.GetTag(), hello.GetWill() != nil
 	copy(s.Instance[:], hello.GetInstance())
+	s.Face.Store(grant.Face)
 	w := grant.Welcome
 	w.MaxInFlight = uint32(s.opts.MaxInFlight)
 	w.MaxFrameBytes = wire.MaxFrameBytes
@@ -402,13 +415,13 @@ func (s *Session) Deliver(b *tail.Batch) bool {
 		}
 		b.Frame = frame
 	}
-	return s.push(b.Frame, b.Ended)
+	return s.Push(b.Frame, b.Ended)
 }
 
 // DeliverCursor implements tail.Sink.
 func (s *Session) DeliverCursor(c tail.Cursor) bool {
 	frame, err := native.EncodeCursor(c)
-	return err != nil || s.push(frame, false) // what has no form is taken
+	return err != nil || s.Push(frame, false) // what has no form is taken
 }
 
 // DeliverTransient implements tail.Sink.
@@ -420,13 +433,20 @@ func (s *Session) DeliverTransient(t *tail.Transient) {
 		}
 		t.Frame = frame
 	}
-	s.push(t.Frame, false)
+	s.Push(t.Frame, false)
 }
 
-// push queues an encoded event, or returns false when there is no room: then
+// DeliverTally implements tail.TallySink.
+func (s *Session) DeliverTally(t state.Tally) {
+	if frame, err := native.EncodeTally(t); err == nil {
+		s.Push(frame, false)
+	}
+}
+
+// Push queues an encoded event, or returns false when there is no room: then
 // the session catches up once the queue has been written. A closed session
 // takes and drops everything. The frame is shared, and never changed.
-func (s *Session) push(frame []byte, always bool) bool {
+func (s *Session) Push(frame []byte, always bool) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !always && s.q.bytes > 0 && s.q.bytes+len(frame) > s.opts.MaxQueueBytes {

@@ -1,6 +1,7 @@
 package tail
 
 import (
+	"math"
 	"slices"
 
 	"github.com/quorate/quorate/shard/state"
@@ -15,6 +16,7 @@ type delivery struct {
 	last      wire.Offset
 	policy    state.Policy // as much of it as decides who sees what
 	selective bool         // some entry is not for everybody, or not the same for all
+	oldest    wire.Offset  // of the messages that the entries are about
 	shared    []*Batch     // of all entries, each for those who were told of everything up to its After
 }
 
@@ -22,11 +24,23 @@ func (f *follow) isSelective(e *state.Entry) bool {
 	switch {
 	case e.Kind.IsNotice():
 		return !f.notices
+	case e.Kind.IsPrivate():
+		return true
 	case e.Message == nil:
 		return e.Target != 0
 	default:
 		return len(e.Message.Targets) > 0
 	}
+}
+
+func oldestMessage(entries []*state.Entry) wire.Offset {
+	oldest := wire.Offset(math.MaxUint64)
+	for _, e := range entries {
+		if e.Message != nil && e.Target != 0 {
+			oldest = min(oldest, e.Message.Offset)
+		}
+	}
+	return oldest
 }
 
 // deliverLocked tells one subscription of a push.
@@ -64,7 +78,7 @@ func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 
 // batch returns what a subscription is told of the push.
 func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
-	if sub.seen == d.push.after && gone == 0 && !d.selective {
+	if sub.seen == d.push.after && gone == 0 && !d.selective && d.oldest > sub.from {
 		return d.sharedAfter(sub.sent)
 	}
 	b := &Batch{Log: d.push.log, After: sub.sent, Upto: d.upto, Last: d.last}
@@ -72,7 +86,7 @@ func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
 		b.Upto, b.Ended = gone, true
 	}
 	for _, e := range d.push.entries {
-		if e.Offset <= sub.seen || e.Offset > b.Upto {
+		if e.Offset <= sub.seen || e.Offset > b.Upto || e.Target != 0 && e.Message != nil && e.Message.Offset <= sub.from {
 			continue
 		}
 		if shown := e.For(sub.set.user, &d.policy); shown != nil {

@@ -37,7 +37,8 @@ var ErrNotLeading = errors.New("tail: the replica does not lead")
 // Hub sends what is appended to a shard's logs to the edges that want it.
 type Hub struct {
 	access Access
-	seed   maphash.Seed // of users' marks
+	seed   maphash.Seed  // of users' marks
+	moves  chan struct{} // some have come or gone
 
 	mu struct {
 		sync.Mutex
@@ -50,6 +51,7 @@ type Hub struct {
 		online    map[wire.AppID]int // in how many user logs there is interest
 		visited   map[string]bool    // places that had a stream since Places was called
 		wills     keptWills
+		moved     map[state.LogKey]time.Time // users who may have come or gone, and when last: moves.go
 	}
 }
 
@@ -62,7 +64,7 @@ type interest struct {
 
 // NewHub makes the hub of a replica, which does not lead yet.
 func NewHub(access Access) *Hub {
-	h := &Hub{access: access, seed: maphash.MakeSeed()}
+	h := &Hub{access: access, seed: maphash.MakeSeed(), moves: make(chan struct{}, 1)}
 	h.mu.interests = map[state.LogKey]*interest{}
 	h.mu.feeds = map[*feed]struct{}{}
 	h.mu.online = map[wire.AppID]int{}
@@ -77,7 +79,8 @@ func (h *Hub) Lead(leading bool) {
 	if leading && !h.mu.leading {
 		h.mu.since = time.Now()
 	}
-	h.mu.leading = leading
+	h.mu.leading, h.mu.moved = leading, nil
+	h.signalMoves()
 	var ended []*feed
 	if !leading {
 		for f := range h.mu.feeds {
@@ -97,13 +100,17 @@ func (h *Hub) Applied(a state.Applied) {
 	defer h.mu.Unlock()
 	h.mu.index = a.Index
 	h.mu.wills.tidy()
+	h.doubtCardsLocked(a.Appended)
 	if len(h.mu.interests) == 0 {
 		return
+	}
+	for i := range a.Tallies {
+		h.tellTallyLocked(&a.Tallies[i])
 	}
 	for first := 0; first < len(a.Appended); {
 		log := a.Appended[first].Log
 		next := first + 1
-		for next < len(a.Appended) && a.Appended[next].Log == log {
+		for next < len(a.Appended) && a.Appended[next].Log == log && a.Appended[next].After == a.Appended[next-1].Offset {
 			next++
 		}
 		if feeds := h.feedsLocked(log); len(feeds) > 0 {
@@ -306,8 +313,9 @@ func (h *Hub) interestLocked(log state.LogKey) *interest {
 	h.mu.app = log.App
 	i := &interest{log: log}
 	h.mu.interests[log] = i
-	if log.User != "" {
+	if isUserLog(log) {
 		h.mu.online[log.App]++
+		h.movedLocked(log)
 	}
 	return i
 }
@@ -353,9 +361,10 @@ func (h *Hub) dropLocked(f *feed, i *interest) {
 		return
 	}
 	delete(h.mu.interests, i.log)
-	if i.log.User == "" {
+	if !isUserLog(i.log) {
 		return
 	}
+	h.movedLocked(i.log)
 	if h.mu.online[i.log.App]--; h.mu.online[i.log.App] == 0 {
 		delete(h.mu.online, i.log.App)
 	}

@@ -40,6 +40,7 @@ const (
 //	cursor    | 3 | log | user | read | read stamp | delivered | delivered stamp | receipts, 1 | origin | count | asked ... |
 //	transient | 4 | log | origin | length, message |
 //	will      | 5 | log | number | length, message |
+//	tally     | 6 | log | sender | id | sequence | read | audience |
 //
 // where asked is | id | sequence | from | timestamp | read, 1 |.
 const (
@@ -48,6 +49,7 @@ const (
 	recordCursor    byte = 3
 	recordTransient byte = 4
 	recordWill      byte = 5
+	recordTally     byte = 6
 
 	// flagLost says that records were dropped before this message, because the
 	// edge did not read: it registers everything anew.
@@ -57,7 +59,7 @@ const (
 // A log is written as | app | kind, 1 | id |, strings with their lengths.
 const (
 	logConversation byte = 0
-	logUser         byte = 1
+	logUser         byte = 1 // and above it those of the pulses
 )
 
 const (
@@ -94,18 +96,18 @@ func DecodeOpen(b []byte) (s wire.ShardID, place string, err error) {
 func appendLog(b []byte, log state.LogKey) []byte {
 	b = bin.AppendString(b, log.App)
 	if log.User != "" {
-		return bin.AppendString(append(b, logUser), log.User)
+		return bin.AppendString(append(b, logUser+byte(log.Pulse)), log.User)
 	}
 	return bin.AppendString(append(b, logConversation), log.Conversation)
 }
 
 func readLog(r *bin.Reader) state.LogKey {
 	log := state.LogKey{App: wire.AppID(readID(r))}
-	switch kind := r.Byte(); kind {
-	case logUser:
-		log.User = wire.UserID(readID(r))
-	case logConversation:
+	switch kind := r.Byte(); {
+	case kind == logConversation:
 		log.Conversation = wire.ConversationID(readID(r))
+	case kind < logUser+byte(state.PulseEnd):
+		log.User, log.Pulse = wire.UserID(readID(r)), state.Pulse(kind-logUser)
 	default:
 		r.Fail(errBadMessage)
 	}
@@ -364,6 +366,7 @@ type receiver interface {
 	cursorMoved(cursor)
 	transient(Transient)
 	willed(will)
+	tallied(state.Tally)
 }
 
 func readHead(r *bin.Reader) head {
@@ -396,6 +399,10 @@ func readRecords(r *bin.Reader, to receiver) error {
 		case recordTransient:
 			if one := readTransient(r, &before); r.Err() == nil {
 				to.transient(one)
+			}
+		case recordTally:
+			if t := readTally(r); r.Err() == nil {
+				to.tallied(t)
 			}
 		case recordWill:
 			if w := readWill(r); r.Err() == nil {

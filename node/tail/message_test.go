@@ -23,6 +23,7 @@ type records struct {
 	Cursors    []cursor
 	Transients []Transient
 	Wills      []will
+	Tallies    []state.Tally
 }
 
 func (r *records) pushed(p push)        { r.Pushes = append(r.Pushes, p) }
@@ -31,7 +32,8 @@ func (r *records) cursorMoved(c cursor) { r.Cursors = append(r.Cursors, c) }
 func (r *records) transient(one Transient) {
 	r.Transients = append(r.Transients, one)
 }
-func (r *records) willed(w will) { r.Wills = append(r.Wills, w) }
+func (r *records) willed(w will)         { r.Wills = append(r.Wills, w) }
+func (r *records) tallied(t state.Tally) { r.Tallies = append(r.Tallies, t) }
 
 func readMessage(b []byte) (head, records, error) {
 	in := bin.NewReader(b)

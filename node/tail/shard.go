@@ -212,7 +212,7 @@ func (l *lockedTail) pushed(p push) {
 		return
 	}
 	f.last = max(f.last, upto)
-	d := delivery{push: p, upto: upto, last: f.last, policy: state.Policy{Notices: f.notices}, selective: slices.ContainsFunc(p.entries, f.isSelective)}
+	d := delivery{push: p, upto: upto, last: f.last, policy: state.Policy{Notices: f.notices}, selective: slices.ContainsFunc(p.entries, f.isSelective), oldest: oldestMessage(p.entries)}
 	for _, sub := range slices.Backward(f.subs) { // backwards, since it may remove the one it is at
 		t.deliverLocked(sub, &d)
 	}
@@ -241,7 +241,7 @@ func (l *lockedTail) answered(a answer) {
 	if a.refusal == kernel.None {
 		f.last = max(f.last, a.last)
 		f.notices = a.notices
-		sub.granted = a.last
+		sub.granted, sub.from = a.last, a.from
 	}
 	switch {
 	case sub.status == starting:

@@ -73,6 +73,7 @@ type Subscription struct {
 	follow  *follow
 	sent    wire.Offset // what the sink has been told of
 	seen    wire.Offset // at or past sent: what lies between is not for the reader
+	from    wire.Offset // messages up to here are from before the reader's time
 	granted wire.Offset // the state has said at this offset that the user may
 	read    wire.Seq    // how far the user has read, as far as the edge knows
 	waiting *wait       // the registration without an answer
@@ -132,6 +133,9 @@ type Set struct {
 	mu   sync.Mutex
 	subs []*Subscription
 }
+
+// User returns whose subscriptions they are. Its sink may ask.
+func (s *Set) User() wire.UserID { return s.user }
 
 // Grow makes room for n more subscriptions at once.
 func (s *Set) Grow(n int) {

@@ -52,12 +52,14 @@ type head struct {
 func (h *head) skip(by wire.Offset) { h.gaps.skip(&h.offset, by) }
 
 const (
-	headMuted   = 1 << iota // nobody below a manager may speak
-	headGone                // destroyed: the tombstone
-	headExpired             // by its time
-	headRoles               // roles were given
-	headRetains             // it has a retention of its own, which that of its app leaves alone
-	headFlagsEnd
+	headMuted    = 1 << iota // nobody below a manager may speak
+	headGone                 // destroyed: the tombstone
+	headExpired              // by its time
+	headRoles                // roles were given
+	headRetains              // it has a retention of its own, which that of its app leaves alone
+	headListed               // it tells its members' lists of chats: chat_listing.go
+	headWarm                 // their slots do not know its standing
+	headStirring             // and have yet to be told so
 )
 
 // Info is what is known of a conversation beside its counts.
@@ -85,7 +87,7 @@ type Property struct {
 
 const (
 	headVersion = 3
-	infoVersion = 3
+	infoVersion = 4
 
 	maxProperties    = 100
 	maxPropertyName  = 128
@@ -134,9 +136,6 @@ func decodeHead(b []byte) (head, error) {
 	in := bin.NewReader(b)
 	version := kernel.ReadVersion(in, headVersion)
 	h := head{flags: in.Byte()}
-	if h.flags >= headFlagsEnd {
-		in.Fail(fmt.Errorf("%w: head flags %x", bin.ErrRange, h.flags))
-	}
 	h.seq, h.offset = wire.Seq(in.Uvarint()), wire.Offset(in.Uvarint())
 	h.timestamp, h.count = int64(in.Uvarint()), in.Uvarint()
 	h.members = kernel.ReadUint32(in)
@@ -163,11 +162,15 @@ func decodeHead(b []byte) (head, error) {
 // which it says everything. The third, of what was brought in, has after all else
 //
 //	| brought | heard |
+//
+// and the fourth behind that the policy's charter.
 func appendInfo(b []byte, c *Info) []byte {
 	version := byte(2)
 	switch {
-	case c.Brought != 0:
+	case c.Policy.Charter != nil:
 		version = infoVersion
+	case c.Brought != 0:
+		version = 3
 	case c.Patched == 0 && c.Policy.isFirst():
 		version = 1
 	}
@@ -186,7 +189,11 @@ func appendInfo(b []byte, c *Info) []byte {
 	if version < 3 {
 		return b
 	}
-	return bin.AppendUvarint(bin.AppendUvarint(b, uint64(c.Brought)), uint64(c.Heard))
+	b = bin.AppendUvarint(bin.AppendUvarint(b, uint64(c.Brought)), uint64(c.Heard))
+	if version < 4 {
+		return b
+	}
+	return appendForm(b, c.Policy.Charter)
 }
 
 func decodeInfo(b []byte) (Info, error) {
@@ -201,9 +208,13 @@ func decodeInfo(b []byte) (Info, error) {
 	}
 	c.Expires, c.Unique, c.Properties = int64(in.Uvarint()), in.Bool(), readProperties(in)
 	if version > 2 {
-		if c.Brought, c.Heard = int64(in.Uvarint()), int64(in.Uvarint()); c.Brought == 0 {
+		if c.Brought, c.Heard = int64(in.Uvarint()), int64(in.Uvarint()); c.Brought == 0 && version == 3 {
 			in.Fail(fmt.Errorf("%w: brought in at no time", bin.ErrRange))
 		}
+	}
+	if version > 3 {
+		c.Policy.Charter = new(Charter)
+		readForm(in, c.Policy.Charter)
 	}
 	if err := in.Close(); err != nil {
 		return Info{}, fmt.Errorf("decode a conversation's info: %w", err)
@@ -349,5 +360,8 @@ func (c *conversation) append(t *txn, e *Entry) wire.Offset {
 	e.Actor = t.Header.Actor
 	c.touch(t)
 	t.appendEntry(c.scope, c.log(), e)
+	if e.Kind == EntryEdited || e.Kind == EntryRecalled || e.Kind == EntryUpdated || e.Kind == EntryPolicy { // lists show that
+		listing{c, t}.stir()
+	}
 	return e.Offset
 }

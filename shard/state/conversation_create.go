@@ -28,6 +28,8 @@ type CreateConversation struct {
 	Rules       Rules
 	MemberLimit uint32 // 0: the preset's
 	Invited     bool   // nobody joins by himself, whatever the preset says
+
+	More *Founding
 }
 
 func (*CreateConversation) Kind() kernel.Kind { return kindCreateConversation }
@@ -42,10 +44,13 @@ func (c *CreateConversation) Append(b []byte) []byte {
 	b = kernel.AppendIDs(b, c.Members)
 	b = appendProperties(b, c.Properties)
 	b = bin.AppendUvarint(b, uint64(c.TTLMillis))
-	if c.Rules == RulesPreset && c.MemberLimit == 0 && !c.Invited {
+	if c.Rules == RulesPreset && c.MemberLimit == 0 && !c.Invited && c.More == nil {
 		return b // as before there were rules
 	}
 	b = bin.AppendUvarint(append(b, byte(c.Rules)), uint64(c.MemberLimit))
+	if c.More != nil {
+		return appendForm(bin.AppendBool(b, c.Invited), c.More)
+	}
 	if !c.Invited {
 		return b // as before anybody could be kept from joining
 	}
@@ -66,18 +71,21 @@ func (c *CreateConversation) Decode(in *bin.Reader) {
 	if in.Len() > 0 {
 		c.Invited = in.Bool()
 	}
+	if in.Len() > 0 {
+		c.More = new(Founding)
+		readForm(in, c.More)
+	}
 }
 
 func (c *CreateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	users := c.Members
-	policy, ok := NewPolicy(c.Preset)
-	if c.ID == "" {
-		return kernel.Refuse(kernel.Invalid, "the id is empty")
+	policy, r := c.policy(h.Actor)
+	if r.Refusal != kernel.None {
+		return r
 	}
-	if !ok || c.Rules >= rulesEnd {
-		return kernel.Refuse(kernel.Invalid, "no such kind of conversation, or no such rules")
+	if c.More != nil {
+		users = c.More.members(&policy, users)
 	}
-	policy = policy.ruled(c.Rules)
 	if policy.Members && h.Actor != "" && c.Preset != PresetSystem {
 		users = append([]wire.UserID{h.Actor}, users...)
 	}
@@ -92,17 +100,32 @@ func (c *CreateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Unique && slices.ContainsFunc(users, func(u wire.UserID) bool { return u != h.Actor && blockedBy(t, s, u) }) {
 		return kernel.Refuse(kernel.Blocked, "without all of its members it would not be the one that is asked for")
 	}
-	if c.closed() {
-		policy.Join = WhoApp
-	}
 	conv := &conversation{scope: s, info: Info{
-		Policy: policy, Name: c.Name, Creator: h.Actor, Created: t.Stamp, Updated: t.Stamp, Unique: c.Unique,
+		Policy: policy, Name: c.Name, Creator: c.creator(h.Actor), Created: t.Stamp, Updated: t.Stamp, Unique: c.Unique,
 		Properties: sortedProperties(c.Properties),
 	}}
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	return c.make(t, h, conv, users)
+	return c.make(t, conv, users)
+}
+
+// policy returns the new conversation's, but for the limits that bound gives it.
+func (c *CreateConversation) policy(actor wire.UserID) (Policy, kernel.Result) {
+	policy, ok := NewPolicy(c.Preset)
+	if c.ID == "" {
+		return policy, kernel.Refuse(kernel.Invalid, "the id is empty")
+	}
+	if !ok || c.Rules >= rulesEnd {
+		return policy, kernel.Refuse(kernel.Invalid, "no such kind of conversation, or no such rules")
+	}
+	if policy = policy.ruled(c.Rules); c.closed() {
+		policy.Join = WhoApp
+	}
+	if c.More != nil {
+		return c.More.policy(c, policy, actor)
+	}
+	return policy, kernel.Result{}
 }
 
 // closed tells whether nobody joins by himself. Who the members of a unique
@@ -134,7 +157,7 @@ func (c *CreateConversation) check(h *kernel.Header, policy *Policy, users []wir
 		return kernel.Refuse(kernel.Invalid, "this kind of conversation stores no members: nobody can be invited")
 	case !policy.Members && len(users) > 0:
 		return kernel.Refuse(kernel.Invalid, "this kind of conversation stores no members")
-	case len(c.Members) > wire.MaxMembersAdded:
+	case len(c.Members) > wire.MaxMembersAdded, len(users) > wire.MaxMembersAdded+1:
 		return kernel.Refuse(kernel.Limit, "too many members in one command")
 	case c.Unique && len(users) == 0:
 		return kernel.Refuse(kernel.Invalid, "a unique conversation needs members")
@@ -173,7 +196,7 @@ func (c *CreateConversation) bound(policy *Policy) kernel.Result {
 }
 
 // make writes the new conversation.
-func (c *CreateConversation) make(t *txn, h *kernel.Header, conv *conversation, users []wire.UserID) kernel.Result {
+func (c *CreateConversation) make(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
 	t.begin(conv)
 	if ttl := conv.info.Policy.TTLMillis; ttl != 0 {
 		conv.info.Expires = t.Stamp + ttl
@@ -181,16 +204,14 @@ func (c *CreateConversation) make(t *txn, h *kernel.Header, conv *conversation, 
 	}
 	conv.writeInfo(t)
 	conv.append(t, &Entry{Kind: EntryCreated})
+	if c.More != nil {
+		c.More.begin(t, conv)
+	}
 	result := kernel.Result{Conversation: c.ID, Timestamp: t.Stamp}
 	members := roster{conv, t}
 	added, skipped := members.addable(users)
 	result.Users = skipped
-	members.add(added, func(u wire.UserID) Role {
-		if u == h.Actor {
-			return RoleOwner
-		}
-		return RoleMember
-	})
+	members.add(added, func(u wire.UserID) Role { return c.rank(conv, u) })
 	result.Offset = conv.head.offset
 	return result
 }

@@ -43,7 +43,7 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := c.If.check(conv); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.allow(t, h.Actor, WhoOwner); r != kernel.None {
+	if r := conv.may(t, h.Actor, MayDestroy); r != kernel.None {
 		return kernel.Refuse(r, "only an owner may destroy the conversation")
 	}
 	stamp := conv.info.next(t.Stamp)
@@ -102,6 +102,9 @@ func (c *conversation) remove(t *txn, users []wire.UserID) {
 	if c.info.Brought != 0 { // a program that knows of no such rows does not write that it deletes them
 		lo := c.scope.Key(nil, tableBrought)
 		t.DeleteRange(lo, kernel.PrefixEnd(lo))
+	}
+	for _, table := range [...]byte{tableAside, tablePinned, tableHidden, tableApplicant, tableOfficer, tableNotes} {
+		deleteAll(t, c.scope.Key(nil, table))
 	}
 	t.Delete(c.scope.Key(nil, tableInfo))
 	c.tellChanged(t)

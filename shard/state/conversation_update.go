@@ -21,6 +21,9 @@ const (
 	SwitchOff  Switch = 2
 )
 
+// of returns what becomes of something that is on or off.
+func (s Switch) of(on bool) bool { return s == SwitchOn || on && s == SwitchKeep }
+
 // UpdateConversation changes a conversation's name, properties or mute.
 type UpdateConversation struct {
 	ID      wire.ConversationID
@@ -197,12 +200,12 @@ func (c *UpdateConversation) allowed(t *txn, conv *conversation, actor wire.User
 		return kernel.Refuse(kernel.Forbidden, "only the app changes members with the rest")
 	}
 	if c.changes() {
-		if r := conv.allow(t, actor, conv.info.Policy.Change); r != kernel.None {
+		if r := conv.may(t, actor, MayChange); r != kernel.None {
 			return kernel.Refuse(r, "may not change the conversation")
 		}
 	}
 	if c.Muted != SwitchKeep {
-		if r := conv.allow(t, actor, conv.info.Policy.Manage); r != kernel.None {
+		if r := conv.may(t, actor, MayMute); r != kernel.None {
 			return kernel.Refuse(r, "may not mute the conversation")
 		}
 	}

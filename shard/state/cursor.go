@@ -111,6 +111,9 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	if now.Read/pruneEvery != old.Read/pruneEvery {
 		pruneRead(t, c.scope, m.User, now.Read)
 	}
+	if now.Read != old.Read && c.isCold() {
+		listing{c, t}.tell(m.User)
+	}
 	if t.told != nil {
 		t.told.Cursors = append(t.told.Cursors, CursorMoved{
 			App: h.App, Conversation: m.Conversation, User: m.User,

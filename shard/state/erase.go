@@ -48,7 +48,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 			eraseOf(conv, r.Key)
 		case o.User == e.User && !o.Timer:
 			eraseUser(t, userScope(o.App, o.User))
-		case e.owns(&o):
+		case e.owns(&o, r.Value):
 			eraseIn(conv, e.User, r.Key)
 		default:
 			e.unname(conv, &o, r)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
 )
 
 // Erasure names what is to be erased of an app: a user, or a conversation.
@@ -28,8 +29,8 @@ func (e *Erasure) Concerns(key, value []byte) bool {
 	case !ok || o.App != e.App:
 		return false
 	case e.User != "":
-		return e.owns(&o) || !o.Timer && e.without(&o, value) != nil
-	case e.Conversation == "" || o.Conversation != e.Conversation || o.Timer:
+		return e.owns(&o, value) || !o.Timer && e.without(&o, value) != nil
+	case e.Conversation == "" || o.Conversation != e.Conversation || o.Timer || o.table == tableBond:
 		return false
 	case o.table == tableHead:
 		h, err := decodeHead(value)
@@ -39,18 +40,39 @@ func (e *Erasure) Concerns(key, value []byte) bool {
 	}
 }
 
-// owns tells whether a row's key names the user.
-func (e *Erasure) owns(o *RowOwner) bool {
+// owns tells whether a row is the user's: mostly its key names them.
+func (e *Erasure) owns(o *RowOwner, value []byte) bool {
 	switch o.table {
-	case tableMember, tableCursor, tableBlocked, tableBanned, tableMuted:
+	case tableAside:
+		return asideUser(o.rest) == e.User
+	case tableBond:
+		var b bond
+		return decodeRow(value, &b) == nil && (b.Sides[0].User == e.User || b.Sides[1].User == e.User)
+	case tableDesk:
+		return o.User == e.User || bytes.Equal(o.rest, append([]byte{deskContact}, e.User...))
+	case tableMember, tableCursor, tableBlocked, tableBanned, tableMuted, tableOfficer:
 		return string(o.rest) == string(e.User)
-	case tableException, tableMention, tableDeviceCursor:
+	case tableException, tableMention, tableDeviceCursor, tableHidden:
 		return bytes.HasPrefix(o.rest, kernel.AppendShort(nil, e.User))
-	case tableBrought:
+	case tableBrought, tableApplicant:
 		return len(o.rest) > 0 && string(o.rest[1:]) == string(e.User)
 	default:
 		return o.User == e.User || o.Ref.User == e.User
 	}
+}
+
+// asideUser returns whose reaction or receipt a row is, by the end of its key.
+func asideUser(rest []byte) wire.UserID {
+	in := bin.NewReader(rest)
+	in.Uint64()
+	switch in.Byte() {
+	case asideReaction:
+		in.Take(int(in.Byte()))
+	case asideReceipt:
+	default:
+		return ""
+	}
+	return wire.UserID(in.Rest())
 }
 
 // without returns a value with [Erased] for the user; nil: it does not name them.
@@ -80,6 +102,9 @@ func usersIn(o *RowOwner, value []byte) (one []*wire.UserID, lists [][]wire.User
 	switch o.table {
 	case tableMessage:
 		if m, err := decodeMessage(o.Conversation, 0, value); err == nil {
+			if m.More != nil {
+				one = append(one, &m.More.Editor)
+			}
 			return append(one, &m.From), append(lists, m.Mentions, m.Targets), func() []byte { return appendMessage(nil, m) }
 		}
 	case tableEntry, tableUserEntry:
@@ -97,6 +122,10 @@ func usersIn(o *RowOwner, value []byte) (one []*wire.UserID, lists [][]wire.User
 	case tableBanned:
 		if r, err := decodeBannedRow(value); err == nil {
 			return append(one, &r.By), nil, func() []byte { return r.encode(nil) }
+		}
+	case tableApplicant:
+		if a := new(Application); decodeRow(value, a) == nil {
+			return append(one, &a.By), nil, func() []byte { return encodeRow(a) }
 		}
 	case tableMembership:
 		if r, err := decodeMembershipRow(value); err == nil {

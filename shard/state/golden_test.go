@@ -17,15 +17,15 @@ import (
 )
 
 // form is one durable form: an example, how it is written, how it is read.
-type form struct {
+type sample struct {
 	name   string
 	value  any
 	encode func(any) []byte
 	decode func([]byte) (any, error)
 }
 
-func formOf[T any](name string, value T, encode func(T) []byte, decode func([]byte) (T, error)) form {
-	return form{
+func formOf[T any](name string, value T, encode func(T) []byte, decode func([]byte) (T, error)) sample {
+	return sample{
 		name, value,
 		func(v any) []byte { return encode(v.(T)) },
 		func(b []byte) (any, error) { return decode(b) },
@@ -33,7 +33,7 @@ func formOf[T any](name string, value T, encode func(T) []byte, decode func([]by
 }
 
 // forms has full examples of all durable forms of this half but commands.
-func forms() []form {
+func forms() []sample {
 	policy, _ := NewPolicy(PresetTemporary)
 	info := Info{
 		Policy: policy, Name: "Tea", Creator: "ann", Created: 1e12, Updated: 1e12 + 1, Expires: 1e12 + 2, Unique: true,
@@ -72,7 +72,7 @@ func forms() []form {
 		Timestamp: 1e12, Users: []kernel.UserResult{{User: "bob", Refusal: kernel.Exists}}, Login: 2, Count: 3, More: true,
 	}
 	writeResult := func(r kernel.Result) []byte { return kernel.EncodeResult(nil, r) }
-	return []form{
+	return []sample{
 		formOf("record", kernel.Record{Applied: 300, Term: 2, ConfigurationIndex: 1, Configuration: []byte("c"), Chain: 1 << 60, Stamp: 1e12},
 			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
 		formOf("head", head{flags: headMuted, seq: 300, offset: 310, timestamp: 1e12, count: 290, members: 3, floorOffset: 20, floorSeq: 10, floorCount: 9, gone: 1},

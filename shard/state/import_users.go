@@ -188,7 +188,7 @@ func (c *ImportUsers) unread(members roster, users []wire.UserID) (refused []ker
 // one gives a user a role, or takes something from him.
 func (c *ImportUsers) one(members roster, u wire.UserID) kernel.Refusal {
 	if c.As == ImportedBlocked {
-		if r := members.ban(u); r != kernel.Exists {
+		if r := members.ban(u, BanTerms{}); r != kernel.Exists {
 			return r
 		}
 		return kernel.None

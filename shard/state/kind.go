@@ -53,6 +53,30 @@ const (
 	kindSkipOffsets kernel.Kind = 54
 	kindRestore     kernel.Kind = 56
 	kindErase       kernel.Kind = 57
+
+	// Of format level 8: groups, what messages carry, chats and people.
+	kindSetPolicy    kernel.Kind = 70
+	kindApply        kernel.Kind = 71
+	kindDecide       kernel.Kind = 72
+	kindSetMember    kernel.Kind = 73
+	kindReact        kernel.Kind = 74
+	kindPin          kernel.Kind = 75
+	kindExtend       kernel.Kind = 76
+	kindAcknowledge  kernel.Kind = 77
+	kindHide         kernel.Kind = 78
+	kindClear        kernel.Kind = 79
+	kindNotify       kernel.Kind = 80
+	kindEnlist       kernel.Kind = 81
+	kindOpenPair     kernel.Kind = 82
+	kindRelate       kernel.Kind = 83
+	kindOpenChats    kernel.Kind = 84
+	kindSetChats     kernel.Kind = 85
+	kindChangeLabel  kernel.Kind = 86
+	kindReadRequests kernel.Kind = 87
+	kindSetProfile   kernel.Kind = 88
+	kindSetStatus    kernel.Kind = 89
+	kindMovePresence kernel.Kind = 90
+	kindSetFriend    kernel.Kind = 91
 )
 
 // newCommand returns an empty command to decode into, or nil for a kind that
@@ -173,6 +197,60 @@ func newOtherCommand(k kernel.Kind) kernel.Command {
 		return new(outlet.Move)
 	case outlet.KindDecide:
 		return new(outlet.Decide)
+	default:
+		return newChatCommand(k)
+	}
+}
+
+// newChatCommand is newCommand for the kinds of format level 8.
+//
+//nolint:gocyclo // a flat table
+func newChatCommand(k kernel.Kind) kernel.Command {
+	switch k {
+	case kindSetPolicy:
+		return new(SetPolicy)
+	case kindApply:
+		return new(Apply)
+	case kindDecide:
+		return new(Decide)
+	case kindSetMember:
+		return new(SetMember)
+	case kindReact:
+		return new(React)
+	case kindPin:
+		return new(Pin)
+	case kindExtend:
+		return new(Extend)
+	case kindAcknowledge:
+		return new(Acknowledge)
+	case kindHide:
+		return new(Hide)
+	case kindClear:
+		return new(Clear)
+	case kindNotify:
+		return new(Notify)
+	case kindEnlist:
+		return new(Enlist)
+	case kindOpenPair:
+		return new(OpenPair)
+	case kindRelate:
+		return new(Relate)
+	case kindOpenChats:
+		return new(OpenChats)
+	case kindSetChats:
+		return new(SetChats)
+	case kindChangeLabel:
+		return new(ChangeLabel)
+	case kindReadRequests:
+		return new(ReadRequests)
+	case kindSetProfile:
+		return new(SetProfile)
+	case kindSetStatus:
+		return new(SetStatus)
+	case kindMovePresence:
+		return new(MovePresence)
+	case kindSetFriend:
+		return new(SetFriend)
 	default:
 		return nil
 	}

@@ -29,18 +29,33 @@ const (
 	EntryUnmuted                        // Users, or all, may speak again
 	EntryBanned                         // Users are kept out; those who were members are removed by the next entry
 	EntryUnbanned                       // Users may come again
+	EntryPolicy                         // the policy is another: read it
+	EntryMemberChanged                  // Users[0] has another nickname, title or properties: read them
+	EntryReacted                        // Actor has reacted to Message, see [Entry.Reaction]; Expired: taken it back
+	EntryExtended                       // extensions of Message are others, see [DecodeExtensions]; Expired: all were removed first
+	EntryPinned                         // Message is pinned; Expired: not any more
+	EntryHidden                         // for Users[0] alone: they have deleted messages for themselves, see [Entry.Hidden]
+	EntryCleared                        // for Users[0] alone: and all up to Seq
 	EntryJoined          EntryKind = 64 // user log: the user is a member of Conversation since ConversationOffset, and Until there
 	EntryLeft            EntryKind = 65 // user log: the user is no member of Conversation since then; Expired: it is gone
 	EntryTagTaken        EntryKind = 66 // user log: Tag belongs to Device with Login
 	EntryKicked          EntryKind = 67 // user log: sessions from before Until are closed
 	EntryBlocked         EntryKind = 68 // user log: the user blocked Conversation
 	EntryUnblocked       EntryKind = 69 // user log: and does not any more
-	EntrySettingsChanged EntryKind = 70 // user log: settings for Conversation changed
+	EntrySettingsChanged EntryKind = 70 // user log: Tag says what of their own they have changed
 	EntryRoomEntered     EntryKind = 71 // user log: the user is in Conversation, a chat room, and in no other
 	EntryRoomLeft        EntryKind = 72 // user log: the user is not in Conversation any more; Expired: his session was lost, and its time to come back is over
 	EntryShutOut         EntryKind = 73 // user log: Conversation, where the user was no member, keeps him out since Until
 	EntryLetIn           EntryKind = 74 // user log: and does not any more
+	EntryApplied         EntryKind = 75 // user log: requests to join Conversation are others; Actor has asked, with Reason, at Until
+	EntryDecided         EntryKind = 76 // user log: their request to join Conversation was accepted or, with Expired, refused, with Reason, at Until
+	EntryContact         EntryKind = 77 // user log: Users[0] has the [Relation] Login to the user now, or the user keeps something else about them
+	EntryProfile         EntryKind = 78 // user log: the profile is another
+	EntryPulse           EntryKind = 79 // of a [Pulse]
 )
+
+// IsPrivate tells whether entries of the kind are only for the user that they name.
+func (k EntryKind) IsPrivate() bool { return k == EntryHidden || k == EntryCleared }
 
 // IsNotice tells whether entries of the kind say who comes, goes and is kept out:
 // without [Policy.Notices] they are only for those users and for who did it.
@@ -174,6 +189,7 @@ type LogKey struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
 	User         wire.UserID
+	Pulse        Pulse `json:",omitempty"` // not the user log, but this one of the user
 }
 
 func (k LogKey) scope() kernel.Scope {
@@ -212,6 +228,7 @@ type Applied struct {
 	Appended []Appended
 	Changed  []LogKey // conversations of which more than messages and cursors is another now; a key may come twice
 	Cursors  []CursorMoved
+	Tallies  []Tally
 
 	Documents []document.Key // that are others now, or gone; one may come twice
 

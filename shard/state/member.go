@@ -31,6 +31,8 @@ type Member struct {
 	Muted        bool
 	MutedUntil   int64 // with Muted: milliseconds since 1970; 0: for ever
 	Quiet        bool  // he wants no push notifications of this conversation
+
+	More *MemberMore `json:",omitempty"`
 }
 
 // mutedAt tells whether the member may not speak at that time.
@@ -57,7 +59,7 @@ type member struct {
 }
 
 const (
-	memberVersion = 2
+	memberVersion = 3
 
 	memberMuted    = 1
 	memberQuiet    = 2
@@ -69,21 +71,28 @@ const (
 //	| version, 1 | role, 1 | flags, 1 | nickname | joined | joined offset | joined seq | muted until |
 //
 // The first version, which a member has who is not quiet, knows only the flag
-// of a mute.
+// of a mute. The third has a [MemberMore] at its end.
 func appendMember(b []byte, m *Member) []byte {
 	version, flags := byte(1), byte(0)
 	if m.Muted {
 		flags |= memberMuted
 	}
 	if m.Quiet {
-		version, flags = memberVersion, flags|memberQuiet
+		version, flags = 2, flags|memberQuiet
+	}
+	if m.More != nil {
+		version = memberVersion
 	}
 	b = append(b, version, byte(m.Role), flags)
 	b = bin.AppendString(b, m.Nickname)
 	b = bin.AppendUvarint(b, uint64(m.Joined))
 	b = bin.AppendUvarint(b, uint64(m.JoinedOffset))
 	b = bin.AppendUvarint(b, uint64(m.JoinedSeq))
-	return bin.AppendUvarint(b, uint64(m.MutedUntil))
+	b = bin.AppendUvarint(b, uint64(m.MutedUntil))
+	if m.More == nil {
+		return b
+	}
+	return appendForm(b, m.More)
 }
 
 func decodeMember(user wire.UserID, b []byte) (Member, error) {
@@ -96,6 +105,10 @@ func decodeMember(user wire.UserID, b []byte) (Member, error) {
 	m := Member{
 		User: user, Role: role, Muted: flags&memberMuted != 0, Quiet: flags&memberQuiet != 0, Nickname: in.String(), Joined: int64(in.Uvarint()),
 		JoinedOffset: wire.Offset(in.Uvarint()), JoinedSeq: wire.Seq(in.Uvarint()), MutedUntil: int64(in.Uvarint()),
+	}
+	if version == memberVersion {
+		m.More = new(MemberMore)
+		readForm(in, m.More)
 	}
 	if m.Role == RoleNone || m.Role > RoleOwner {
 		in.Fail(fmt.Errorf("%w: role %d", bin.ErrRange, m.Role))

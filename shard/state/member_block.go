@@ -12,6 +12,22 @@ type BlockMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
 	Unblock      bool
+	Terms        BanTerms // with some, a ban that is there is replaced
+}
+
+// BanTerms say for how long users are kept out, and why.
+type BanTerms struct {
+	Millis int64 // 0: until it is lifted
+	Reason string
+}
+
+func (b *BanTerms) fields(f *form) { f.of(&b.Millis, &b.Reason) }
+
+func (b *BanTerms) until(stamp int64) int64 {
+	if b.Millis <= 0 {
+		return 0
+	}
+	return stamp + min(b.Millis, maxMuteMillis)
 }
 
 func (*BlockMembers) Kind() kernel.Kind { return kindBlockMembers }
@@ -19,24 +35,31 @@ func (*BlockMembers) Kind() kernel.Kind { return kindBlockMembers }
 func (c *BlockMembers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 func (c *BlockMembers) Append(b []byte) []byte {
-	return bin.AppendBool(kernel.AppendIDs(bin.AppendString(b, c.Conversation), c.Users), c.Unblock)
+	b = bin.AppendBool(kernel.AppendIDs(bin.AppendString(b, c.Conversation), c.Users), c.Unblock)
+	if c.Terms == (BanTerms{}) {
+		return b // as before bans could end
+	}
+	return appendForm(b, &c.Terms)
 }
 
 func (c *BlockMembers) Decode(in *bin.Reader) {
 	c.Conversation = kernel.ReadID[wire.ConversationID](in)
 	c.Users = kernel.ReadIDs[wire.UserID](in, kernel.MaxListed)
 	c.Unblock = in.Bool()
+	if in.Len() > 0 {
+		readForm(in, &c.Terms)
+	}
 }
 
 // maxBans and maxRoomBans are how many users a conversation keeps out; it is the
-// latter where anybody may come: chat rooms and system conversations.
+// latter where anybody may come: chat rooms and system conversations; and with a charter.
 const (
 	maxBans     = 500
 	maxRoomBans = 10_000
 )
 
 func (p *Policy) maxBans() uint32 {
-	if p.Preset == PresetRoom || p.Preset == PresetSystem {
+	if p.Preset == PresetRoom || p.Preset == PresetSystem || p.Charter != nil {
 		return maxRoomBans
 	}
 	return maxBans
@@ -48,14 +71,11 @@ func (c *BlockMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := checkUsers(conv, t.Stamp, users); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.allow(t, h.Actor, conv.info.Policy.Block); r != kernel.None {
-		return kernel.Refuse(r, "may not block users")
-	}
-	if outboxFull(t, conv, users) {
-		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	if r := c.allowed(t, conv, users); r.Refusal != kernel.None {
+		return r
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.info.Updated}
-	change := roster{conv, t}.ban
+	change := func(u wire.UserID) kernel.Refusal { return roster{conv, t}.ban(u, c.Terms) }
 	if c.Unblock {
 		change = roster{conv, t}.unban
 	}
@@ -79,7 +99,7 @@ func (c *BlockMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 		roster{conv, t}.tellBans(done, result.Offset, false)
 		return result
 	}
-	result.Offset = conv.append(t, &Entry{Kind: EntryBanned, Users: done})
+	result.Offset = conv.append(t, &Entry{Kind: EntryBanned, Users: done, Until: c.Terms.until(t.Stamp)})
 	roster{conv, t}.tellBans(done, result.Offset, true)
 	if offset := (roster{conv, t}).expel(done); offset != 0 {
 		result.Offset = offset
@@ -87,11 +107,25 @@ func (c *BlockMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
+func (c *BlockMembers) allowed(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
+	switch r := conv.may(t, t.Header.Actor, MayBan); {
+	case r != kernel.None:
+		return kernel.Refuse(r, "may not block users")
+	case len(c.Terms.Reason) > maxReasonBytes:
+		return kernel.Refuse(kernel.Limit, "the reason is too long")
+	case outboxFull(t, conv, users):
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	default:
+		return refusePair(conv)
+	}
+}
+
 // ban writes the row of a user who is kept out, or refuses.
-func (c roster) ban(user wire.UserID) kernel.Refusal {
+func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 	r := c.overrules(c.t, c.t.Header.Actor, user)
+	old, was := c.banOf(c.t, user)
 	switch {
-	case c.banned(c.t, user):
+	case was && old.Until == 0 && terms == (BanTerms{}):
 		return kernel.Exists
 	case user == c.t.Header.Actor:
 		return kernel.Forbidden // he can leave
@@ -99,17 +133,34 @@ func (c roster) ban(user wire.UserID) kernel.Refusal {
 		return kernel.NeedOwner
 	case r != kernel.None && r != kernel.NotMember: // who is no member has no role
 		return r
-	case c.head.bans >= c.info.Policy.maxBans():
+	case !was && c.head.bans >= c.info.Policy.maxBans():
 		return kernel.BlockListFull
 	}
-	c.head.bans++
+	if !was {
+		c.head.bans++
+	}
 	c.touch(c.t)
-	c.t.Put(c.scope.Name(nil, tableBanned, string(user)), bannedRow{Since: c.t.Stamp, By: c.t.Header.Actor}.encode(nil))
+	key, row := c.scope.Name(nil, tableBanned, string(user)), bannedRow{c.t.Stamp, c.t.Header.Actor, terms.until(c.t.Stamp), terms.Reason}
+	c.t.Put(key, row.encode(nil))
+	if row.Until != 0 {
+		c.t.SetTimer(row.Until, timerBanned, key)
+	}
+	applicants(c).decide(user, false, terms.Reason)
 	return kernel.None
 }
 
+// sweepBanned removes the row of a ban that has ended; a timer named it.
+func sweepBanned(t *txn, key []byte) {
+	s, user, err := kernel.SplitKey(key)
+	if c := t.conversation(s); err == nil && c != nil {
+		if row, _ := c.banOf(t, wire.UserID(user)); row.over(t.Stamp) {
+			roster{c, t}.unban(wire.UserID(user))
+		}
+	}
+}
+
 func (c roster) unban(user wire.UserID) kernel.Refusal {
-	if !c.banned(c.t, user) {
+	if _, there := c.banOf(c.t, user); !there {
 		return kernel.NotFound
 	}
 	c.head.bans--
@@ -174,5 +225,22 @@ func takeBan(t *txn, o *kernel.OutboxRow) bool {
 
 // banned tells whether the conversation keeps the user out.
 func (c *conversation) banned(r kernel.Reader, user wire.UserID) bool {
-	return c.head.bans > 0 && r.Get(c.scope.Name(nil, tableBanned, string(user))) != nil
+	row, there := c.banOf(r, user)
+	return there && !row.over(r.Now())
+}
+
+// banOf reads a user's ban, also one that is over and not swept yet.
+func (c *conversation) banOf(r kernel.Reader, user wire.UserID) (bannedRow, bool) {
+	if c.head.bans == 0 {
+		return bannedRow{}, false
+	}
+	b := r.Get(c.scope.Name(nil, tableBanned, string(user)))
+	if b == nil {
+		return bannedRow{}, false
+	}
+	row, err := decodeBannedRow(b)
+	if err != nil {
+		r.Fail(err)
+	}
+	return row, true
 }

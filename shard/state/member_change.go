@@ -36,15 +36,12 @@ func (c *AddMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := checkMembers(conv, t.Stamp, users); r.Refusal != kernel.None {
 		return r
 	}
-	who, otherwise := conv.info.Policy.Invite, "may not add to the conversation"
-	if joins := len(users) == 1 && users[0] == h.Actor; joins {
-		who, otherwise = conv.info.Policy.Join, "it is by invitation only: who is in it, or the app, has to add you"
-		if m := t.member(conv.scope, h.Actor); m.User != "" {
-			return kernel.Result{Conversation: c.Conversation, Existed: true, Offset: m.JoinedOffset, Timestamp: m.Joined}
-		}
+	joins := len(users) == 1 && users[0] == h.Actor
+	if m := t.member(conv.scope, users[0]); joins && m.User != "" {
+		return kernel.Result{Conversation: c.Conversation, Existed: true, Offset: m.JoinedOffset, Timestamp: m.Joined}
 	}
-	if r := conv.allow(t, h.Actor, who); r != kernel.None {
-		return kernel.Refuse(r, otherwise)
+	if r := mayAdd(t, conv, joins); r.Refusal != kernel.None {
+		return r
 	}
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
@@ -69,6 +66,28 @@ func (c *AddMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 		offerMembers(t, conv)
 	}
 	return result
+}
+
+// mayAdd refuses an actor who may not join, or add others.
+func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
+	r, otherwise := c.may(t, t.Header.Actor, MayInvite), "may not add to the conversation"
+	if joins {
+		r, otherwise = c.allow(t, t.Header.Actor, c.info.Policy.Join), "it is by invitation only: who is in it, or the app, has to add you"
+		if c.info.Policy.Has(FeatureApproval) {
+			otherwise = "it wants approval: ask to join"
+		}
+	}
+	if r != kernel.None {
+		return kernel.Refuse(r, otherwise)
+	}
+	return refusePair(c)
+}
+
+func refusePair(c *conversation) kernel.Result {
+	if IsPair(c.id()) {
+		return kernel.Refuse(kernel.Forbidden, "nobody joins or leaves a pair: delete the chat, or block the user")
+	}
+	return kernel.Result{}
 }
 
 // checkMembers refuses a command about members that can never succeed.
@@ -130,9 +149,17 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	for _, u := range users {
 		m := c.t.member(c.scope, u)
 		m.Member = Member{User: u, Role: role(u), Joined: c.info.Updated, JoinedOffset: offset, JoinedSeq: c.head.seq}
+		if IsPair(c.id()) { // it is in the list from the first message on
+			m.More = &MemberMore{Dismissed: true}
+		}
 		c.t.writeMember(c.scope, m)
+		if m.isOfficer() {
+			c.enrol(m)
+		}
+		applicants(c).decide(u, true, "")
 		outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
 	}
+	listing(c).added(users)
 	return offset
 }
 
@@ -165,9 +192,12 @@ func (c *RemoveMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	leaves := len(users) == 1 && users[0] == h.Actor
 	if !leaves {
-		if r := conv.allow(t, h.Actor, conv.info.Policy.Remove); r != kernel.None {
+		if r := conv.may(t, h.Actor, MayRemove); r != kernel.None {
 			return kernel.Refuse(r, "may not remove from the conversation")
 		}
+	}
+	if r := refusePair(conv); r.Refusal != kernel.None {
+		return r
 	}
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
@@ -226,6 +256,12 @@ func (c roster) forgetMember(user wire.UserID) {
 		c.head.unmuted()
 	}
 	c.head.demoted(m)
+	if m.more().Hidden > 0 {
+		deleteAll(c.t, hiddenPrefix(c.scope, user))
+	}
+	if m.isOfficer() && c.info.Policy.Charter != nil {
+		c.t.Delete(c.scope.Name(nil, tableOfficer, string(user)))
+	}
 	m.Member = Member{}
 	c.head.members--
 	c.t.Delete(c.scope.Name(nil, tableMember, string(user)))
@@ -286,13 +322,24 @@ func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal
 	case actor == "", !c.info.Policy.Ranked:
 		return kernel.None
 	}
-	if role := c.role(t, actor); role <= target && role != RoleOwner {
+	if actor == user && c.info.Policy.Charter != nil || c.role(t, actor) != RoleOwner && weight(t, c, actor) <= weight(t, c, user) {
 		return kernel.Forbidden
 	}
 	return kernel.None
 }
 
+// weight orders members: by their ranks, and of one rank those with a title first.
+func weight(t *txn, c *conversation, user wire.UserID) Role {
+	w := 2 * c.role(t, user)
+	if p := &c.info.Policy; p.Members && p.role(t.member(c.scope, user).more().Title) != nil {
+		w++
+	}
+	return w
+}
+
 // mustStay tells whether the user is the owner that the conversation must keep.
 func (c *conversation) mustStay(t *txn, user wire.UserID) bool {
-	return c.info.Policy.OwnerStays && c.head.flags&headRoles != 0 && c.info.Policy.Members && c.role(t, user) == RoleOwner
+	p := &c.info.Policy
+	stays := p.OwnerStays && c.head.flags&headRoles != 0 || !p.Has(FeatureOwnerLeaves) && t.Header.Actor != ""
+	return stays && p.Members && c.role(t, user) == RoleOwner
 }

@@ -49,7 +49,7 @@ func (c *Mute) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := checkUsers(conv, t.Stamp, users); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.allow(t, h.Actor, conv.info.Policy.Manage); r != kernel.None {
+	if r := conv.may(t, h.Actor, MayMute); r != kernel.None {
 		return kernel.Refuse(r, "may not mute members")
 	}
 	if c.Millis < 0 || c.Millis > maxMuteMillis {

@@ -47,8 +47,7 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 		case m.User == "":
 			result.Users = append(result.Users, kernel.UserResult{User: u, Refusal: kernel.NotMember})
 		case m.Quiet == c.Off:
-			m.Quiet = !c.Off
-			t.writeMember(conv.scope, m)
+			roster{conv, t}.notify(m, !c.Off, false)
 			result.Count++
 		}
 	}

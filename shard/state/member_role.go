@@ -39,7 +39,7 @@ func (c *SetRole) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Role == RoleNone || c.Role > RoleOwner {
 		return kernel.Refuse(kernel.Invalid, "no such role")
 	}
-	if r := conv.allow(t, h.Actor, conv.info.Policy.givesRoles()); r != kernel.None {
+	if r := conv.may(t, h.Actor, MayAppoint); r != kernel.None {
 		return kernel.Refuse(r, "may not set roles")
 	}
 	m := t.member(conv.scope, c.User)
@@ -53,7 +53,11 @@ func (c *SetRole) apply(t *txn, h *kernel.Header) kernel.Result {
 	members := roster{conv, t}
 	result.Offset = members.setRole(m, c.Role)
 	if c.Role == RoleOwner && h.Actor != "" {
-		result.Offset = members.setRole(t.member(conv.scope, h.Actor), RoleManager)
+		former := RoleManager
+		if !conv.info.Policy.Has(FeatureManagers) {
+			former = RoleMember
+		}
+		result.Offset = members.setRole(t.member(conv.scope, h.Actor), former)
 	}
 	return result
 }
@@ -66,6 +70,10 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 		return kernel.Refuse(kernel.NotMember, "the user is not a member")
 	case c.User == actor:
 		return kernel.Refuse(kernel.Forbidden, "nobody sets his own role")
+	case c.Role == RoleManager && !conv.info.Policy.Has(FeatureManagers):
+		return kernel.Refuse(kernel.Forbidden, "this conversation has no managers")
+	case conv.info.Policy.Charter != nil && c.outranks(t, conv):
+		return kernel.Refuse(kernel.Forbidden, "nobody gives a rank above their own, or changes one that is not below it")
 	case stays && actor != "" && (c.Role == RoleOwner || conv.overrules(t, actor, c.User) != kernel.None):
 		return kernel.Refuse(kernel.Forbidden, "a role is given by a higher one, and the owner stays the owner")
 	case stays && c.Role == RoleManager && m.Role != c.Role && conv.head.managers >= maxManagers:
@@ -73,6 +81,11 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 	default:
 		return kernel.Result{}
 	}
+}
+
+func (c *SetRole) outranks(t *txn, conv *conversation) bool {
+	actor := t.Header.Actor
+	return actor != "" && (c.Role > conv.role(t, actor) || conv.overrules(t, actor, c.User) != kernel.None)
 }
 
 // givesRoles is who may set roles at all: those who manage, where the owner
@@ -95,6 +108,7 @@ func (c roster) setRole(m *member, role Role) wire.Offset {
 	}
 	c.head.flags |= headRoles
 	c.t.writeMember(c.scope, m)
+	c.enrol(m)
 	return c.append(c.t, &Entry{Kind: EntryRoleChanged, Users: []wire.UserID{m.User}, Role: role})
 }
 

@@ -38,6 +38,8 @@ type Message struct {
 	// Push is what the devices of those show who are away, as the sender wants it. Empty:
 	// what the app says.
 	Push []byte `json:",omitempty"`
+
+	More *MessageMore `json:",omitempty"`
 }
 
 // Sent is when the message was sent, which people are shown; its order is its Timestamp.
@@ -53,7 +55,7 @@ func (m *Message) visibleTo(user wire.UserID) bool {
 }
 
 const (
-	messageVersion = 3
+	messageVersion = 4
 
 	messageBrought = 2
 	messagePush    = 3
@@ -84,7 +86,9 @@ const (
 //	| mentions | targets | edited | id |
 //
 // The second version, of what was brought in, says last how long before its timestamp it
-// was sent. The third one, of what was sent here, has push data there.
+// was sent. The third one, of what was sent here, has push data there. The fourth has
+//
+//	| when it was sent elsewhere, or 0 | push data | [MessageMore] |
 func appendMessage(b []byte, m *Message) []byte {
 	var flags byte
 	if m.MentionAll {
@@ -133,6 +137,8 @@ func appendMessage(b []byte, m *Message) []byte {
 		b = bin.AppendUvarint(b, uint64(m.Timestamp-m.Brought))
 	case messagePush:
 		b = bin.AppendString(b, m.Push)
+	case messageVersion:
+		b = appendForm(bin.AppendString(bin.AppendVarint(b, m.Brought), m.Push), m.More)
 	}
 	return b
 }
@@ -140,6 +146,8 @@ func appendMessage(b []byte, m *Message) []byte {
 // version is that of the durable form that has room for what the message has.
 func (m *Message) version() byte {
 	switch {
+	case m.More != nil:
+		return messageVersion
 	case m.Brought != 0:
 		return messageBrought
 	case len(m.Push) > 0:
@@ -182,6 +190,9 @@ func decodeMessage(conversation wire.ConversationID, seq wire.Seq, b []byte) (*M
 		m.Brought = m.Timestamp - int64(earlier)
 	case messagePush:
 		m.Push = bytes.Clone(in.Bytes())
+	case messageVersion:
+		m.Brought, m.Push, m.More = in.Varint(), readBytes(in), new(MessageMore)
+		readForm(in, m.More)
 	}
 	if err := in.Close(); err != nil {
 		return nil, fmt.Errorf("decode message %d: %w", seq, err)

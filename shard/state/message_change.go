@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EditMessage replaces a message's content. Only its sender and the app may;
-// the mentions are replaced with it.
+// EditMessage replaces a message's content, and its mentions. Its sender may, the app,
+// and whoever the policy lets edit others' messages.
 type EditMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -17,7 +17,17 @@ type EditMessage struct {
 	Mentions     []wire.UserID
 	MentionAll   bool
 	From         wire.UserID // of the app: who it says is the sender; empty: it does not say
+
+	More EditMore
 }
+
+// EditMore is what only some edits have.
+type EditMore struct {
+	If     *int64  // the [Message.Edited] that is replaced: another is a Conflict
+	Custom *string // nil: it stays
+}
+
+func (m *EditMore) fields(f *form) { f.of(&m.If, &m.Custom) }
 
 func (*EditMessage) Kind() kernel.Kind { return kindEditMessage }
 
@@ -30,6 +40,9 @@ func (c *EditMessage) Append(b []byte) []byte {
 	b = bin.AppendString(b, c.ContentType)
 	b = kernel.AppendIDs(b, c.Mentions)
 	b = bin.AppendBool(b, c.MentionAll)
+	if c.More != (EditMore{}) {
+		return appendForm(bin.AppendString(b, c.From), &c.More)
+	}
 	return appendFrom(b, c.From)
 }
 
@@ -41,6 +54,9 @@ func (c *EditMessage) Decode(in *bin.Reader) {
 	c.Mentions = kernel.ReadIDs[wire.UserID](in, kernel.MaxListed)
 	c.MentionAll = in.Bool()
 	c.From = readFrom(in)
+	if in.Len() > 0 {
+		readForm(in, &c.More)
+	}
 }
 
 // appendFrom appends the sender that the app names, if it does: else the command
@@ -64,19 +80,17 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	switch {
 	case r != kernel.None:
 		return kernel.Refuse(r, "")
-	case h.Actor != "" && h.Actor != m.From:
+	case h.Actor != m.From && conv.may(t, h.Actor, MayEdit) != kernel.None:
 		return kernel.Refuse(kernel.Forbidden, "only the sender may edit a message")
 	case h.Actor == "" && c.From != "" && c.From != m.From:
 		return kernel.Refuse(kernel.Forbidden, "the message has another sender")
 	case m.Recalled:
 		return kernel.Refuse(kernel.Gone, "the message was recalled")
 	}
-	if r := conv.speechOf(t, h.Actor); r != kernel.None {
-		return kernel.Refuse(r, "may not speak here")
-	}
-	if r := checkContent(c.Body, c.ContentType, c.Mentions); r.Refusal != kernel.None {
+	if r := c.check(t, conv, m); r.Refusal != kernel.None {
 		return r
 	}
+	c.More.apply(m, h.Actor)
 	if m.Counted {
 		unmention(t, conv.scope, m)
 	}
@@ -85,6 +99,37 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		mention(t, conv.scope, m)
 	}
 	return conv.change(t, EntryEdited, m)
+}
+
+// check refuses what the actor may not make of the message.
+func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Result {
+	actor := t.Header.Actor
+	if r := conv.speechOf(t, actor); r != kernel.None {
+		return kernel.Refuse(r, "may not speak here")
+	}
+	switch r, silent := estranged(t, conv.scope, actor, 0); {
+	case r != kernel.None && (!silent || !m.Is(TraitDropped)):
+		return refuseEstranged(r)
+	case c.More.If != nil && *c.More.If != m.Edited:
+		return kernel.Refuse(kernel.Conflict, "the message was edited meanwhile: read it again")
+	case c.More.Custom != nil && len(*c.More.Custom) > maxCustomBytes:
+		return kernel.Refuse(kernel.Limit, "the custom data are too large")
+	case c.MentionAll && conv.info.Policy.Charter != nil && conv.may(t, actor, MayMentionAll) != kernel.None:
+		return kernel.Refuse(kernel.Forbidden, "may not mention all")
+	}
+	return checkContent(c.Body, c.ContentType, c.Mentions)
+}
+
+func (e *EditMore) apply(m *Message, actor wire.UserID) {
+	if actor == m.From {
+		actor = ""
+	}
+	if e.Custom != nil {
+		m.changeMore().Custom = []byte(*e.Custom)
+	}
+	if actor != "" || m.More != nil {
+		m.changeMore().Editor = actor
+	}
 }
 
 // RecallMessage takes a message back: its place stays, its content goes. Its
@@ -114,10 +159,8 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r != kernel.None {
 		return kernel.Refuse(r, "")
 	}
-	if h.Actor != "" && h.Actor != m.From {
-		if r := conv.allow(t, h.Actor, conv.info.Policy.Recall); r != kernel.None {
-			return kernel.Refuse(kernel.Forbidden, "only the sender and managers may recall a message")
-		}
+	if r := mayRecall(t, conv, m); r.Refusal != kernel.None {
+		return r
 	}
 	if h.Actor == "" && c.From != "" && c.From != m.From {
 		return kernel.Refuse(kernel.Forbidden, "the message has another sender")
@@ -129,10 +172,25 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		unmention(t, conv.scope, m)
 	}
 	m.Recalled, m.Body, m.Push, m.Mentions, m.MentionAll = true, nil, nil, nil, false
+	strip(t, conv.scope, m)
 	if m.Counted && conv.info.Policy.Lowered {
 		lower(t, conv.scope, m)
 	}
 	return conv.change(t, EntryRecalled, m)
+}
+
+func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
+	actor, window := t.Header.Actor, conv.info.Policy.Chartered().RecallMillis
+	switch {
+	case conv.may(t, actor, MayRecall) == kernel.None:
+		return kernel.Result{}
+	case actor != m.From:
+		return kernel.Refuse(kernel.Forbidden, "only the sender and managers may recall a message")
+	case window != 0 && t.Stamp > m.Timestamp+window && !m.Recalled:
+		return kernel.Refuse(kernel.Forbidden, "it is too late to recall the message")
+	default:
+		return kernel.Result{}
+	}
 }
 
 // changeable finds a message that the actor can see, or refuses.
@@ -146,6 +204,9 @@ func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.M
 	}
 	m := findMessage(t, conv.scope, message)
 	if m == nil || m.Seq <= conv.head.floorSeq || !m.visibleTo(h.Actor) {
+		return nil, nil, kernel.NotFound
+	}
+	if h.Actor != "" && conv.info.Policy.Members && !t.member(conv.scope, h.Actor).keeps(t, conv, m.Seq) {
 		return nil, nil, kernel.NotFound
 	}
 	return conv, m, kernel.None

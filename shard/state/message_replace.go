@@ -49,5 +49,6 @@ func (c *ReplaceMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	m.Body, m.ContentType, m.Push = bytes.Clone(c.Body), c.ContentType, nil
 	conv.writeMessage(t, m)
+	listing{conv, t}.stir()
 	return kernel.Result{MessageID: m.ID, Seq: m.Seq, Timestamp: m.Timestamp}
 }

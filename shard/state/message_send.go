@@ -25,6 +25,19 @@ type SendMessage struct {
 	ID wire.MessageID
 
 	Push []byte // as [Message] has it
+
+	More *SendMore
+}
+
+// SendMore is what only some sends have.
+type SendMore struct {
+	Carried
+	Rules PairRules
+}
+
+func (m *SendMore) fields(f *form) {
+	f.of(&m.Carried)
+	below(f, &m.Rules, pairRulesEnd)
 }
 
 func (*SendMessage) Kind() kernel.Kind { return kindSendMessage }
@@ -42,14 +55,18 @@ func (c *SendMessage) Append(b []byte) []byte {
 	b = kernel.AppendIDs(b, c.Mentions)
 	b = bin.AppendBool(b, c.MentionAll)
 	b = kernel.AppendIDs(b, c.Targets)
-	if c.Receipt || c.ID != "" || len(c.Push) > 0 {
+	pushes := len(c.Push) > 0 || c.More != nil
+	if c.Receipt || c.ID != "" || pushes {
 		b = bin.AppendBool(b, c.Receipt) // else as before there were receipts
 	}
-	if c.ID != "" || len(c.Push) > 0 {
+	if c.ID != "" || pushes {
 		b = bin.AppendString(b, c.ID) // else as before the app could choose it
 	}
-	if len(c.Push) > 0 {
+	if pushes {
 		b = bin.AppendString(b, c.Push) // else as before there were push data
+	}
+	if c.More != nil {
+		b = appendForm(b, c.More)
 	}
 	return b
 }
@@ -71,12 +88,18 @@ func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 	c.Mentions = kernel.ReadIDs[wire.UserID](in, kernel.MaxListed)
 	c.MentionAll = in.Bool()
 	c.Targets = kernel.ReadIDs[wire.UserID](in, kernel.MaxListed)
-	c.Receipt, c.ID, c.Push = in.Len() > 0 && in.Bool(), "", nil
+	c.Receipt, c.ID, c.Push, c.More = in.Len() > 0 && in.Bool(), "", nil, nil
 	if in.Len() > 0 {
 		c.ID = kernel.ReadID[wire.MessageID](in)
 	}
 	if in.Len() > 0 {
 		c.Push = in.Bytes()
+	}
+	if in.Len() > 0 {
+		rest := *in // else every send's reader would lie on the heap
+		c.More = new(SendMore)
+		readForm(&rest, c.More)
+		*in = rest
 	}
 }
 
@@ -109,10 +132,17 @@ func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
+	more, r := c.carried(t, conv, from)
+	if r.Refusal != kernel.None {
+		return r
+	}
+	if more != nil && more.Traits&TraitDropped != 0 {
+		targets = []wire.UserID{from}
+	}
 	m := t.newMessage()
 	m.From, m.Body, m.ContentType, m.Targets = from, c.Body, c.ContentType, targets
 	m.Mentions, m.MentionAll, m.Receipt = distinct(c.Mentions), c.MentionAll, c.Receipt
-	m.ID, m.Imported, m.Push = c.ID, c.ID != "", c.Push
+	m.ID, m.Imported, m.Push, m.More = c.ID, c.ID != "", c.Push, more
 	conv.send(t, m)
 	result.MessageID, result.Seq, result.Offset, result.Timestamp = m.ID, m.Seq, m.Offset, m.Timestamp
 	return result
@@ -215,7 +245,10 @@ func (c *conversation) send(t *txn, m *Message) {
 	} else {
 		m.ID = wire.NewMessageID(c.id(), m.Timestamp, m.Seq)
 	}
-	if m.Counted = policy.Unread; m.Counted {
+	if m.Is(TraitTallied) {
+		m.More.Audience = audience(c, m)
+	}
+	if m.Counted = policy.Unread && !m.Is(TraitUncounted); m.Counted {
 		c.count(t, m)
 	}
 	c.keep(t, m, before)
@@ -227,6 +260,7 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	m.Count = h.count
 	c.touch(t)
 	c.writeMessage(t, m)
+	listing{c, t}.stir()
 	if m.Counted {
 		mention(t, c.scope, m)
 	}

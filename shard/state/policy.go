@@ -54,6 +54,8 @@ type Policy struct {
 	OwnerStays bool // once roles were given, the owner neither leaves nor is removed, and nobody else becomes it
 
 	Limits
+
+	Charter *Charter `json:",omitempty"` // nil: see [Policy.Chartered]
 }
 
 // Limits are a policy's numbers.

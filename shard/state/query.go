@@ -107,6 +107,8 @@ type Access struct {
 	LastSeq  wire.Seq
 	Floor    wire.Offset // the log up to here was trimmed
 	Policy   Policy
+
+	hides bool // the reader has deleted single messages for themselves
 }
 
 // CanRead tells whether a user may read a conversation's log, and from where.
@@ -145,6 +147,8 @@ func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.Us
 type reading struct {
 	*conversation
 	v *kernel.View
+
+	hidden map[wire.Seq]bool // what the reader has deleted for themselves
 }
 
 // access opens a conversation for a reader, or says why he may not read it.
@@ -156,6 +160,10 @@ func access(v *kernel.View, s kernel.Scope, user wire.UserID) (reading, Access, 
 	a, r := c.access(user)
 	if r != kernel.None {
 		return reading{}, Access{}, &kernel.RefusedError{Refusal: r}
+	}
+	if a.hides {
+		m, _ := loadMember(v, s, user)
+		c.hidden = loadHidden(v, s, &m, a.AfterSeq)
 	}
 	return c, a, nil
 }
@@ -174,9 +182,10 @@ func (c reading) access(user wire.UserID) (Access, kernel.Refusal) {
 	if !ok {
 		return Access{}, orBanned(c.conversation, c.v, user, kernel.NotMember)
 	}
-	a.Role = m.Role
+	more := m.more()
+	a.Role, a.First, a.AfterSeq, a.hides = m.Role, max(1, more.ClearedOffset), m.after(&a.Policy), more.Hidden > 0
 	if !a.Policy.Past {
-		a.First, a.AfterSeq = m.JoinedOffset, m.JoinedSeq
+		a.First = max(a.First, m.JoinedOffset)
 	}
 	return a, kernel.None
 }
@@ -227,6 +236,9 @@ func (s *Queries) Last(k LogKey) (Position, error) {
 }
 
 func position(v *kernel.View, k LogKey) Position {
+	if k.Pulse != 0 {
+		return pulsePosition(v, k)
+	}
 	if k.Conversation == "" {
 		h := loadUserHead(v, k.scope())
 		return h.position()

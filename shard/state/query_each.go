@@ -178,7 +178,7 @@ func (c reading) lastMessage(reader wire.UserID, after wire.Seq) (last *Message)
 			c.v.Fail(err)
 			return false
 		}
-		if m.visibleTo(reader) {
+		if m.visibleTo(reader) && !c.hidden[m.Seq] {
 			last = m
 		}
 		return last == nil

@@ -106,7 +106,7 @@ func (c reading) readHistory(q *HistoryQuery, page *HistoryPage, first, last wir
 			return false
 		}
 		looked++
-		if isDeleted(value) || len(q.Holds) > 0 && !bytes.Contains(value, q.Holds) {
+		if isDeleted(value) || c.hidden[seq] || len(q.Holds) > 0 && !bytes.Contains(value, q.Holds) {
 			return true
 		}
 		m, err := decodeMessage(c.id(), seq, value)
@@ -152,11 +152,23 @@ func (s *Queries) Messages(app wire.AppID, id wire.ConversationID, messages []wi
 		return nil, closeRefused(v, refused)
 	}
 	for _, message := range messages {
-		if m := findMessage(v, c.scope, message); m != nil && m.Seq > max(c.head.floorSeq, a.AfterSeq) && m.visibleTo(reader) {
+		if m := c.find(message, reader, &a); m != nil {
 			found = append(found, m)
 		}
 	}
 	return found, v.Close()
+}
+
+// FirstPage returns as many of the messages as fit a frame, and whether there are more.
+func FirstPage(all []*Message) (page []*Message, more bool) {
+	size := 0
+	for i, m := range all {
+		if size >= pageBytes {
+			return all[:i], true
+		}
+		size += m.size()
+	}
+	return all, false
 }
 
 // Days returns the app's conversations in one slot that have messages of a day,

@@ -111,7 +111,7 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 	left := q.Bytes
 	reached, all := c.walk(after, last, func(e *Entry) bool {
 		page.Upto = e.Offset
-		if shown := e.For(q.Reader, &a.Policy); shown != nil {
+		if shown := e.For(q.Reader, &a.Policy); shown != nil && (e.Message == nil || c.shows(e.Message, q.Reader, &a)) {
 			page.Entries = append(page.Entries, shown)
 			left -= e.size()
 		}
@@ -143,7 +143,14 @@ func (e *Entry) size() int {
 
 // size is about what a message adds to a frame.
 func (m *Message) size() int {
-	return sizeBeside + len(m.Body) + len(m.ContentType) + idsSize(m.Mentions) + idsSize(m.Targets)
+	n := sizeBeside + len(m.Body) + len(m.ContentType) + idsSize(m.Mentions) + idsSize(m.Targets)
+	if m.More != nil {
+		n += m.More.size()
+	}
+	if wire.MayBeTyped(m.Body) { // it is there as elements, too
+		n += len(m.Body)
+	}
+	return n
 }
 
 func idsSize(ids []wire.UserID) int {
@@ -258,6 +265,8 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 		return nil
 	case e.Target != 0 && e.Message == nil:
 		return nil // the message was trimmed, and with it who may know of it
+	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.Kind == EntryExtended && e.Message.Recalled:
+		return nil
 	case !e.Kind.IsNotice(), p.Notices, user == e.Actor:
 		return e
 	case !slices.Contains(e.Users, user):

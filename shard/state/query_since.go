@@ -67,6 +67,9 @@ func (y younger) each(since int64, f func(*Entry) bool) {
 func (y younger) than(since int64, limit int) (entries []*Entry, cut bool) {
 	size := 0
 	y.each(since, func(e *Entry) bool {
+		if e.Kind >= EntryPolicy && e.Kind < EntryJoined || e.Kind >= EntryApplied {
+			return true // who asks by time has no words for it
+		}
 		if cut = len(entries) == limit || size > pageBytes; cut {
 			return false
 		}
@@ -107,7 +110,7 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 		if changes.More = len(changes.Messages) == wire.MaxPageEntries || size > pageBytes; changes.More {
 			break
 		}
-		if m := loadMessage(v, c.scope, t); m != nil && m.Edited > since && m.visibleTo(reader) {
+		if m := loadMessage(v, c.scope, t); m != nil && m.Edited > since && m.visibleTo(reader) && !c.hidden[t] {
 			changes.Messages = append(changes.Messages, m)
 			size += m.size()
 		}

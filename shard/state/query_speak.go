@@ -57,7 +57,7 @@ func (c *conversation) speech(actor wire.UserID, m *Member, now int64) kernel.Re
 		return kernel.None
 	case who != WhoAnyone && m.Role == RoleNone:
 		return kernel.NotMember
-	case who == WhoApp, who != WhoAnyone && m.Role < who.least():
+	case who != WhoAnyone && !c.info.Policy.permits(m, MaySpeak):
 		return kernel.Forbidden
 	case c.head.flags&headMuted != 0 && m.Role < RoleManager, m.mutedForEver():
 		return kernel.Muted

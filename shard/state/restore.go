@@ -47,7 +47,7 @@ const RestorePasses = 2
 // happen, comes when all else is there. 0: never, since it is of sessions or outlets of the old cluster.
 func (o *RowOwner) Pass() int {
 	switch {
-	case o.table == tableTag, o.table == tableWill, o.table == tableRoom, o.table >= tableUser+0x10 && o.table < tableUnique:
+	case o.table == tableTag, o.table == tableWill, o.table == tableRoom, o.table == tableOnline, o.table >= tableUser+0x10 && o.table < tableUnique:
 		return 0
 	case o.Timer, o.Outbox, o.table == tableHead:
 		return 2

@@ -45,10 +45,16 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	conv.info.Policy.RetentionMillis = c.Millis
 	conv.writeInfo(t)
-	if first := loadMessage(t, conv.scope, conv.head.floorSeq+1); first != nil && c.Millis > 0 {
-		t.SetTimer(first.Timestamp+c.Millis, timerRetention, conv.scope.Key(nil, tableHead))
-	}
+	retainFromNow(t, conv)
 	return kernel.Result{Conversation: c.Conversation}
+}
+
+// retainFromNow sets the timer of a retention that is new.
+func retainFromNow(t *txn, c *conversation) {
+	millis := c.info.Policy.RetentionMillis
+	if first := loadMessage(t, c.scope, c.head.floorSeq+1); first != nil && millis > 0 {
+		t.SetTimer(first.Timestamp+millis, timerRetention, c.scope.Key(nil, tableHead))
+	}
 }
 
 // RetainOtherwise returns conversations of an app, after one, that have no retention of their own and not this one.

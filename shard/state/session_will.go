@@ -74,7 +74,7 @@ func takeWill(t *txn, o *kernel.OutboxRow) bool {
 	if c.live(t.Stamp) != kernel.None {
 		return false
 	}
-	if c.speechOf(t, o.User) != kernel.None {
+	if r, _ := estranged(t, s, o.User, PairFriendsOnly); r != kernel.None || c.speechOf(t, o.User) != kernel.None {
 		return false
 	}
 	if t.told != nil {

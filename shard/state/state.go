@@ -17,6 +17,11 @@ type State struct {
 
 	Documents document.Queries
 	Outlets   outlet.Queries
+
+	Groups Groups
+	Asides Asides
+	Chats  Chats
+	People People
 }
 
 // Open opens the shard that owns an interval of slots in the store. The store
@@ -31,7 +36,11 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &State{Core: core, Queries: newQueries(core.Source, past), Documents: document.NewQueries(core.Source), Outlets: outlet.NewQueries(core.Source)}, nil
+	q := newQueries(core.Source, past)
+	return &State{
+		Core: core, Queries: q, Documents: document.NewQueries(core.Source), Outlets: outlet.NewQueries(core.Source),
+		Groups: Groups{q.source}, Asides: Asides{q.source}, Chats: Chats{q.source}, People: People{q.source},
+	}, nil
 }
 
 // Queries is the reading side of a [State]. Each query reads the rows of one

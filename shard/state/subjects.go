@@ -103,6 +103,10 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 		return sweepRemoved(t, w.Row)
 	case timerRetention:
 		sweepRetention(t, w.Row)
+	case timerListing:
+		return sweepListing(t, w.Row)
+	case timerBanned:
+		sweepBanned(t, w.Row)
 	case timerMuted:
 		sweepMuted(t, w.Row)
 	default:
@@ -123,6 +127,14 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 		return takeWill(t, o)
 	case OutboxBan:
 		return takeBan(t, o)
+	case OutboxChat:
+		return takeChat(t, o)
+	case OutboxApplicants:
+		return takeApplicants(t, o)
+	case OutboxDecision:
+		return takeDecision(t, o)
+	case OutboxBond:
+		return takeBond(t, o)
 	case document.OutboxFreed:
 		return s.documents.Take(o)
 	default:

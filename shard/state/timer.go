@@ -5,9 +5,11 @@ import "github.com/quorate/quorate/shard/kernel"
 // The kinds of timers of conversations and users; the kernel has others. The key is
 // that of the row named.
 const (
-	timerExpire    kernel.TimerKind = 2 // a conversation's head: its time to live is over
-	timerRemove    kernel.TimerKind = 3 // a destroyed conversation's head: remove the next slice of its rows
-	timerRoom      kernel.TimerKind = 4 // a room's row in the user's slot
-	timerRetention kernel.TimerKind = 5 // a conversation's head: messages are past retention
-	timerMuted     kernel.TimerKind = 7 // the row of a user who is muted for a time
+	timerExpire    kernel.TimerKind = 2  // a conversation's head: its time to live is over
+	timerRemove    kernel.TimerKind = 3  // a destroyed conversation's head: remove the next slice of its rows
+	timerRoom      kernel.TimerKind = 4  // a room's row in the user's slot
+	timerRetention kernel.TimerKind = 5  // a conversation's head: messages are past retention
+	timerMuted     kernel.TimerKind = 7  // the row of a user who is muted for a time
+	timerListing   kernel.TimerKind = 10 // a conversation's head: it is warm, or may be cold again
+	timerBanned    kernel.TimerKind = 11 // the row of a user who is kept out for a time
 )

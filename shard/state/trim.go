@@ -94,17 +94,24 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	}
 	deleteRows(t, c, tableMessage, uint64(floor)+1, uint64(upto)+1)
 	deleteRows(t, c, tableRecalled, 0, uint64(upto)+1)
+	deleteRows(t, c, tableAside, 0, uint64(upto)+1)
+	deleteRows(t, c, tablePinned, 0, uint64(upto)+1)
 	deleteRows(t, c, tableEntry, 0, uint64(last.Offset)+1)
 	trimExceptions(t, c, users, upto)
 	trimDays(t, c, days, upto)
 	c.head.floorSeq, c.head.floorOffset, c.head.floorCount = upto, last.Offset, last.Count
 	c.head.gaps = c.head.gaps.since(last.Offset)
 	c.touch(t)
+	listing{c, t}.stir()
 }
 
 // deleteRows removes the rows with numbers in [from, to) from a table.
 func deleteRows(t *txn, c *conversation, table byte, from, to uint64) {
-	lo, hi := c.scope.Number(nil, table, from), c.scope.Number(nil, table, to)
+	deleteBetween(t, c.scope.Number(nil, table, from), c.scope.Number(nil, table, to))
+}
+
+// deleteBetween removes the rows in [lo, hi). Without such rows it writes nothing.
+func deleteBetween(t *txn, lo, hi []byte) {
 	keys := keysOf(t, lo, hi, pointDeletes+1)
 	if len(keys) > pointDeletes {
 		t.DeleteRange(lo, hi)

@@ -42,18 +42,42 @@ func (s *Queries) UnreadAfter(app wire.AppID, id wire.ConversationID, user wire.
 	if refused != nil {
 		return Unread{}, closeRefused(v, refused)
 	}
-	read := max(loadCursor(v, sc, user).Read, m.JoinedSeq, after)
-	u := Unread{Read: read, Last: c.head.seq, Offset: c.head.offset}
-	if c.info.Policy.Unread && read < c.head.seq {
-		u.Count = countUnread(v, c, user, read)
-		u.Mentioned = mentionedAfter(v, sc, user, max(read, c.head.floorSeq))
+	read := max(readOf(v, c, &m), after)
+	u := Unread{Count: unreadOf(v, c, &m, read), Read: read, Last: c.head.seq, Offset: c.head.offset}
+	switch after := max(read, c.head.floorSeq); {
+	case u.Count == 0:
+	case m.more().Hidden == 0:
+		u.Mentioned = mentionedAfter(v, sc, user, after)
+	default:
+		u.Mentioned = len(unreadMentions(v, c, user, after, loadHidden(v, sc, &m, after))) > 0
 	}
 	return u, v.Close()
 }
 
+// readOf returns the message up to which nothing is unread for a member.
+func readOf(r kernel.Reader, c *conversation, m *Member) wire.Seq {
+	more := m.more()
+	return max(loadCursor(r, c.scope, m.User).Read, m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq)
+}
+
+// unreadOf counts what a member has not read after a message, without what they have hidden.
+func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64 {
+	if !c.info.Policy.Unread || read >= c.head.seq || m.more().Ignores {
+		return 0
+	}
+	n := countUnread(r, c, m.User, read)
+	for seq := range loadHidden(r, c.scope, m, max(read, c.head.floorSeq)) { // in any order, the sum is the same
+		one := loadMessage(r, c.scope, seq)
+		if n > 0 && one != nil && one.Counted && one.From != m.User && r.Get(c.scope.Number(nil, tableRecalled, uint64(seq))) == nil {
+			n--
+		}
+	}
+	return n
+}
+
 // countUnread is the arithmetic: (C(last) − C(p)) + (E(last) − E(p)) − R(p),
 // with p no lower than the retention floor.
-func countUnread(v *kernel.View, c *conversation, user wire.UserID, p wire.Seq) uint64 {
+func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq) uint64 {
 	before := c.head.floorCount
 	if p > c.head.floorSeq {
 		m := loadMessage(v, c.scope, p)

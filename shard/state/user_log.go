@@ -47,6 +47,12 @@ func (u *user) write(t *txn) {
 	t.Put(t.KeyBuf, t.ValBuf)
 }
 
+// tell is append for a command that changes nothing else of the head.
+func (u *user) tell(t *txn, e *Entry) wire.Offset {
+	defer u.write(t)
+	return u.append(t, e)
+}
+
 // append adds an entry to the user log with the next offset and the time, and
 // lets go of the oldest one when the log is full.
 func (u *user) append(t *txn, e *Entry) wire.Offset {

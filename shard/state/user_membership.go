@@ -43,6 +43,7 @@ func takeMembership(t *txn, o *kernel.OutboxRow) bool {
 		u.write(t)
 	}
 	t.Put(key, row.encode(nil))
+	joinedAt(t, u.scope, o.Conversation, row.Joined)
 	return true
 }
 

@@ -88,13 +88,15 @@ func (Kind) EnumDescriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{0}
 }
 
-// Who may come into a conversation by himself.
+// Who may come into a conversation by themselves.
 type Join int32
 
 const (
 	Join_JOIN_UNSPECIFIED Join = 0 // of a basic conversation what the app's setting "conversation.join" says; else the kind's
 	Join_JOIN_ANYONE      Join = 1 // who knows the id joins, and reads what was said before
 	Join_JOIN_INVITED     Join = 2 // nobody: members who may invite, or the app, add users
+	Join_JOIN_APPROVAL    Join = 3 // strangers ask with request_join; only in a policy
+	Join_JOIN_NOBODY      Join = 4 // only the app adds users; only in a policy
 )
 
 // Enum value maps for Join.
@@ -103,11 +105,15 @@ var (
 		0: "JOIN_UNSPECIFIED",
 		1: "JOIN_ANYONE",
 		2: "JOIN_INVITED",
+		3: "JOIN_APPROVAL",
+		4: "JOIN_NOBODY",
 	}
 	Join_value = map[string]int32{
 		"JOIN_UNSPECIFIED": 0,
 		"JOIN_ANYONE":      1,
 		"JOIN_INVITED":     2,
+		"JOIN_APPROVAL":    3,
+		"JOIN_NOBODY":      4,
 	}
 )
 
@@ -188,6 +194,564 @@ func (x Role) Number() protoreflect.EnumNumber {
 // Deprecated: Use Role.Descriptor instead.
 func (Role) EnumDescriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{2}
+}
+
+// Preset is a policy to begin with. It can be changed later.
+type Preset int32
+
+const (
+	Preset_PRESET_UNSPECIFIED Preset = 0 // that of the conversation's kind
+	Preset_PRESET_WORK        Preset = 1 // colleagues: any member invites, no managers
+	Preset_PRESET_PUBLIC      Preset = 2 // strangers ask, managers decide
+	Preset_PRESET_MEETING     Preset = 3 // anybody joins and sees the past, no unread
+	Preset_PRESET_COMMUNITY   Preset = 4 // anybody joins, up to 100,000
+	Preset_PRESET_LIVE        Preset = 5 // a chat room that keeps messages for a day
+	Preset_PRESET_PAIR        Preset = 6 // see OpenPair
+)
+
+// Enum value maps for Preset.
+var (
+	Preset_name = map[int32]string{
+		0: "PRESET_UNSPECIFIED",
+		1: "PRESET_WORK",
+		2: "PRESET_PUBLIC",
+		3: "PRESET_MEETING",
+		4: "PRESET_COMMUNITY",
+		5: "PRESET_LIVE",
+		6: "PRESET_PAIR",
+	}
+	Preset_value = map[string]int32{
+		"PRESET_UNSPECIFIED": 0,
+		"PRESET_WORK":        1,
+		"PRESET_PUBLIC":      2,
+		"PRESET_MEETING":     3,
+		"PRESET_COMMUNITY":   4,
+		"PRESET_LIVE":        5,
+		"PRESET_PAIR":        6,
+	}
+)
+
+func (x Preset) Enum() *Preset {
+	p := new(Preset)
+	*p = x
+	return p
+}
+
+func (x Preset) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Preset) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[3].Descriptor()
+}
+
+func (Preset) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[3]
+}
+
+func (x Preset) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Preset.Descriptor instead.
+func (Preset) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{3}
+}
+
+// Who is the lowest rank that may do a thing. The app may do everything.
+type Who int32
+
+const (
+	Who_WHO_UNSPECIFIED Who = 0
+	Who_WHO_APP         Who = 1
+	Who_WHO_OWNER       Who = 2
+	Who_WHO_MANAGER     Who = 3
+	Who_WHO_MEMBER      Who = 4
+)
+
+// Enum value maps for Who.
+var (
+	Who_name = map[int32]string{
+		0: "WHO_UNSPECIFIED",
+		1: "WHO_APP",
+		2: "WHO_OWNER",
+		3: "WHO_MANAGER",
+		4: "WHO_MEMBER",
+	}
+	Who_value = map[string]int32{
+		"WHO_UNSPECIFIED": 0,
+		"WHO_APP":         1,
+		"WHO_OWNER":       2,
+		"WHO_MANAGER":     3,
+		"WHO_MEMBER":      4,
+	}
+)
+
+func (x Who) Enum() *Who {
+	p := new(Who)
+	*p = x
+	return p
+}
+
+func (x Who) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Who) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[4].Descriptor()
+}
+
+func (Who) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[4]
+}
+
+func (x Who) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Who.Descriptor instead.
+func (Who) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{4}
+}
+
+// Permission is what a role grants; each is a field of Policy.
+type Permission int32
+
+const (
+	Permission_PERMISSION_UNSPECIFIED Permission = 0
+	Permission_PERMISSION_INVITE      Permission = 1
+	Permission_PERMISSION_REMOVE      Permission = 2
+	Permission_PERMISSION_SPEAK       Permission = 3
+	Permission_PERMISSION_CHANGE      Permission = 4
+	Permission_PERMISSION_MUTE        Permission = 5
+	Permission_PERMISSION_BAN         Permission = 6
+	Permission_PERMISSION_RECALL      Permission = 7
+	Permission_PERMISSION_EDIT        Permission = 8
+	Permission_PERMISSION_PIN         Permission = 9
+	Permission_PERMISSION_APPROVE     Permission = 10
+	Permission_PERMISSION_MENTION_ALL Permission = 11
+)
+
+// Enum value maps for Permission.
+var (
+	Permission_name = map[int32]string{
+		0:  "PERMISSION_UNSPECIFIED",
+		1:  "PERMISSION_INVITE",
+		2:  "PERMISSION_REMOVE",
+		3:  "PERMISSION_SPEAK",
+		4:  "PERMISSION_CHANGE",
+		5:  "PERMISSION_MUTE",
+		6:  "PERMISSION_BAN",
+		7:  "PERMISSION_RECALL",
+		8:  "PERMISSION_EDIT",
+		9:  "PERMISSION_PIN",
+		10: "PERMISSION_APPROVE",
+		11: "PERMISSION_MENTION_ALL",
+	}
+	Permission_value = map[string]int32{
+		"PERMISSION_UNSPECIFIED": 0,
+		"PERMISSION_INVITE":      1,
+		"PERMISSION_REMOVE":      2,
+		"PERMISSION_SPEAK":       3,
+		"PERMISSION_CHANGE":      4,
+		"PERMISSION_MUTE":        5,
+		"PERMISSION_BAN":         6,
+		"PERMISSION_RECALL":      7,
+		"PERMISSION_EDIT":        8,
+		"PERMISSION_PIN":         9,
+		"PERMISSION_APPROVE":     10,
+		"PERMISSION_MENTION_ALL": 11,
+	}
+)
+
+func (x Permission) Enum() *Permission {
+	p := new(Permission)
+	*p = x
+	return p
+}
+
+func (x Permission) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Permission) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[5].Descriptor()
+}
+
+func (Permission) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[5]
+}
+
+func (x Permission) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Permission.Descriptor instead.
+func (Permission) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{5}
+}
+
+// Notify is how a user wants to hear of a conversation.
+type Notify int32
+
+const (
+	Notify_NOTIFY_UNSPECIFIED Notify = 0
+	Notify_NOTIFY_ALL         Notify = 1
+	Notify_NOTIFY_QUIET       Notify = 2 // no push notifications; unread is counted
+	Notify_NOTIFY_NOTHING     Notify = 3 // the chat stands still, too; the history goes on
+)
+
+// Enum value maps for Notify.
+var (
+	Notify_name = map[int32]string{
+		0: "NOTIFY_UNSPECIFIED",
+		1: "NOTIFY_ALL",
+		2: "NOTIFY_QUIET",
+		3: "NOTIFY_NOTHING",
+	}
+	Notify_value = map[string]int32{
+		"NOTIFY_UNSPECIFIED": 0,
+		"NOTIFY_ALL":         1,
+		"NOTIFY_QUIET":       2,
+		"NOTIFY_NOTHING":     3,
+	}
+)
+
+func (x Notify) Enum() *Notify {
+	p := new(Notify)
+	*p = x
+	return p
+}
+
+func (x Notify) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Notify) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[6].Descriptor()
+}
+
+func (Notify) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[6]
+}
+
+func (x Notify) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Notify.Descriptor instead.
+func (Notify) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{6}
+}
+
+// Scope says which chats are meant.
+type Scope int32
+
+const (
+	Scope_SCOPE_UNSPECIFIED Scope = 0 // all
+	Scope_SCOPE_PAIRS       Scope = 1
+	Scope_SCOPE_GROUPS      Scope = 2
+)
+
+// Enum value maps for Scope.
+var (
+	Scope_name = map[int32]string{
+		0: "SCOPE_UNSPECIFIED",
+		1: "SCOPE_PAIRS",
+		2: "SCOPE_GROUPS",
+	}
+	Scope_value = map[string]int32{
+		"SCOPE_UNSPECIFIED": 0,
+		"SCOPE_PAIRS":       1,
+		"SCOPE_GROUPS":      2,
+	}
+)
+
+func (x Scope) Enum() *Scope {
+	p := new(Scope)
+	*p = x
+	return p
+}
+
+func (x Scope) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Scope) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[7].Descriptor()
+}
+
+func (Scope) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[7]
+}
+
+func (x Scope) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Scope.Descriptor instead.
+func (Scope) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{7}
+}
+
+// Shelf says what labels are for.
+type Shelf int32
+
+const (
+	Shelf_SHELF_UNSPECIFIED  Shelf = 0
+	Shelf_SHELF_FOLDERS      Shelf = 1 // of chats
+	Shelf_SHELF_FRIEND_LISTS Shelf = 2 // of friends
+)
+
+// Enum value maps for Shelf.
+var (
+	Shelf_name = map[int32]string{
+		0: "SHELF_UNSPECIFIED",
+		1: "SHELF_FOLDERS",
+		2: "SHELF_FRIEND_LISTS",
+	}
+	Shelf_value = map[string]int32{
+		"SHELF_UNSPECIFIED":  0,
+		"SHELF_FOLDERS":      1,
+		"SHELF_FRIEND_LISTS": 2,
+	}
+)
+
+func (x Shelf) Enum() *Shelf {
+	p := new(Shelf)
+	*p = x
+	return p
+}
+
+func (x Shelf) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Shelf) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[8].Descriptor()
+}
+
+func (Shelf) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[8]
+}
+
+func (x Shelf) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Shelf.Descriptor instead.
+func (Shelf) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{8}
+}
+
+// Befriend is what becomes of requests to be a user's friend.
+type Befriend int32
+
+const (
+	Befriend_BEFRIEND_UNSPECIFIED Befriend = 0
+	Befriend_BEFRIEND_APPROVAL    Befriend = 1 // the default
+	Befriend_BEFRIEND_ANYONE      Befriend = 2
+	Befriend_BEFRIEND_NOBODY      Befriend = 3
+)
+
+// Enum value maps for Befriend.
+var (
+	Befriend_name = map[int32]string{
+		0: "BEFRIEND_UNSPECIFIED",
+		1: "BEFRIEND_APPROVAL",
+		2: "BEFRIEND_ANYONE",
+		3: "BEFRIEND_NOBODY",
+	}
+	Befriend_value = map[string]int32{
+		"BEFRIEND_UNSPECIFIED": 0,
+		"BEFRIEND_APPROVAL":    1,
+		"BEFRIEND_ANYONE":      2,
+		"BEFRIEND_NOBODY":      3,
+	}
+)
+
+func (x Befriend) Enum() *Befriend {
+	p := new(Befriend)
+	*p = x
+	return p
+}
+
+func (x Befriend) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Befriend) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[9].Descriptor()
+}
+
+func (Befriend) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[9]
+}
+
+func (x Befriend) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Befriend.Descriptor instead.
+func (Befriend) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{9}
+}
+
+// Audience is who sees a user's presence.
+type Audience int32
+
+const (
+	Audience_AUDIENCE_UNSPECIFIED Audience = 0
+	Audience_AUDIENCE_EVERYBODY   Audience = 1 // the default; never who is blocked
+	Audience_AUDIENCE_FRIENDS     Audience = 2
+	Audience_AUDIENCE_NOBODY      Audience = 3
+)
+
+// Enum value maps for Audience.
+var (
+	Audience_name = map[int32]string{
+		0: "AUDIENCE_UNSPECIFIED",
+		1: "AUDIENCE_EVERYBODY",
+		2: "AUDIENCE_FRIENDS",
+		3: "AUDIENCE_NOBODY",
+	}
+	Audience_value = map[string]int32{
+		"AUDIENCE_UNSPECIFIED": 0,
+		"AUDIENCE_EVERYBODY":   1,
+		"AUDIENCE_FRIENDS":     2,
+		"AUDIENCE_NOBODY":      3,
+	}
+)
+
+func (x Audience) Enum() *Audience {
+	p := new(Audience)
+	*p = x
+	return p
+}
+
+func (x Audience) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Audience) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[10].Descriptor()
+}
+
+func (Audience) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[10]
+}
+
+func (x Audience) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Audience.Descriptor instead.
+func (Audience) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{10}
+}
+
+type Online int32
+
+const (
+	Online_ONLINE_UNSPECIFIED Online = 0 // not for this reader
+	Online_ONLINE_YES         Online = 1 // on some device
+	Online_ONLINE_AWAY        Online = 2 // the last session was lost
+	Online_ONLINE_SIGNED_OUT  Online = 3 // or was never there
+)
+
+// Enum value maps for Online.
+var (
+	Online_name = map[int32]string{
+		0: "ONLINE_UNSPECIFIED",
+		1: "ONLINE_YES",
+		2: "ONLINE_AWAY",
+		3: "ONLINE_SIGNED_OUT",
+	}
+	Online_value = map[string]int32{
+		"ONLINE_UNSPECIFIED": 0,
+		"ONLINE_YES":         1,
+		"ONLINE_AWAY":        2,
+		"ONLINE_SIGNED_OUT":  3,
+	}
+)
+
+func (x Online) Enum() *Online {
+	p := new(Online)
+	*p = x
+	return p
+}
+
+func (x Online) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Online) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[11].Descriptor()
+}
+
+func (Online) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[11]
+}
+
+func (x Online) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Online.Descriptor instead.
+func (Online) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{11}
+}
+
+type Relation int32
+
+const (
+	Relation_RELATION_UNSPECIFIED Relation = 0 // friends
+	Relation_RELATION_FRIENDS     Relation = 1
+	Relation_RELATION_BLOCKED     Relation = 2
+	Relation_RELATION_REQUESTS    Relation = 3 // sent and received
+)
+
+// Enum value maps for Relation.
+var (
+	Relation_name = map[int32]string{
+		0: "RELATION_UNSPECIFIED",
+		1: "RELATION_FRIENDS",
+		2: "RELATION_BLOCKED",
+		3: "RELATION_REQUESTS",
+	}
+	Relation_value = map[string]int32{
+		"RELATION_UNSPECIFIED": 0,
+		"RELATION_FRIENDS":     1,
+		"RELATION_BLOCKED":     2,
+		"RELATION_REQUESTS":    3,
+	}
+)
+
+func (x Relation) Enum() *Relation {
+	p := new(Relation)
+	*p = x
+	return p
+}
+
+func (x Relation) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Relation) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[12].Descriptor()
+}
+
+func (Relation) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[12]
+}
+
+func (x Relation) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Relation.Descriptor instead.
+func (Relation) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{12}
 }
 
 // What a client sends.
@@ -1056,6 +1620,47 @@ type Request struct {
 	//	*Request_SetDevice
 	//	*Request_RemoveDevice
 	//	*Request_SetQuiet
+	//	*Request_GetConversations
+	//	*Request_SetPolicy
+	//	*Request_RequestJoin
+	//	*Request_DecideJoin
+	//	*Request_ListJoinRequests
+	//	*Request_MarkRequestsRead
+	//	*Request_Ban
+	//	*Request_ListBans
+	//	*Request_SetMember
+	//	*Request_GetMembers
+	//	*Request_GetMessages
+	//	*Request_React
+	//	*Request_ListReactors
+	//	*Request_SetExtensions
+	//	*Request_GetExtensions
+	//	*Request_SendReceipts
+	//	*Request_GetReceipts
+	//	*Request_ListReaders
+	//	*Request_PinMessage
+	//	*Request_ListPinned
+	//	*Request_ListChats
+	//	*Request_WatchChats
+	//	*Request_SetChats
+	//	*Request_SetNotify
+	//	*Request_HideMessages
+	//	*Request_ClearHistory
+	//	*Request_MarkAllRead
+	//	*Request_ChangeLabel
+	//	*Request_ListLabels
+	//	*Request_SetProfile
+	//	*Request_GetPeople
+	//	*Request_WatchPeople
+	//	*Request_SetStatus
+	//	*Request_OpenPair
+	//	*Request_AddFriend
+	//	*Request_DecideFriend
+	//	*Request_RemoveFriends
+	//	*Request_BlockUsers
+	//	*Request_SetFriend
+	//	*Request_ListContacts
+	//	*Request_KickUser
 	Op            isRequest_Op `protobuf_oneof:"op"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1362,6 +1967,375 @@ func (x *Request) GetSetQuiet() *SetQuiet {
 	return nil
 }
 
+func (x *Request) GetGetConversations() *GetConversations {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetConversations); ok {
+			return x.GetConversations
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetPolicy() *SetPolicy {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetPolicy); ok {
+			return x.SetPolicy
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetRequestJoin() *RequestJoin {
+	if x != nil {
+		if x, ok := x.Op.(*Request_RequestJoin); ok {
+			return x.RequestJoin
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetDecideJoin() *DecideJoin {
+	if x != nil {
+		if x, ok := x.Op.(*Request_DecideJoin); ok {
+			return x.DecideJoin
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListJoinRequests() *ListJoinRequests {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListJoinRequests); ok {
+			return x.ListJoinRequests
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetMarkRequestsRead() *MarkRequestsRead {
+	if x != nil {
+		if x, ok := x.Op.(*Request_MarkRequestsRead); ok {
+			return x.MarkRequestsRead
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetBan() *Ban {
+	if x != nil {
+		if x, ok := x.Op.(*Request_Ban); ok {
+			return x.Ban
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListBans() *ListBans {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListBans); ok {
+			return x.ListBans
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetMember() *SetMember {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetMember); ok {
+			return x.SetMember
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetMembers() *GetMembers {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetMembers); ok {
+			return x.GetMembers
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetMessages() *GetMessages {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetMessages); ok {
+			return x.GetMessages
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetReact() *React {
+	if x != nil {
+		if x, ok := x.Op.(*Request_React); ok {
+			return x.React
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListReactors() *ListReactors {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListReactors); ok {
+			return x.ListReactors
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetExtensions() *SetExtensions {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetExtensions); ok {
+			return x.SetExtensions
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetExtensions() *GetExtensions {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetExtensions); ok {
+			return x.GetExtensions
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSendReceipts() *SendReceipts {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SendReceipts); ok {
+			return x.SendReceipts
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetReceipts() *GetReceipts {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetReceipts); ok {
+			return x.GetReceipts
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListReaders() *ListReaders {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListReaders); ok {
+			return x.ListReaders
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetPinMessage() *PinMessage {
+	if x != nil {
+		if x, ok := x.Op.(*Request_PinMessage); ok {
+			return x.PinMessage
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListPinned() *ListPinned {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListPinned); ok {
+			return x.ListPinned
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListChats() *ListChats {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListChats); ok {
+			return x.ListChats
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetWatchChats() *WatchChats {
+	if x != nil {
+		if x, ok := x.Op.(*Request_WatchChats); ok {
+			return x.WatchChats
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetChats() *SetChats {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetChats); ok {
+			return x.SetChats
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetNotify() *SetNotify {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetNotify); ok {
+			return x.SetNotify
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetHideMessages() *HideMessages {
+	if x != nil {
+		if x, ok := x.Op.(*Request_HideMessages); ok {
+			return x.HideMessages
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetClearHistory() *ClearHistory {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ClearHistory); ok {
+			return x.ClearHistory
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetMarkAllRead() *MarkAllRead {
+	if x != nil {
+		if x, ok := x.Op.(*Request_MarkAllRead); ok {
+			return x.MarkAllRead
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetChangeLabel() *ChangeLabel {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ChangeLabel); ok {
+			return x.ChangeLabel
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListLabels() *ListLabels {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListLabels); ok {
+			return x.ListLabels
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetProfile() *SetProfile {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetProfile); ok {
+			return x.SetProfile
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetPeople() *GetPeople {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetPeople); ok {
+			return x.GetPeople
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetWatchPeople() *WatchPeople {
+	if x != nil {
+		if x, ok := x.Op.(*Request_WatchPeople); ok {
+			return x.WatchPeople
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetStatus() *SetStatus {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetStatus); ok {
+			return x.SetStatus
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetOpenPair() *OpenPair {
+	if x != nil {
+		if x, ok := x.Op.(*Request_OpenPair); ok {
+			return x.OpenPair
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetAddFriend() *AddFriend {
+	if x != nil {
+		if x, ok := x.Op.(*Request_AddFriend); ok {
+			return x.AddFriend
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetDecideFriend() *DecideFriend {
+	if x != nil {
+		if x, ok := x.Op.(*Request_DecideFriend); ok {
+			return x.DecideFriend
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetRemoveFriends() *RemoveFriends {
+	if x != nil {
+		if x, ok := x.Op.(*Request_RemoveFriends); ok {
+			return x.RemoveFriends
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetBlockUsers() *BlockUsers {
+	if x != nil {
+		if x, ok := x.Op.(*Request_BlockUsers); ok {
+			return x.BlockUsers
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSetFriend() *SetFriend {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SetFriend); ok {
+			return x.SetFriend
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListContacts() *ListContacts {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListContacts); ok {
+			return x.ListContacts
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetKickUser() *KickUser {
+	if x != nil {
+		if x, ok := x.Op.(*Request_KickUser); ok {
+			return x.KickUser
+		}
+	}
+	return nil
+}
+
 type isRequest_Op interface {
 	isRequest_Op()
 }
@@ -1474,6 +2448,174 @@ type Request_SetQuiet struct {
 	SetQuiet *SetQuiet `protobuf:"bytes,36,opt,name=set_quiet,json=setQuiet,proto3,oneof"`
 }
 
+type Request_GetConversations struct {
+	// Groups.
+	GetConversations *GetConversations `protobuf:"bytes,37,opt,name=get_conversations,json=getConversations,proto3,oneof"`
+}
+
+type Request_SetPolicy struct {
+	SetPolicy *SetPolicy `protobuf:"bytes,38,opt,name=set_policy,json=setPolicy,proto3,oneof"`
+}
+
+type Request_RequestJoin struct {
+	RequestJoin *RequestJoin `protobuf:"bytes,39,opt,name=request_join,json=requestJoin,proto3,oneof"`
+}
+
+type Request_DecideJoin struct {
+	DecideJoin *DecideJoin `protobuf:"bytes,40,opt,name=decide_join,json=decideJoin,proto3,oneof"`
+}
+
+type Request_ListJoinRequests struct {
+	ListJoinRequests *ListJoinRequests `protobuf:"bytes,41,opt,name=list_join_requests,json=listJoinRequests,proto3,oneof"`
+}
+
+type Request_MarkRequestsRead struct {
+	MarkRequestsRead *MarkRequestsRead `protobuf:"bytes,42,opt,name=mark_requests_read,json=markRequestsRead,proto3,oneof"`
+}
+
+type Request_Ban struct {
+	Ban *Ban `protobuf:"bytes,43,opt,name=ban,proto3,oneof"`
+}
+
+type Request_ListBans struct {
+	ListBans *ListBans `protobuf:"bytes,44,opt,name=list_bans,json=listBans,proto3,oneof"`
+}
+
+type Request_SetMember struct {
+	SetMember *SetMember `protobuf:"bytes,45,opt,name=set_member,json=setMember,proto3,oneof"`
+}
+
+type Request_GetMembers struct {
+	GetMembers *GetMembers `protobuf:"bytes,46,opt,name=get_members,json=getMembers,proto3,oneof"`
+}
+
+type Request_GetMessages struct {
+	// What messages carry.
+	GetMessages *GetMessages `protobuf:"bytes,47,opt,name=get_messages,json=getMessages,proto3,oneof"`
+}
+
+type Request_React struct {
+	React *React `protobuf:"bytes,48,opt,name=react,proto3,oneof"`
+}
+
+type Request_ListReactors struct {
+	ListReactors *ListReactors `protobuf:"bytes,49,opt,name=list_reactors,json=listReactors,proto3,oneof"`
+}
+
+type Request_SetExtensions struct {
+	SetExtensions *SetExtensions `protobuf:"bytes,50,opt,name=set_extensions,json=setExtensions,proto3,oneof"`
+}
+
+type Request_GetExtensions struct {
+	GetExtensions *GetExtensions `protobuf:"bytes,51,opt,name=get_extensions,json=getExtensions,proto3,oneof"`
+}
+
+type Request_SendReceipts struct {
+	SendReceipts *SendReceipts `protobuf:"bytes,52,opt,name=send_receipts,json=sendReceipts,proto3,oneof"`
+}
+
+type Request_GetReceipts struct {
+	GetReceipts *GetReceipts `protobuf:"bytes,53,opt,name=get_receipts,json=getReceipts,proto3,oneof"`
+}
+
+type Request_ListReaders struct {
+	ListReaders *ListReaders `protobuf:"bytes,54,opt,name=list_readers,json=listReaders,proto3,oneof"`
+}
+
+type Request_PinMessage struct {
+	PinMessage *PinMessage `protobuf:"bytes,55,opt,name=pin_message,json=pinMessage,proto3,oneof"`
+}
+
+type Request_ListPinned struct {
+	ListPinned *ListPinned `protobuf:"bytes,56,opt,name=list_pinned,json=listPinned,proto3,oneof"`
+}
+
+type Request_ListChats struct {
+	// The user's view of their conversations.
+	ListChats *ListChats `protobuf:"bytes,57,opt,name=list_chats,json=listChats,proto3,oneof"`
+}
+
+type Request_WatchChats struct {
+	WatchChats *WatchChats `protobuf:"bytes,58,opt,name=watch_chats,json=watchChats,proto3,oneof"`
+}
+
+type Request_SetChats struct {
+	SetChats *SetChats `protobuf:"bytes,59,opt,name=set_chats,json=setChats,proto3,oneof"`
+}
+
+type Request_SetNotify struct {
+	SetNotify *SetNotify `protobuf:"bytes,60,opt,name=set_notify,json=setNotify,proto3,oneof"`
+}
+
+type Request_HideMessages struct {
+	HideMessages *HideMessages `protobuf:"bytes,61,opt,name=hide_messages,json=hideMessages,proto3,oneof"`
+}
+
+type Request_ClearHistory struct {
+	ClearHistory *ClearHistory `protobuf:"bytes,62,opt,name=clear_history,json=clearHistory,proto3,oneof"`
+}
+
+type Request_MarkAllRead struct {
+	MarkAllRead *MarkAllRead `protobuf:"bytes,63,opt,name=mark_all_read,json=markAllRead,proto3,oneof"`
+}
+
+type Request_ChangeLabel struct {
+	ChangeLabel *ChangeLabel `protobuf:"bytes,64,opt,name=change_label,json=changeLabel,proto3,oneof"`
+}
+
+type Request_ListLabels struct {
+	ListLabels *ListLabels `protobuf:"bytes,65,opt,name=list_labels,json=listLabels,proto3,oneof"`
+}
+
+type Request_SetProfile struct {
+	// People and presence.
+	SetProfile *SetProfile `protobuf:"bytes,66,opt,name=set_profile,json=setProfile,proto3,oneof"`
+}
+
+type Request_GetPeople struct {
+	GetPeople *GetPeople `protobuf:"bytes,67,opt,name=get_people,json=getPeople,proto3,oneof"`
+}
+
+type Request_WatchPeople struct {
+	WatchPeople *WatchPeople `protobuf:"bytes,68,opt,name=watch_people,json=watchPeople,proto3,oneof"`
+}
+
+type Request_SetStatus struct {
+	SetStatus *SetStatus `protobuf:"bytes,69,opt,name=set_status,json=setStatus,proto3,oneof"`
+}
+
+type Request_OpenPair struct {
+	OpenPair *OpenPair `protobuf:"bytes,70,opt,name=open_pair,json=openPair,proto3,oneof"`
+}
+
+type Request_AddFriend struct {
+	AddFriend *AddFriend `protobuf:"bytes,71,opt,name=add_friend,json=addFriend,proto3,oneof"`
+}
+
+type Request_DecideFriend struct {
+	DecideFriend *DecideFriend `protobuf:"bytes,72,opt,name=decide_friend,json=decideFriend,proto3,oneof"`
+}
+
+type Request_RemoveFriends struct {
+	RemoveFriends *RemoveFriends `protobuf:"bytes,73,opt,name=remove_friends,json=removeFriends,proto3,oneof"`
+}
+
+type Request_BlockUsers struct {
+	BlockUsers *BlockUsers `protobuf:"bytes,74,opt,name=block_users,json=blockUsers,proto3,oneof"`
+}
+
+type Request_SetFriend struct {
+	SetFriend *SetFriend `protobuf:"bytes,75,opt,name=set_friend,json=setFriend,proto3,oneof"`
+}
+
+type Request_ListContacts struct {
+	ListContacts *ListContacts `protobuf:"bytes,76,opt,name=list_contacts,json=listContacts,proto3,oneof"`
+}
+
+type Request_KickUser struct {
+	KickUser *KickUser `protobuf:"bytes,77,opt,name=kick_user,json=kickUser,proto3,oneof"`
+}
+
 func (*Request_CreateConversation) isRequest_Op() {}
 
 func (*Request_GetConversation) isRequest_Op() {}
@@ -1528,6 +2670,88 @@ func (*Request_RemoveDevice) isRequest_Op() {}
 
 func (*Request_SetQuiet) isRequest_Op() {}
 
+func (*Request_GetConversations) isRequest_Op() {}
+
+func (*Request_SetPolicy) isRequest_Op() {}
+
+func (*Request_RequestJoin) isRequest_Op() {}
+
+func (*Request_DecideJoin) isRequest_Op() {}
+
+func (*Request_ListJoinRequests) isRequest_Op() {}
+
+func (*Request_MarkRequestsRead) isRequest_Op() {}
+
+func (*Request_Ban) isRequest_Op() {}
+
+func (*Request_ListBans) isRequest_Op() {}
+
+func (*Request_SetMember) isRequest_Op() {}
+
+func (*Request_GetMembers) isRequest_Op() {}
+
+func (*Request_GetMessages) isRequest_Op() {}
+
+func (*Request_React) isRequest_Op() {}
+
+func (*Request_ListReactors) isRequest_Op() {}
+
+func (*Request_SetExtensions) isRequest_Op() {}
+
+func (*Request_GetExtensions) isRequest_Op() {}
+
+func (*Request_SendReceipts) isRequest_Op() {}
+
+func (*Request_GetReceipts) isRequest_Op() {}
+
+func (*Request_ListReaders) isRequest_Op() {}
+
+func (*Request_PinMessage) isRequest_Op() {}
+
+func (*Request_ListPinned) isRequest_Op() {}
+
+func (*Request_ListChats) isRequest_Op() {}
+
+func (*Request_WatchChats) isRequest_Op() {}
+
+func (*Request_SetChats) isRequest_Op() {}
+
+func (*Request_SetNotify) isRequest_Op() {}
+
+func (*Request_HideMessages) isRequest_Op() {}
+
+func (*Request_ClearHistory) isRequest_Op() {}
+
+func (*Request_MarkAllRead) isRequest_Op() {}
+
+func (*Request_ChangeLabel) isRequest_Op() {}
+
+func (*Request_ListLabels) isRequest_Op() {}
+
+func (*Request_SetProfile) isRequest_Op() {}
+
+func (*Request_GetPeople) isRequest_Op() {}
+
+func (*Request_WatchPeople) isRequest_Op() {}
+
+func (*Request_SetStatus) isRequest_Op() {}
+
+func (*Request_OpenPair) isRequest_Op() {}
+
+func (*Request_AddFriend) isRequest_Op() {}
+
+func (*Request_DecideFriend) isRequest_Op() {}
+
+func (*Request_RemoveFriends) isRequest_Op() {}
+
+func (*Request_BlockUsers) isRequest_Op() {}
+
+func (*Request_SetFriend) isRequest_Op() {}
+
+func (*Request_ListContacts) isRequest_Op() {}
+
+func (*Request_KickUser) isRequest_Op() {}
+
 // Response answers the request with that id.
 type Response struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1545,6 +2769,16 @@ type Response struct {
 	//	*Response_Cursors
 	//	*Response_Unreads
 	//	*Response_Subscribed
+	//	*Response_ConversationList
+	//	*Response_Asked
+	//	*Response_JoinRequests
+	//	*Response_Bans
+	//	*Response_Users
+	//	*Response_Extensions
+	//	*Response_Receipts
+	//	*Response_Chats
+	//	*Response_Labels
+	//	*Response_People
 	Result        isResponse_Result `protobuf_oneof:"result"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1693,6 +2927,96 @@ func (x *Response) GetSubscribed() *Subscribed {
 	return nil
 }
 
+func (x *Response) GetConversationList() *ConversationList {
+	if x != nil {
+		if x, ok := x.Result.(*Response_ConversationList); ok {
+			return x.ConversationList
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetAsked() *Asked {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Asked); ok {
+			return x.Asked
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetJoinRequests() *JoinRequestPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_JoinRequests); ok {
+			return x.JoinRequests
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetBans() *BanPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Bans); ok {
+			return x.Bans
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetUsers() *UserPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Users); ok {
+			return x.Users
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetExtensions() *Extensions {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Extensions); ok {
+			return x.Extensions
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetReceipts() *Receipts {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Receipts); ok {
+			return x.Receipts
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetChats() *ChatPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Chats); ok {
+			return x.Chats
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetLabels() *Labels {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Labels); ok {
+			return x.Labels
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetPeople() *PeoplePage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_People); ok {
+			return x.People
+		}
+	}
+	return nil
+}
+
 type isResponse_Result interface {
 	isResponse_Result()
 }
@@ -1741,6 +3065,46 @@ type Response_Subscribed struct {
 	Subscribed *Subscribed `protobuf:"bytes,19,opt,name=subscribed,proto3,oneof"`
 }
 
+type Response_ConversationList struct {
+	ConversationList *ConversationList `protobuf:"bytes,20,opt,name=conversation_list,json=conversationList,proto3,oneof"`
+}
+
+type Response_Asked struct {
+	Asked *Asked `protobuf:"bytes,21,opt,name=asked,proto3,oneof"`
+}
+
+type Response_JoinRequests struct {
+	JoinRequests *JoinRequestPage `protobuf:"bytes,22,opt,name=join_requests,json=joinRequests,proto3,oneof"`
+}
+
+type Response_Bans struct {
+	Bans *BanPage `protobuf:"bytes,23,opt,name=bans,proto3,oneof"`
+}
+
+type Response_Users struct {
+	Users *UserPage `protobuf:"bytes,24,opt,name=users,proto3,oneof"`
+}
+
+type Response_Extensions struct {
+	Extensions *Extensions `protobuf:"bytes,25,opt,name=extensions,proto3,oneof"`
+}
+
+type Response_Receipts struct {
+	Receipts *Receipts `protobuf:"bytes,26,opt,name=receipts,proto3,oneof"`
+}
+
+type Response_Chats struct {
+	Chats *ChatPage `protobuf:"bytes,27,opt,name=chats,proto3,oneof"`
+}
+
+type Response_Labels struct {
+	Labels *Labels `protobuf:"bytes,28,opt,name=labels,proto3,oneof"`
+}
+
+type Response_People struct {
+	People *PeoplePage `protobuf:"bytes,29,opt,name=people,proto3,oneof"`
+}
+
 func (*Response_Error) isResponse_Result() {}
 
 func (*Response_Done) isResponse_Result() {}
@@ -1762,6 +3126,26 @@ func (*Response_Cursors) isResponse_Result() {}
 func (*Response_Unreads) isResponse_Result() {}
 
 func (*Response_Subscribed) isResponse_Result() {}
+
+func (*Response_ConversationList) isResponse_Result() {}
+
+func (*Response_Asked) isResponse_Result() {}
+
+func (*Response_JoinRequests) isResponse_Result() {}
+
+func (*Response_Bans) isResponse_Result() {}
+
+func (*Response_Users) isResponse_Result() {}
+
+func (*Response_Extensions) isResponse_Result() {}
+
+func (*Response_Receipts) isResponse_Result() {}
+
+func (*Response_Chats) isResponse_Result() {}
+
+func (*Response_Labels) isResponse_Result() {}
+
+func (*Response_People) isResponse_Result() {}
 
 type Done struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1818,7 +3202,7 @@ func (x *Done) GetSkipped() []*Skipped {
 // Skipped is one of several subjects of a command that was refused for it.
 type Skipped struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Subject       string                 `protobuf:"bytes,1,opt,name=subject,proto3" json:"subject,omitempty"` // user
+	Subject       string                 `protobuf:"bytes,1,opt,name=subject,proto3" json:"subject,omitempty"` // a user or a conversation
 	Error         *Error                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1878,6 +3262,10 @@ type CreateConversation struct {
 	Properties    map[string][]byte      `protobuf:"bytes,6,rep,name=properties,proto3" json:"properties,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // each value is JSON
 	TtlSeconds    uint32                 `protobuf:"varint,7,opt,name=ttl_seconds,json=ttlSeconds,proto3" json:"ttl_seconds,omitempty"`                                                        // temporary: at most 30 days; 0: 1 day
 	Join          Join                   `protobuf:"varint,8,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`                                                                 // chat rooms are never by invitation, unique and temporary conversations always
+	Preset        Preset                 `protobuf:"varint,9,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                                                           // instead of kind: the policy to begin with
+	Policy        *Policy                `protobuf:"bytes,10,opt,name=policy,proto3" json:"policy,omitempty"`                                                                                  // what is to be otherwise than the kind or the preset says
+	Managers      []string               `protobuf:"bytes,11,rep,name=managers,proto3" json:"managers,omitempty"`                                                                              // members who are managers from the start
+	Owner         string                 `protobuf:"bytes,12,opt,name=owner,proto3" json:"owner,omitempty"`                                                                                    // for the app: the member who owns it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1968,6 +3356,34 @@ func (x *CreateConversation) GetJoin() Join {
 	return Join_JOIN_UNSPECIFIED
 }
 
+func (x *CreateConversation) GetPreset() Preset {
+	if x != nil {
+		return x.Preset
+	}
+	return Preset_PRESET_UNSPECIFIED
+}
+
+func (x *CreateConversation) GetPolicy() *Policy {
+	if x != nil {
+		return x.Policy
+	}
+	return nil
+}
+
+func (x *CreateConversation) GetManagers() []string {
+	if x != nil {
+		return x.Managers
+	}
+	return nil
+}
+
+func (x *CreateConversation) GetOwner() string {
+	if x != nil {
+		return x.Owner
+	}
+	return ""
+}
+
 type GetConversation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -2038,7 +3454,10 @@ type Conversation struct {
 	ExpiresMillis     int64                  `protobuf:"varint,14,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"` // 0: never
 	Existed           bool                   `protobuf:"varint,15,opt,name=existed,proto3" json:"existed,omitempty"`                                  // of a create: it was there already
 	Muted             bool                   `protobuf:"varint,16,opt,name=muted,proto3" json:"muted,omitempty"`                                      // nobody but owners and managers may speak
-	Join              Join                   `protobuf:"varint,17,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`                   // with get: who may come in by himself
+	Join              Join                   `protobuf:"varint,17,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`                   // with get: who may come in by themselves; the policy says more
+	Policy            *Policy                `protobuf:"bytes,18,opt,name=policy,proto3" json:"policy,omitempty"`                                     // with get
+	Skipped           []*Skipped             `protobuf:"bytes,19,rep,name=skipped,proto3" json:"skipped,omitempty"`                                   // of a create: who did not become a member
+	Changes           []byte                 `protobuf:"bytes,20,opt,name=changes,proto3" json:"changes,omitempty"`                                   // in the entry "updated": JSON object of the name and the properties that were set
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -2190,6 +3609,27 @@ func (x *Conversation) GetJoin() Join {
 		return x.Join
 	}
 	return Join_JOIN_UNSPECIFIED
+}
+
+func (x *Conversation) GetPolicy() *Policy {
+	if x != nil {
+		return x.Policy
+	}
+	return nil
+}
+
+func (x *Conversation) GetSkipped() []*Skipped {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+func (x *Conversation) GetChanges() []byte {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
 }
 
 // ListConversations pages through the user's own conversations, newest membership first.
@@ -2477,7 +3917,7 @@ func (x *DestroyConversation) GetConversation() string {
 	return ""
 }
 
-// AddMembers adds users; a user who adds only himself joins.
+// AddMembers adds users; a user who adds only themselves joins.
 type AddMembers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -2587,6 +4027,7 @@ type ListMembers struct {
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	After         string                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`
 	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
+	Role          Role                   `protobuf:"varint,4,opt,name=role,proto3,enum=quorate.v1.Role" json:"role,omitempty"` // only members of this rank
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2640,6 +4081,13 @@ func (x *ListMembers) GetLimit() uint32 {
 		return x.Limit
 	}
 	return 0
+}
+
+func (x *ListMembers) GetRole() Role {
+	if x != nil {
+		return x.Role
+	}
+	return Role_ROLE_UNSPECIFIED
 }
 
 type MemberPage struct {
@@ -2701,7 +4149,9 @@ type Member struct {
 	Nickname         string                 `protobuf:"bytes,3,opt,name=nickname,proto3" json:"nickname,omitempty"`
 	JoinedMillis     int64                  `protobuf:"varint,4,opt,name=joined_millis,json=joinedMillis,proto3" json:"joined_millis,omitempty"`
 	JoinedOffset     uint64                 `protobuf:"varint,5,opt,name=joined_offset,json=joinedOffset,proto3" json:"joined_offset,omitempty"`
-	MutedUntilMillis int64                  `protobuf:"varint,6,opt,name=muted_until_millis,json=mutedUntilMillis,proto3" json:"muted_until_millis,omitempty"` // 0: not muted; -1: for ever
+	MutedUntilMillis int64                  `protobuf:"varint,6,opt,name=muted_until_millis,json=mutedUntilMillis,proto3" json:"muted_until_millis,omitempty"`                                    // 0: not muted; -1: for ever
+	Title            string                 `protobuf:"bytes,7,opt,name=title,proto3" json:"title,omitempty"`                                                                                     // one of the policy's roles
+	Properties       map[string][]byte      `protobuf:"bytes,8,rep,name=properties,proto3" json:"properties,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // each value is JSON
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -2776,6 +4226,20 @@ func (x *Member) GetMutedUntilMillis() int64 {
 		return x.MutedUntilMillis
 	}
 	return 0
+}
+
+func (x *Member) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *Member) GetProperties() map[string][]byte {
+	if x != nil {
+		return x.Properties
+	}
+	return nil
 }
 
 type SetRole struct {
@@ -3173,15 +4637,28 @@ func (x *RemoveDevice) GetId() string {
 }
 
 type SendMessage struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	Body          []byte                 `protobuf:"bytes,2,opt,name=body,proto3" json:"body,omitempty"`                                  // at most 5 KiB
-	ContentType   string                 `protobuf:"bytes,3,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"` // the app's; empty: text
-	Mentions      []string               `protobuf:"bytes,4,rep,name=mentions,proto3" json:"mentions,omitempty"`
-	MentionAll    bool                   `protobuf:"varint,5,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`
-	Targets       []string               `protobuf:"bytes,6,rep,name=targets,proto3" json:"targets,omitempty"`      // only for these members, at most 100
-	Transient     bool                   `protobuf:"varint,7,opt,name=transient,proto3" json:"transient,omitempty"` // only to those who are online, never stored, may be dropped
-	Push          string                 `protobuf:"bytes,8,opt,name=push,proto3" json:"push,omitempty"`            // what devices show whose users are away: a text, or push data in JSON, at most 5 KiB; empty: the app's notice
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Body         []byte                 `protobuf:"bytes,2,opt,name=body,proto3" json:"body,omitempty"`                                  // at most 5 KiB
+	ContentType  string                 `protobuf:"bytes,3,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"` // the app's; empty: text
+	Mentions     []string               `protobuf:"bytes,4,rep,name=mentions,proto3" json:"mentions,omitempty"`
+	MentionAll   bool                   `protobuf:"varint,5,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`
+	Targets      []string               `protobuf:"bytes,6,rep,name=targets,proto3" json:"targets,omitempty"`      // only for these members, at most 100
+	Transient    bool                   `protobuf:"varint,7,opt,name=transient,proto3" json:"transient,omitempty"` // only to those who are online, never stored, may be dropped
+	Push         string                 `protobuf:"bytes,8,opt,name=push,proto3" json:"push,omitempty"`            // what devices show whose users are away: a text, or push data in JSON, at most 5 KiB; empty: the app's notice
+	Elements     []*Element             `protobuf:"bytes,9,rep,name=elements,proto3" json:"elements,omitempty"`    // instead of body and content_type
+	// The sender's own id, at most 64 bytes. For a day, a second send of theirs with it into this conversation is the
+	// first one again, from any client.
+	ClientId      string `protobuf:"bytes,10,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
+	Custom        []byte `protobuf:"bytes,11,opt,name=custom,proto3" json:"custom,omitempty"`                               // the app's, at most 2 KiB
+	ReplyTo       string `protobuf:"bytes,12,opt,name=reply_to,json=replyTo,proto3" json:"reply_to,omitempty"`              // id of a message that the sender can read
+	Quote         string `protobuf:"bytes,13,opt,name=quote,proto3" json:"quote,omitempty"`                                 // with reply_to: a part of its text, at most 512 bytes
+	AskReceipts   bool   `protobuf:"varint,14,opt,name=ask_receipts,json=askReceipts,proto3" json:"ask_receipts,omitempty"` // members may say that they have read it, see SendReceipts
+	Uncounted     bool   `protobuf:"varint,15,opt,name=uncounted,proto3" json:"uncounted,omitempty"`                        // it is nobody's unread, and mentions nobody in a list of chats
+	Unlisted      bool   `protobuf:"varint,16,opt,name=unlisted,proto3" json:"unlisted,omitempty"`                          // it is no chat's last message, and moves none up
+	Extensible    bool   `protobuf:"varint,17,opt,name=extensible,proto3" json:"extensible,omitempty"`                      // members may attach extensions
+	Forwarded     bool   `protobuf:"varint,18,opt,name=forwarded,proto3" json:"forwarded,omitempty"`
+	Platform      string `protobuf:"bytes,19,opt,name=platform,proto3" json:"platform,omitempty"` // of the sender, at most 64 bytes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3272,6 +4749,83 @@ func (x *SendMessage) GetPush() string {
 	return ""
 }
 
+func (x *SendMessage) GetElements() []*Element {
+	if x != nil {
+		return x.Elements
+	}
+	return nil
+}
+
+func (x *SendMessage) GetClientId() string {
+	if x != nil {
+		return x.ClientId
+	}
+	return ""
+}
+
+func (x *SendMessage) GetCustom() []byte {
+	if x != nil {
+		return x.Custom
+	}
+	return nil
+}
+
+func (x *SendMessage) GetReplyTo() string {
+	if x != nil {
+		return x.ReplyTo
+	}
+	return ""
+}
+
+func (x *SendMessage) GetQuote() string {
+	if x != nil {
+		return x.Quote
+	}
+	return ""
+}
+
+func (x *SendMessage) GetAskReceipts() bool {
+	if x != nil {
+		return x.AskReceipts
+	}
+	return false
+}
+
+func (x *SendMessage) GetUncounted() bool {
+	if x != nil {
+		return x.Uncounted
+	}
+	return false
+}
+
+func (x *SendMessage) GetUnlisted() bool {
+	if x != nil {
+		return x.Unlisted
+	}
+	return false
+}
+
+func (x *SendMessage) GetExtensible() bool {
+	if x != nil {
+		return x.Extensible
+	}
+	return false
+}
+
+func (x *SendMessage) GetForwarded() bool {
+	if x != nil {
+		return x.Forwarded
+	}
+	return false
+}
+
+func (x *SendMessage) GetPlatform() string {
+	if x != nil {
+		return x.Platform
+	}
+	return ""
+}
+
 type Sent struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Id              string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -3341,15 +4895,18 @@ func (x *Sent) GetTimestampMillis() int64 {
 }
 
 type EditMessage struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
-	Body          []byte                 `protobuf:"bytes,3,opt,name=body,proto3" json:"body,omitempty"`
-	ContentType   string                 `protobuf:"bytes,4,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`
-	Mentions      []string               `protobuf:"bytes,5,rep,name=mentions,proto3" json:"mentions,omitempty"`
-	MentionAll    bool                   `protobuf:"varint,6,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Conversation   string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id             string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Body           []byte                 `protobuf:"bytes,3,opt,name=body,proto3" json:"body,omitempty"`
+	ContentType    string                 `protobuf:"bytes,4,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`
+	Mentions       []string               `protobuf:"bytes,5,rep,name=mentions,proto3" json:"mentions,omitempty"`
+	MentionAll     bool                   `protobuf:"varint,6,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`
+	IfEditedMillis *int64                 `protobuf:"varint,7,opt,name=if_edited_millis,json=ifEditedMillis,proto3,oneof" json:"if_edited_millis,omitempty"` // the version that is replaced; "conflict" if the message has another
+	Custom         []byte                 `protobuf:"bytes,8,opt,name=custom,proto3,oneof" json:"custom,omitempty"`                                          // absent: it stays
+	Elements       []*Element             `protobuf:"bytes,9,rep,name=elements,proto3" json:"elements,omitempty"`                                            // instead of body and content_type
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *EditMessage) Reset() {
@@ -3422,6 +4979,27 @@ func (x *EditMessage) GetMentionAll() bool {
 		return x.MentionAll
 	}
 	return false
+}
+
+func (x *EditMessage) GetIfEditedMillis() int64 {
+	if x != nil && x.IfEditedMillis != nil {
+		return *x.IfEditedMillis
+	}
+	return 0
+}
+
+func (x *EditMessage) GetCustom() []byte {
+	if x != nil {
+		return x.Custom
+	}
+	return nil
+}
+
+func (x *EditMessage) GetElements() []*Element {
+	if x != nil {
+		return x.Elements
+	}
+	return nil
 }
 
 type RecallMessage struct {
@@ -3666,9 +5244,23 @@ type Message struct {
 	Mentions        []string               `protobuf:"bytes,9,rep,name=mentions,proto3" json:"mentions,omitempty"`
 	MentionAll      bool                   `protobuf:"varint,10,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`
 	Targets         []string               `protobuf:"bytes,11,rep,name=targets,proto3" json:"targets,omitempty"`
-	EditedMillis    int64                  `protobuf:"varint,12,opt,name=edited_millis,json=editedMillis,proto3" json:"edited_millis,omitempty"` // 0: as sent
+	EditedMillis    int64                  `protobuf:"varint,12,opt,name=edited_millis,json=editedMillis,proto3" json:"edited_millis,omitempty"` // 0: as sent; it grows with each edit, so it is the message's version
 	Recalled        bool                   `protobuf:"varint,13,opt,name=recalled,proto3" json:"recalled,omitempty"`                             // body is empty
 	Transient       bool                   `protobuf:"varint,14,opt,name=transient,proto3" json:"transient,omitempty"`
+	Elements        []*Element             `protobuf:"bytes,15,rep,name=elements,proto3" json:"elements,omitempty"` // what the body says, if it was made of elements or by an SDK of LeanMessage
+	ClientId        string                 `protobuf:"bytes,16,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
+	Custom          []byte                 `protobuf:"bytes,17,opt,name=custom,proto3" json:"custom,omitempty"`
+	Reply           *Reply                 `protobuf:"bytes,18,opt,name=reply,proto3" json:"reply,omitempty"`
+	AsksReceipts    bool                   `protobuf:"varint,19,opt,name=asks_receipts,json=asksReceipts,proto3" json:"asks_receipts,omitempty"`
+	Uncounted       bool                   `protobuf:"varint,20,opt,name=uncounted,proto3" json:"uncounted,omitempty"`
+	Unlisted        bool                   `protobuf:"varint,21,opt,name=unlisted,proto3" json:"unlisted,omitempty"`
+	Extensible      bool                   `protobuf:"varint,22,opt,name=extensible,proto3" json:"extensible,omitempty"`
+	Forwarded       bool                   `protobuf:"varint,23,opt,name=forwarded,proto3" json:"forwarded,omitempty"`
+	Platform        string                 `protobuf:"bytes,24,opt,name=platform,proto3" json:"platform,omitempty"`
+	Sender          *Sender                `protobuf:"bytes,25,opt,name=sender,proto3" json:"sender,omitempty"`
+	Editor          string                 `protobuf:"bytes,26,opt,name=editor,proto3" json:"editor,omitempty"` // who has edited it last, if not its sender
+	Reactions       []*Reaction            `protobuf:"bytes,27,rep,name=reactions,proto3" json:"reactions,omitempty"`
+	Pinned          bool                   `protobuf:"varint,28,opt,name=pinned,proto3" json:"pinned,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -3801,6 +5393,104 @@ func (x *Message) GetTransient() bool {
 	return false
 }
 
+func (x *Message) GetElements() []*Element {
+	if x != nil {
+		return x.Elements
+	}
+	return nil
+}
+
+func (x *Message) GetClientId() string {
+	if x != nil {
+		return x.ClientId
+	}
+	return ""
+}
+
+func (x *Message) GetCustom() []byte {
+	if x != nil {
+		return x.Custom
+	}
+	return nil
+}
+
+func (x *Message) GetReply() *Reply {
+	if x != nil {
+		return x.Reply
+	}
+	return nil
+}
+
+func (x *Message) GetAsksReceipts() bool {
+	if x != nil {
+		return x.AsksReceipts
+	}
+	return false
+}
+
+func (x *Message) GetUncounted() bool {
+	if x != nil {
+		return x.Uncounted
+	}
+	return false
+}
+
+func (x *Message) GetUnlisted() bool {
+	if x != nil {
+		return x.Unlisted
+	}
+	return false
+}
+
+func (x *Message) GetExtensible() bool {
+	if x != nil {
+		return x.Extensible
+	}
+	return false
+}
+
+func (x *Message) GetForwarded() bool {
+	if x != nil {
+		return x.Forwarded
+	}
+	return false
+}
+
+func (x *Message) GetPlatform() string {
+	if x != nil {
+		return x.Platform
+	}
+	return ""
+}
+
+func (x *Message) GetSender() *Sender {
+	if x != nil {
+		return x.Sender
+	}
+	return nil
+}
+
+func (x *Message) GetEditor() string {
+	if x != nil {
+		return x.Editor
+	}
+	return ""
+}
+
+func (x *Message) GetReactions() []*Reaction {
+	if x != nil {
+		return x.Reactions
+	}
+	return nil
+}
+
+func (x *Message) GetPinned() bool {
+	if x != nil {
+		return x.Pinned
+	}
+	return false
+}
+
 // LogRef names a log: a conversation's, or the signed-in user's own.
 type LogRef struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3916,7 +5606,7 @@ func (x *ReadLog) GetAtLeastOffset() uint64 {
 }
 
 // LogBatch says everything about (after, upto] of a log that is for this
-// reader: what is absent in between is not for him. With behind set it says
+// reader: what is absent in between is not for them. With behind set it says
 // only that there is more, up to "upto": read it.
 type LogBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4028,11 +5718,25 @@ type LogEntry struct {
 	//	*LogEntry_Destroyed
 	//	*LogEntry_Muted
 	//	*LogEntry_Unmuted
+	//	*LogEntry_Banned
+	//	*LogEntry_Unbanned
+	//	*LogEntry_PolicyChanged
+	//	*LogEntry_MembersChanged
+	//	*LogEntry_Reacted
+	//	*LogEntry_Extended
+	//	*LogEntry_Pinned
+	//	*LogEntry_Hidden
+	//	*LogEntry_Cleared
 	//	*LogEntry_Joined
 	//	*LogEntry_Left
 	//	*LogEntry_TagTaken
 	//	*LogEntry_Kicked
 	//	*LogEntry_Blocked
+	//	*LogEntry_JoinRequested
+	//	*LogEntry_JoinDecided
+	//	*LogEntry_ContactChanged
+	//	*LogEntry_ProfileChanged
+	//	*LogEntry_OwnChanged
 	What          isLogEntry_What `protobuf_oneof:"what"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4195,6 +5899,87 @@ func (x *LogEntry) GetUnmuted() *MutesChanged {
 	return nil
 }
 
+func (x *LogEntry) GetBanned() *BansChanged {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Banned); ok {
+			return x.Banned
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetUnbanned() *BansChanged {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Unbanned); ok {
+			return x.Unbanned
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetPolicyChanged() *Done {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_PolicyChanged); ok {
+			return x.PolicyChanged
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetMembersChanged() *MembersChanged {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_MembersChanged); ok {
+			return x.MembersChanged
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetReacted() *Reacted {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Reacted); ok {
+			return x.Reacted
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetExtended() *Extensions {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Extended); ok {
+			return x.Extended
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetPinned() *Pinned {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Pinned); ok {
+			return x.Pinned
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetHidden() *Hidden {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Hidden); ok {
+			return x.Hidden
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetCleared() *Cleared {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_Cleared); ok {
+			return x.Cleared
+		}
+	}
+	return nil
+}
+
 func (x *LogEntry) GetJoined() *Joined {
 	if x != nil {
 		if x, ok := x.What.(*LogEntry_Joined); ok {
@@ -4235,6 +6020,51 @@ func (x *LogEntry) GetBlocked() *Blocked {
 	if x != nil {
 		if x, ok := x.What.(*LogEntry_Blocked); ok {
 			return x.Blocked
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetJoinRequested() *JoinRequest {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_JoinRequested); ok {
+			return x.JoinRequested
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetJoinDecided() *JoinRequest {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_JoinDecided); ok {
+			return x.JoinDecided
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetContactChanged() *Contact {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_ContactChanged); ok {
+			return x.ContactChanged
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetProfileChanged() *Done {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_ProfileChanged); ok {
+			return x.ProfileChanged
+		}
+	}
+	return nil
+}
+
+func (x *LogEntry) GetOwnChanged() *OwnChanged {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_OwnChanged); ok {
+			return x.OwnChanged
 		}
 	}
 	return nil
@@ -4288,6 +6118,42 @@ type LogEntry_Unmuted struct {
 	Unmuted *MutesChanged `protobuf:"bytes,20,opt,name=unmuted,proto3,oneof"`
 }
 
+type LogEntry_Banned struct {
+	Banned *BansChanged `protobuf:"bytes,21,opt,name=banned,proto3,oneof"`
+}
+
+type LogEntry_Unbanned struct {
+	Unbanned *BansChanged `protobuf:"bytes,22,opt,name=unbanned,proto3,oneof"`
+}
+
+type LogEntry_PolicyChanged struct {
+	PolicyChanged *Done `protobuf:"bytes,23,opt,name=policy_changed,json=policyChanged,proto3,oneof"` // read it with get_conversation
+}
+
+type LogEntry_MembersChanged struct {
+	MembersChanged *MembersChanged `protobuf:"bytes,24,opt,name=members_changed,json=membersChanged,proto3,oneof"` // nickname, title or properties: read them with get_members
+}
+
+type LogEntry_Reacted struct {
+	Reacted *Reacted `protobuf:"bytes,25,opt,name=reacted,proto3,oneof"`
+}
+
+type LogEntry_Extended struct {
+	Extended *Extensions `protobuf:"bytes,26,opt,name=extended,proto3,oneof"`
+}
+
+type LogEntry_Pinned struct {
+	Pinned *Pinned `protobuf:"bytes,27,opt,name=pinned,proto3,oneof"`
+}
+
+type LogEntry_Hidden struct {
+	Hidden *Hidden `protobuf:"bytes,28,opt,name=hidden,proto3,oneof"` // only for the user who did it
+}
+
+type LogEntry_Cleared struct {
+	Cleared *Cleared `protobuf:"bytes,29,opt,name=cleared,proto3,oneof"` // only for the user who did it
+}
+
 type LogEntry_Joined struct {
 	// user log
 	Joined *Joined `protobuf:"bytes,30,opt,name=joined,proto3,oneof"`
@@ -4307,6 +6173,26 @@ type LogEntry_Kicked struct {
 
 type LogEntry_Blocked struct {
 	Blocked *Blocked `protobuf:"bytes,34,opt,name=blocked,proto3,oneof"`
+}
+
+type LogEntry_JoinRequested struct {
+	JoinRequested *JoinRequest `protobuf:"bytes,35,opt,name=join_requested,json=joinRequested,proto3,oneof"` // for those who decide; of several at once only the last; without a user: one was decided
+}
+
+type LogEntry_JoinDecided struct {
+	JoinDecided *JoinRequest `protobuf:"bytes,36,opt,name=join_decided,json=joinDecided,proto3,oneof"` // for who asked
+}
+
+type LogEntry_ContactChanged struct {
+	ContactChanged *Contact `protobuf:"bytes,37,opt,name=contact_changed,json=contactChanged,proto3,oneof"` // user and relation, and the text of a request; read the rest with get_people
+}
+
+type LogEntry_ProfileChanged struct {
+	ProfileChanged *Done `protobuf:"bytes,38,opt,name=profile_changed,json=profileChanged,proto3,oneof"`
+}
+
+type LogEntry_OwnChanged struct {
+	OwnChanged *OwnChanged `protobuf:"bytes,39,opt,name=own_changed,json=ownChanged,proto3,oneof"`
 }
 
 func (*LogEntry_Message) isLogEntry_What() {}
@@ -4331,6 +6217,24 @@ func (*LogEntry_Muted) isLogEntry_What() {}
 
 func (*LogEntry_Unmuted) isLogEntry_What() {}
 
+func (*LogEntry_Banned) isLogEntry_What() {}
+
+func (*LogEntry_Unbanned) isLogEntry_What() {}
+
+func (*LogEntry_PolicyChanged) isLogEntry_What() {}
+
+func (*LogEntry_MembersChanged) isLogEntry_What() {}
+
+func (*LogEntry_Reacted) isLogEntry_What() {}
+
+func (*LogEntry_Extended) isLogEntry_What() {}
+
+func (*LogEntry_Pinned) isLogEntry_What() {}
+
+func (*LogEntry_Hidden) isLogEntry_What() {}
+
+func (*LogEntry_Cleared) isLogEntry_What() {}
+
 func (*LogEntry_Joined) isLogEntry_What() {}
 
 func (*LogEntry_Left) isLogEntry_What() {}
@@ -4340,6 +6244,16 @@ func (*LogEntry_TagTaken) isLogEntry_What() {}
 func (*LogEntry_Kicked) isLogEntry_What() {}
 
 func (*LogEntry_Blocked) isLogEntry_What() {}
+
+func (*LogEntry_JoinRequested) isLogEntry_What() {}
+
+func (*LogEntry_JoinDecided) isLogEntry_What() {}
+
+func (*LogEntry_ContactChanged) isLogEntry_What() {}
+
+func (*LogEntry_ProfileChanged) isLogEntry_What() {}
+
+func (*LogEntry_OwnChanged) isLogEntry_What() {}
 
 type MembersChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4831,6 +6745,9 @@ type Events struct {
 	Logs          []*LogBatch            `protobuf:"bytes,1,rep,name=logs,proto3" json:"logs,omitempty"`
 	Cursors       []*CursorMoved         `protobuf:"bytes,2,rep,name=cursors,proto3" json:"cursors,omitempty"`
 	Transients    []*Message             `protobuf:"bytes,3,rep,name=transients,proto3" json:"transients,omitempty"`
+	Receipts      []*Receipt             `protobuf:"bytes,4,rep,name=receipts,proto3" json:"receipts,omitempty"` // of the user's own messages, in conversations that the session follows; may be dropped
+	Chats         *ChatsChanged          `protobuf:"bytes,5,opt,name=chats,proto3" json:"chats,omitempty"`       // see WatchChats
+	People        []*Person              `protobuf:"bytes,6,rep,name=people,proto3" json:"people,omitempty"`     // see WatchPeople
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4882,6 +6799,27 @@ func (x *Events) GetCursors() []*CursorMoved {
 func (x *Events) GetTransients() []*Message {
 	if x != nil {
 		return x.Transients
+	}
+	return nil
+}
+
+func (x *Events) GetReceipts() []*Receipt {
+	if x != nil {
+		return x.Receipts
+	}
+	return nil
+}
+
+func (x *Events) GetChats() *ChatsChanged {
+	if x != nil {
+		return x.Chats
+	}
+	return nil
+}
+
+func (x *Events) GetPeople() []*Person {
+	if x != nil {
+		return x.People
 	}
 	return nil
 }
@@ -5533,7 +7471,7 @@ type SubscribedLog struct {
 	Error         *Error                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`                     // "start_over": the position is not kept any more, or was never given out: read the present state
 	Last          uint64                 `protobuf:"varint,3,opt,name=last,proto3" json:"last,omitempty"`                      // the log's last offset
 	After         uint64                 `protobuf:"varint,4,opt,name=after,proto3" json:"after,omitempty"`                    // where pushes begin
-	ReadSeq       uint64                 `protobuf:"varint,5,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"` // how far the user has read; whenever he reads on is pushed
+	ReadSeq       uint64                 `protobuf:"varint,5,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"` // how far the user has read; whenever they read on is pushed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5773,6 +7711,5411 @@ func (*CloseSession) Descriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{69}
 }
 
+type Permissions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Permissions   []Permission           `protobuf:"varint,1,rep,packed,name=permissions,proto3,enum=quorate.v1.Permission" json:"permissions,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Permissions) Reset() {
+	*x = Permissions{}
+	mi := &file_wire_quorate_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Permissions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Permissions) ProtoMessage() {}
+
+func (x *Permissions) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Permissions.ProtoReflect.Descriptor instead.
+func (*Permissions) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *Permissions) GetPermissions() []Permission {
+	if x != nil {
+		return x.Permissions
+	}
+	return nil
+}
+
+// Policy says how a conversation behaves. In a request, what is left out stays as it is.
+type Policy struct {
+	state            protoimpl.MessageState  `protogen:"open.v1"`
+	Preset           Preset                  `protobuf:"varint,1,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"` // only in answers
+	Join             Join                    `protobuf:"varint,2,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`
+	Invite           Who                     `protobuf:"varint,3,opt,name=invite,proto3,enum=quorate.v1.Who" json:"invite,omitempty"`
+	Remove           Who                     `protobuf:"varint,4,opt,name=remove,proto3,enum=quorate.v1.Who" json:"remove,omitempty"`
+	Speak            Who                     `protobuf:"varint,5,opt,name=speak,proto3,enum=quorate.v1.Who" json:"speak,omitempty"`
+	Change           Who                     `protobuf:"varint,6,opt,name=change,proto3,enum=quorate.v1.Who" json:"change,omitempty"` // name and properties
+	Mute             Who                     `protobuf:"varint,7,opt,name=mute,proto3,enum=quorate.v1.Who" json:"mute,omitempty"`     // also: change another member's nickname and properties
+	Ban              Who                     `protobuf:"varint,8,opt,name=ban,proto3,enum=quorate.v1.Who" json:"ban,omitempty"`
+	Recall           Who                     `protobuf:"varint,9,opt,name=recall,proto3,enum=quorate.v1.Who" json:"recall,omitempty"` // others' messages, and any after the window
+	Edit             Who                     `protobuf:"varint,10,opt,name=edit,proto3,enum=quorate.v1.Who" json:"edit,omitempty"`    // others' messages
+	Pin              Who                     `protobuf:"varint,11,opt,name=pin,proto3,enum=quorate.v1.Who" json:"pin,omitempty"`
+	Approve          Who                     `protobuf:"varint,12,opt,name=approve,proto3,enum=quorate.v1.Who" json:"approve,omitempty"` // decide on requests to join, and change "join"
+	MentionAll       Who                     `protobuf:"varint,13,opt,name=mention_all,json=mentionAll,proto3,enum=quorate.v1.Who" json:"mention_all,omitempty"`
+	Destroy          Who                     `protobuf:"varint,14,opt,name=destroy,proto3,enum=quorate.v1.Who" json:"destroy,omitempty"`
+	Configure        Who                     `protobuf:"varint,15,opt,name=configure,proto3,enum=quorate.v1.Who" json:"configure,omitempty"` // change this policy
+	Appoint          Who                     `protobuf:"varint,16,opt,name=appoint,proto3,enum=quorate.v1.Who" json:"appoint,omitempty"`     // give ranks and titles
+	Past             *bool                   `protobuf:"varint,17,opt,name=past,proto3,oneof" json:"past,omitempty"`                         // newcomers read what was said before
+	Unread           *bool                   `protobuf:"varint,18,opt,name=unread,proto3,oneof" json:"unread,omitempty"`                     // it is counted
+	Findable         *bool                   `protobuf:"varint,19,opt,name=findable,proto3,oneof" json:"findable,omitempty"`                 // strangers read name, properties and policy
+	Receipts         *bool                   `protobuf:"varint,20,opt,name=receipts,proto3,oneof" json:"receipts,omitempty"`
+	Extensions       *bool                   `protobuf:"varint,21,opt,name=extensions,proto3,oneof" json:"extensions,omitempty"`
+	Targets          *bool                   `protobuf:"varint,22,opt,name=targets,proto3,oneof" json:"targets,omitempty"`   // messages for some members
+	Managers         *bool                   `protobuf:"varint,23,opt,name=managers,proto3,oneof" json:"managers,omitempty"` // there is such a rank
+	OwnerLeaves      *bool                   `protobuf:"varint,24,opt,name=owner_leaves,json=ownerLeaves,proto3,oneof" json:"owner_leaves,omitempty"`
+	MemberLimit      *uint32                 `protobuf:"varint,25,opt,name=member_limit,json=memberLimit,proto3,oneof" json:"member_limit,omitempty"`
+	RecallSeconds    *uint32                 `protobuf:"varint,26,opt,name=recall_seconds,json=recallSeconds,proto3,oneof" json:"recall_seconds,omitempty"`                               // how long senders can recall; 0: always
+	RetentionSeconds *uint32                 `protobuf:"varint,27,opt,name=retention_seconds,json=retentionSeconds,proto3,oneof" json:"retention_seconds,omitempty"`                      // how long messages are kept; 0: for ever; only the app changes it
+	Roles            map[string]*Permissions `protobuf:"bytes,28,rep,name=roles,proto3" json:"roles,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // what members with that title may beside their rank; without permissions: removed
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *Policy) Reset() {
+	*x = Policy{}
+	mi := &file_wire_quorate_proto_msgTypes[71]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Policy) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Policy) ProtoMessage() {}
+
+func (x *Policy) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[71]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Policy.ProtoReflect.Descriptor instead.
+func (*Policy) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{71}
+}
+
+func (x *Policy) GetPreset() Preset {
+	if x != nil {
+		return x.Preset
+	}
+	return Preset_PRESET_UNSPECIFIED
+}
+
+func (x *Policy) GetJoin() Join {
+	if x != nil {
+		return x.Join
+	}
+	return Join_JOIN_UNSPECIFIED
+}
+
+func (x *Policy) GetInvite() Who {
+	if x != nil {
+		return x.Invite
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetRemove() Who {
+	if x != nil {
+		return x.Remove
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetSpeak() Who {
+	if x != nil {
+		return x.Speak
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetChange() Who {
+	if x != nil {
+		return x.Change
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetMute() Who {
+	if x != nil {
+		return x.Mute
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetBan() Who {
+	if x != nil {
+		return x.Ban
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetRecall() Who {
+	if x != nil {
+		return x.Recall
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetEdit() Who {
+	if x != nil {
+		return x.Edit
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetPin() Who {
+	if x != nil {
+		return x.Pin
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetApprove() Who {
+	if x != nil {
+		return x.Approve
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetMentionAll() Who {
+	if x != nil {
+		return x.MentionAll
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetDestroy() Who {
+	if x != nil {
+		return x.Destroy
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetConfigure() Who {
+	if x != nil {
+		return x.Configure
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetAppoint() Who {
+	if x != nil {
+		return x.Appoint
+	}
+	return Who_WHO_UNSPECIFIED
+}
+
+func (x *Policy) GetPast() bool {
+	if x != nil && x.Past != nil {
+		return *x.Past
+	}
+	return false
+}
+
+func (x *Policy) GetUnread() bool {
+	if x != nil && x.Unread != nil {
+		return *x.Unread
+	}
+	return false
+}
+
+func (x *Policy) GetFindable() bool {
+	if x != nil && x.Findable != nil {
+		return *x.Findable
+	}
+	return false
+}
+
+func (x *Policy) GetReceipts() bool {
+	if x != nil && x.Receipts != nil {
+		return *x.Receipts
+	}
+	return false
+}
+
+func (x *Policy) GetExtensions() bool {
+	if x != nil && x.Extensions != nil {
+		return *x.Extensions
+	}
+	return false
+}
+
+func (x *Policy) GetTargets() bool {
+	if x != nil && x.Targets != nil {
+		return *x.Targets
+	}
+	return false
+}
+
+func (x *Policy) GetManagers() bool {
+	if x != nil && x.Managers != nil {
+		return *x.Managers
+	}
+	return false
+}
+
+func (x *Policy) GetOwnerLeaves() bool {
+	if x != nil && x.OwnerLeaves != nil {
+		return *x.OwnerLeaves
+	}
+	return false
+}
+
+func (x *Policy) GetMemberLimit() uint32 {
+	if x != nil && x.MemberLimit != nil {
+		return *x.MemberLimit
+	}
+	return 0
+}
+
+func (x *Policy) GetRecallSeconds() uint32 {
+	if x != nil && x.RecallSeconds != nil {
+		return *x.RecallSeconds
+	}
+	return 0
+}
+
+func (x *Policy) GetRetentionSeconds() uint32 {
+	if x != nil && x.RetentionSeconds != nil {
+		return *x.RetentionSeconds
+	}
+	return 0
+}
+
+func (x *Policy) GetRoles() map[string]*Permissions {
+	if x != nil {
+		return x.Roles
+	}
+	return nil
+}
+
+// GetConversations describes up to 100 conversations: the user's own, and findable ones.
+type GetConversations struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversations []string               `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetConversations) Reset() {
+	*x = GetConversations{}
+	mi := &file_wire_quorate_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetConversations) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetConversations) ProtoMessage() {}
+
+func (x *GetConversations) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetConversations.ProtoReflect.Descriptor instead.
+func (*GetConversations) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *GetConversations) GetConversations() []string {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+type ConversationList struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversations []*Conversation        `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"`
+	Skipped       []*Skipped             `protobuf:"bytes,2,rep,name=skipped,proto3" json:"skipped,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConversationList) Reset() {
+	*x = ConversationList{}
+	mi := &file_wire_quorate_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConversationList) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConversationList) ProtoMessage() {}
+
+func (x *ConversationList) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConversationList.ProtoReflect.Descriptor instead.
+func (*ConversationList) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{73}
+}
+
+func (x *ConversationList) GetConversations() []*Conversation {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+func (x *ConversationList) GetSkipped() []*Skipped {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+// SetPolicy changes a conversation's policy.
+type SetPolicy struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Policy        *Policy                `protobuf:"bytes,2,opt,name=policy,proto3" json:"policy,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetPolicy) Reset() {
+	*x = SetPolicy{}
+	mi := &file_wire_quorate_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetPolicy) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetPolicy) ProtoMessage() {}
+
+func (x *SetPolicy) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetPolicy.ProtoReflect.Descriptor instead.
+func (*SetPolicy) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *SetPolicy) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *SetPolicy) GetPolicy() *Policy {
+	if x != nil {
+		return x.Policy
+	}
+	return nil
+}
+
+// RequestJoin joins a conversation that is open, and asks where approval is wanted.
+type RequestJoin struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Text          string                 `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RequestJoin) Reset() {
+	*x = RequestJoin{}
+	mi := &file_wire_quorate_proto_msgTypes[75]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RequestJoin) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RequestJoin) ProtoMessage() {}
+
+func (x *RequestJoin) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[75]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RequestJoin.ProtoReflect.Descriptor instead.
+func (*RequestJoin) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{75}
+}
+
+func (x *RequestJoin) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *RequestJoin) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+// Asked is what came of a request to join, or to be friends.
+type Asked struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Pending       bool                   `protobuf:"varint,1,opt,name=pending,proto3" json:"pending,omitempty"` // somebody has to decide
+	Existed       bool                   `protobuf:"varint,2,opt,name=existed,proto3" json:"existed,omitempty"` // the user was a member, or a friend, already
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Asked) Reset() {
+	*x = Asked{}
+	mi := &file_wire_quorate_proto_msgTypes[76]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Asked) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Asked) ProtoMessage() {}
+
+func (x *Asked) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[76]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Asked.ProtoReflect.Descriptor instead.
+func (*Asked) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{76}
+}
+
+func (x *Asked) GetPending() bool {
+	if x != nil {
+		return x.Pending
+	}
+	return false
+}
+
+func (x *Asked) GetExisted() bool {
+	if x != nil {
+		return x.Existed
+	}
+	return false
+}
+
+// DecideJoin accepts or refuses a request. The first decision stands: a later one is a "conflict".
+type DecideJoin struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	User          string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"`
+	Accept        bool                   `protobuf:"varint,3,opt,name=accept,proto3" json:"accept,omitempty"`
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DecideJoin) Reset() {
+	*x = DecideJoin{}
+	mi := &file_wire_quorate_proto_msgTypes[77]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DecideJoin) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DecideJoin) ProtoMessage() {}
+
+func (x *DecideJoin) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[77]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DecideJoin.ProtoReflect.Descriptor instead.
+func (*DecideJoin) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{77}
+}
+
+func (x *DecideJoin) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *DecideJoin) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *DecideJoin) GetAccept() bool {
+	if x != nil {
+		return x.Accept
+	}
+	return false
+}
+
+func (x *DecideJoin) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// ListJoinRequests pages through requests that wait for the user's decision.
+type ListJoinRequests struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // empty: of all conversations in which the user is owner, manager or has a title
+	Decided       bool                   `protobuf:"varint,2,opt,name=decided,proto3" json:"decided,omitempty"`          // with a conversation: those that were decided instead
+	After         string                 `protobuf:"bytes,3,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListJoinRequests) Reset() {
+	*x = ListJoinRequests{}
+	mi := &file_wire_quorate_proto_msgTypes[78]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListJoinRequests) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListJoinRequests) ProtoMessage() {}
+
+func (x *ListJoinRequests) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[78]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListJoinRequests.ProtoReflect.Descriptor instead.
+func (*ListJoinRequests) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{78}
+}
+
+func (x *ListJoinRequests) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ListJoinRequests) GetDecided() bool {
+	if x != nil {
+		return x.Decided
+	}
+	return false
+}
+
+func (x *ListJoinRequests) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListJoinRequests) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type JoinRequestPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Requests      []*JoinRequest         `protobuf:"bytes,1,rep,name=requests,proto3" json:"requests,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *JoinRequestPage) Reset() {
+	*x = JoinRequestPage{}
+	mi := &file_wire_quorate_proto_msgTypes[79]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *JoinRequestPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*JoinRequestPage) ProtoMessage() {}
+
+func (x *JoinRequestPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[79]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use JoinRequestPage.ProtoReflect.Descriptor instead.
+func (*JoinRequestPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{79}
+}
+
+func (x *JoinRequestPage) GetRequests() []*JoinRequest {
+	if x != nil {
+		return x.Requests
+	}
+	return nil
+}
+
+func (x *JoinRequestPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+type JoinRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	User          string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"`
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`
+	AskedMillis   int64                  `protobuf:"varint,4,opt,name=asked_millis,json=askedMillis,proto3" json:"asked_millis,omitempty"`
+	DecidedMillis int64                  `protobuf:"varint,5,opt,name=decided_millis,json=decidedMillis,proto3" json:"decided_millis,omitempty"` // 0: pending
+	Accepted      bool                   `protobuf:"varint,6,opt,name=accepted,proto3" json:"accepted,omitempty"`
+	By            string                 `protobuf:"bytes,7,opt,name=by,proto3" json:"by,omitempty"`
+	Reason        string                 `protobuf:"bytes,8,opt,name=reason,proto3" json:"reason,omitempty"`
+	Unread        bool                   `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"` // in the list of all conversations: it came after mark_requests_read
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *JoinRequest) Reset() {
+	*x = JoinRequest{}
+	mi := &file_wire_quorate_proto_msgTypes[80]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *JoinRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*JoinRequest) ProtoMessage() {}
+
+func (x *JoinRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[80]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
+func (*JoinRequest) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{80}
+}
+
+func (x *JoinRequest) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *JoinRequest) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *JoinRequest) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *JoinRequest) GetAskedMillis() int64 {
+	if x != nil {
+		return x.AskedMillis
+	}
+	return 0
+}
+
+func (x *JoinRequest) GetDecidedMillis() int64 {
+	if x != nil {
+		return x.DecidedMillis
+	}
+	return 0
+}
+
+func (x *JoinRequest) GetAccepted() bool {
+	if x != nil {
+		return x.Accepted
+	}
+	return false
+}
+
+func (x *JoinRequest) GetBy() string {
+	if x != nil {
+		return x.By
+	}
+	return ""
+}
+
+func (x *JoinRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *JoinRequest) GetUnread() bool {
+	if x != nil {
+		return x.Unread
+	}
+	return false
+}
+
+// MarkRequestsRead says that the user has seen the requests so far.
+type MarkRequestsRead struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Join          bool                   `protobuf:"varint,1,opt,name=join,proto3" json:"join,omitempty"`
+	Friend        bool                   `protobuf:"varint,2,opt,name=friend,proto3" json:"friend,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MarkRequestsRead) Reset() {
+	*x = MarkRequestsRead{}
+	mi := &file_wire_quorate_proto_msgTypes[81]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MarkRequestsRead) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MarkRequestsRead) ProtoMessage() {}
+
+func (x *MarkRequestsRead) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[81]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MarkRequestsRead.ProtoReflect.Descriptor instead.
+func (*MarkRequestsRead) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{81}
+}
+
+func (x *MarkRequestsRead) GetJoin() bool {
+	if x != nil {
+		return x.Join
+	}
+	return false
+}
+
+func (x *MarkRequestsRead) GetFriend() bool {
+	if x != nil {
+		return x.Friend
+	}
+	return false
+}
+
+// Ban removes users and keeps them out.
+type Ban struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Users         []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`
+	Seconds       uint32                 `protobuf:"varint,3,opt,name=seconds,proto3" json:"seconds,omitempty"` // 0: until it is lifted
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	Lift          bool                   `protobuf:"varint,5,opt,name=lift,proto3" json:"lift,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Ban) Reset() {
+	*x = Ban{}
+	mi := &file_wire_quorate_proto_msgTypes[82]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Ban) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Ban) ProtoMessage() {}
+
+func (x *Ban) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[82]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Ban.ProtoReflect.Descriptor instead.
+func (*Ban) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{82}
+}
+
+func (x *Ban) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *Ban) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *Ban) GetSeconds() uint32 {
+	if x != nil {
+		return x.Seconds
+	}
+	return 0
+}
+
+func (x *Ban) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *Ban) GetLift() bool {
+	if x != nil {
+		return x.Lift
+	}
+	return false
+}
+
+type BansChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Users         []string               `protobuf:"bytes,1,rep,name=users,proto3" json:"users,omitempty"`
+	UntilMillis   int64                  `protobuf:"varint,2,opt,name=until_millis,json=untilMillis,proto3" json:"until_millis,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BansChanged) Reset() {
+	*x = BansChanged{}
+	mi := &file_wire_quorate_proto_msgTypes[83]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BansChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BansChanged) ProtoMessage() {}
+
+func (x *BansChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[83]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BansChanged.ProtoReflect.Descriptor instead.
+func (*BansChanged) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{83}
+}
+
+func (x *BansChanged) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *BansChanged) GetUntilMillis() int64 {
+	if x != nil {
+		return x.UntilMillis
+	}
+	return 0
+}
+
+// ListBans pages through who is kept out, for those who may ban.
+type ListBans struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	After         string                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListBans) Reset() {
+	*x = ListBans{}
+	mi := &file_wire_quorate_proto_msgTypes[84]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListBans) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListBans) ProtoMessage() {}
+
+func (x *ListBans) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[84]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListBans.ProtoReflect.Descriptor instead.
+func (*ListBans) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{84}
+}
+
+func (x *ListBans) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ListBans) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListBans) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type BanPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Bans          []*Banned              `protobuf:"bytes,1,rep,name=bans,proto3" json:"bans,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BanPage) Reset() {
+	*x = BanPage{}
+	mi := &file_wire_quorate_proto_msgTypes[85]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BanPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BanPage) ProtoMessage() {}
+
+func (x *BanPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[85]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BanPage.ProtoReflect.Descriptor instead.
+func (*BanPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{85}
+}
+
+func (x *BanPage) GetBans() []*Banned {
+	if x != nil {
+		return x.Bans
+	}
+	return nil
+}
+
+func (x *BanPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+type Banned struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	SinceMillis   int64                  `protobuf:"varint,2,opt,name=since_millis,json=sinceMillis,proto3" json:"since_millis,omitempty"`
+	UntilMillis   int64                  `protobuf:"varint,3,opt,name=until_millis,json=untilMillis,proto3" json:"until_millis,omitempty"` // 0: until it is lifted
+	By            string                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`
+	Reason        string                 `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Banned) Reset() {
+	*x = Banned{}
+	mi := &file_wire_quorate_proto_msgTypes[86]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Banned) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Banned) ProtoMessage() {}
+
+func (x *Banned) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[86]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Banned.ProtoReflect.Descriptor instead.
+func (*Banned) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{86}
+}
+
+func (x *Banned) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *Banned) GetSinceMillis() int64 {
+	if x != nil {
+		return x.SinceMillis
+	}
+	return 0
+}
+
+func (x *Banned) GetUntilMillis() int64 {
+	if x != nil {
+		return x.UntilMillis
+	}
+	return 0
+}
+
+func (x *Banned) GetBy() string {
+	if x != nil {
+		return x.By
+	}
+	return ""
+}
+
+func (x *Banned) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// SetMember changes what a conversation shows of a member.
+type SetMember struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	User          string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"` // empty: who asks
+	Nickname      *string                `protobuf:"bytes,3,opt,name=nickname,proto3,oneof" json:"nickname,omitempty"`
+	Title         *string                `protobuf:"bytes,4,opt,name=title,proto3,oneof" json:"title,omitempty"`                                                                 // one of the policy's roles; empty: none
+	Set           map[string][]byte      `protobuf:"bytes,5,rep,name=set,proto3" json:"set,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // each value is JSON; at most 2 KiB together
+	Unset         []string               `protobuf:"bytes,6,rep,name=unset,proto3" json:"unset,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetMember) Reset() {
+	*x = SetMember{}
+	mi := &file_wire_quorate_proto_msgTypes[87]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetMember) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetMember) ProtoMessage() {}
+
+func (x *SetMember) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[87]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetMember.ProtoReflect.Descriptor instead.
+func (*SetMember) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{87}
+}
+
+func (x *SetMember) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *SetMember) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *SetMember) GetNickname() string {
+	if x != nil && x.Nickname != nil {
+		return *x.Nickname
+	}
+	return ""
+}
+
+func (x *SetMember) GetTitle() string {
+	if x != nil && x.Title != nil {
+		return *x.Title
+	}
+	return ""
+}
+
+func (x *SetMember) GetSet() map[string][]byte {
+	if x != nil {
+		return x.Set
+	}
+	return nil
+}
+
+func (x *SetMember) GetUnset() []string {
+	if x != nil {
+		return x.Unset
+	}
+	return nil
+}
+
+// GetMembers returns those of up to 100 users who are members.
+type GetMembers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Users         []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetMembers) Reset() {
+	*x = GetMembers{}
+	mi := &file_wire_quorate_proto_msgTypes[88]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetMembers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetMembers) ProtoMessage() {}
+
+func (x *GetMembers) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[88]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetMembers.ProtoReflect.Descriptor instead.
+func (*GetMembers) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{88}
+}
+
+func (x *GetMembers) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *GetMembers) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+// Element is one part of a message, which has at most one text. They are read in this order: the first image,
+// audio, video, file or location, the text, the others. SDKs of LeanMessage learn of the first two.
+type Element struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Types that are valid to be assigned to What:
+	//
+	//	*Element_Text
+	//	*Element_Image
+	//	*Element_Audio
+	//	*Element_Video
+	//	*Element_File
+	//	*Element_Location
+	//	*Element_Custom
+	What          isElement_What `protobuf_oneof:"what"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Element) Reset() {
+	*x = Element{}
+	mi := &file_wire_quorate_proto_msgTypes[89]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Element) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Element) ProtoMessage() {}
+
+func (x *Element) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[89]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Element.ProtoReflect.Descriptor instead.
+func (*Element) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{89}
+}
+
+func (x *Element) GetWhat() isElement_What {
+	if x != nil {
+		return x.What
+	}
+	return nil
+}
+
+func (x *Element) GetText() string {
+	if x != nil {
+		if x, ok := x.What.(*Element_Text); ok {
+			return x.Text
+		}
+	}
+	return ""
+}
+
+func (x *Element) GetImage() *Media {
+	if x != nil {
+		if x, ok := x.What.(*Element_Image); ok {
+			return x.Image
+		}
+	}
+	return nil
+}
+
+func (x *Element) GetAudio() *Media {
+	if x != nil {
+		if x, ok := x.What.(*Element_Audio); ok {
+			return x.Audio
+		}
+	}
+	return nil
+}
+
+func (x *Element) GetVideo() *Media {
+	if x != nil {
+		if x, ok := x.What.(*Element_Video); ok {
+			return x.Video
+		}
+	}
+	return nil
+}
+
+func (x *Element) GetFile() *Media {
+	if x != nil {
+		if x, ok := x.What.(*Element_File); ok {
+			return x.File
+		}
+	}
+	return nil
+}
+
+func (x *Element) GetLocation() *Location {
+	if x != nil {
+		if x, ok := x.What.(*Element_Location); ok {
+			return x.Location
+		}
+	}
+	return nil
+}
+
+func (x *Element) GetCustom() *Custom {
+	if x != nil {
+		if x, ok := x.What.(*Element_Custom); ok {
+			return x.Custom
+		}
+	}
+	return nil
+}
+
+type isElement_What interface {
+	isElement_What()
+}
+
+type Element_Text struct {
+	Text string `protobuf:"bytes,1,opt,name=text,proto3,oneof"`
+}
+
+type Element_Image struct {
+	Image *Media `protobuf:"bytes,2,opt,name=image,proto3,oneof"`
+}
+
+type Element_Audio struct {
+	Audio *Media `protobuf:"bytes,3,opt,name=audio,proto3,oneof"`
+}
+
+type Element_Video struct {
+	Video *Media `protobuf:"bytes,4,opt,name=video,proto3,oneof"`
+}
+
+type Element_File struct {
+	File *Media `protobuf:"bytes,5,opt,name=file,proto3,oneof"`
+}
+
+type Element_Location struct {
+	Location *Location `protobuf:"bytes,6,opt,name=location,proto3,oneof"`
+}
+
+type Element_Custom struct {
+	Custom *Custom `protobuf:"bytes,7,opt,name=custom,proto3,oneof"`
+}
+
+func (*Element_Text) isElement_What() {}
+
+func (*Element_Image) isElement_What() {}
+
+func (*Element_Audio) isElement_What() {}
+
+func (*Element_Video) isElement_What() {}
+
+func (*Element_File) isElement_What() {}
+
+func (*Element_Location) isElement_What() {}
+
+func (*Element_Custom) isElement_What() {}
+
+type Media struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Format        string                 `protobuf:"bytes,3,opt,name=format,proto3" json:"format,omitempty"` // as "png"
+	Size          uint64                 `protobuf:"varint,4,opt,name=size,proto3" json:"size,omitempty"`    // bytes
+	Width         uint32                 `protobuf:"varint,5,opt,name=width,proto3" json:"width,omitempty"`
+	Height        uint32                 `protobuf:"varint,6,opt,name=height,proto3" json:"height,omitempty"`
+	Seconds       float64                `protobuf:"fixed64,7,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Media) Reset() {
+	*x = Media{}
+	mi := &file_wire_quorate_proto_msgTypes[90]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Media) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Media) ProtoMessage() {}
+
+func (x *Media) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[90]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Media.ProtoReflect.Descriptor instead.
+func (*Media) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{90}
+}
+
+func (x *Media) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *Media) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Media) GetFormat() string {
+	if x != nil {
+		return x.Format
+	}
+	return ""
+}
+
+func (x *Media) GetSize() uint64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *Media) GetWidth() uint32 {
+	if x != nil {
+		return x.Width
+	}
+	return 0
+}
+
+func (x *Media) GetHeight() uint32 {
+	if x != nil {
+		return x.Height
+	}
+	return 0
+}
+
+func (x *Media) GetSeconds() float64 {
+	if x != nil {
+		return x.Seconds
+	}
+	return 0
+}
+
+type Location struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Latitude      float64                `protobuf:"fixed64,1,opt,name=latitude,proto3" json:"latitude,omitempty"`
+	Longitude     float64                `protobuf:"fixed64,2,opt,name=longitude,proto3" json:"longitude,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Location) Reset() {
+	*x = Location{}
+	mi := &file_wire_quorate_proto_msgTypes[91]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Location) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Location) ProtoMessage() {}
+
+func (x *Location) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[91]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Location.ProtoReflect.Descriptor instead.
+func (*Location) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{91}
+}
+
+func (x *Location) GetLatitude() float64 {
+	if x != nil {
+		return x.Latitude
+	}
+	return 0
+}
+
+func (x *Location) GetLongitude() float64 {
+	if x != nil {
+		return x.Longitude
+	}
+	return 0
+}
+
+// Custom is what only the app understands, such as a sticker.
+type Custom struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Type          string                 `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
+	Data          string                 `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Custom) Reset() {
+	*x = Custom{}
+	mi := &file_wire_quorate_proto_msgTypes[92]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Custom) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Custom) ProtoMessage() {}
+
+func (x *Custom) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[92]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Custom.ProtoReflect.Descriptor instead.
+func (*Custom) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{92}
+}
+
+func (x *Custom) GetType() string {
+	if x != nil {
+		return x.Type
+	}
+	return ""
+}
+
+func (x *Custom) GetData() string {
+	if x != nil {
+		return x.Data
+	}
+	return ""
+}
+
+type Reply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`
+	Quote         string                 `protobuf:"bytes,3,opt,name=quote,proto3" json:"quote,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Reply) Reset() {
+	*x = Reply{}
+	mi := &file_wire_quorate_proto_msgTypes[93]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Reply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Reply) ProtoMessage() {}
+
+func (x *Reply) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[93]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Reply.ProtoReflect.Descriptor instead.
+func (*Reply) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{93}
+}
+
+func (x *Reply) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Reply) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Reply) GetQuote() string {
+	if x != nil {
+		return x.Quote
+	}
+	return ""
+}
+
+// Sender is who the sender was when they sent it.
+type Sender struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"` // of their profile
+	Avatar        string                 `protobuf:"bytes,2,opt,name=avatar,proto3" json:"avatar,omitempty"`
+	Nickname      string                 `protobuf:"bytes,3,opt,name=nickname,proto3" json:"nickname,omitempty"` // in the conversation
+	Role          Role                   `protobuf:"varint,4,opt,name=role,proto3,enum=quorate.v1.Role" json:"role,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Sender) Reset() {
+	*x = Sender{}
+	mi := &file_wire_quorate_proto_msgTypes[94]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Sender) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Sender) ProtoMessage() {}
+
+func (x *Sender) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[94]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Sender.ProtoReflect.Descriptor instead.
+func (*Sender) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{94}
+}
+
+func (x *Sender) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Sender) GetAvatar() string {
+	if x != nil {
+		return x.Avatar
+	}
+	return ""
+}
+
+func (x *Sender) GetNickname() string {
+	if x != nil {
+		return x.Nickname
+	}
+	return ""
+}
+
+func (x *Sender) GetRole() Role {
+	if x != nil {
+		return x.Role
+	}
+	return Role_ROLE_UNSPECIFIED
+}
+
+// GetMessages returns those of up to 100 messages that the user can read. With "more" they did not
+// fit into one answer: ask again for those after the last.
+type GetMessages struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Ids           []string               `protobuf:"bytes,2,rep,name=ids,proto3" json:"ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetMessages) Reset() {
+	*x = GetMessages{}
+	mi := &file_wire_quorate_proto_msgTypes[95]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetMessages) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetMessages) ProtoMessage() {}
+
+func (x *GetMessages) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[95]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetMessages.ProtoReflect.Descriptor instead.
+func (*GetMessages) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{95}
+}
+
+func (x *GetMessages) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *GetMessages) GetIds() []string {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+// React adds the user's reaction to a message, or takes it back. A message has up to 50 different ones.
+type React struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Emoji         string                 `protobuf:"bytes,3,opt,name=emoji,proto3" json:"emoji,omitempty"`
+	Remove        bool                   `protobuf:"varint,4,opt,name=remove,proto3" json:"remove,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *React) Reset() {
+	*x = React{}
+	mi := &file_wire_quorate_proto_msgTypes[96]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *React) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*React) ProtoMessage() {}
+
+func (x *React) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[96]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use React.ProtoReflect.Descriptor instead.
+func (*React) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{96}
+}
+
+func (x *React) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *React) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *React) GetEmoji() string {
+	if x != nil {
+		return x.Emoji
+	}
+	return ""
+}
+
+func (x *React) GetRemove() bool {
+	if x != nil {
+		return x.Remove
+	}
+	return false
+}
+
+type Reaction struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Emoji         string                 `protobuf:"bytes,1,opt,name=emoji,proto3" json:"emoji,omitempty"`
+	Count         uint32                 `protobuf:"varint,2,opt,name=count,proto3" json:"count,omitempty"`
+	Own           bool                   `protobuf:"varint,3,opt,name=own,proto3" json:"own,omitempty"` // the reader is among them; only in a MessagePage
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Reaction) Reset() {
+	*x = Reaction{}
+	mi := &file_wire_quorate_proto_msgTypes[97]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Reaction) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Reaction) ProtoMessage() {}
+
+func (x *Reaction) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[97]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Reaction.ProtoReflect.Descriptor instead.
+func (*Reaction) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{97}
+}
+
+func (x *Reaction) GetEmoji() string {
+	if x != nil {
+		return x.Emoji
+	}
+	return ""
+}
+
+func (x *Reaction) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *Reaction) GetOwn() bool {
+	if x != nil {
+		return x.Own
+	}
+	return false
+}
+
+// Reacted tells of the reaction of the entry's actor.
+type Reacted struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`
+	Emoji         string                 `protobuf:"bytes,3,opt,name=emoji,proto3" json:"emoji,omitempty"`
+	Removed       bool                   `protobuf:"varint,4,opt,name=removed,proto3" json:"removed,omitempty"`
+	Count         uint32                 `protobuf:"varint,5,opt,name=count,proto3" json:"count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Reacted) Reset() {
+	*x = Reacted{}
+	mi := &file_wire_quorate_proto_msgTypes[98]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Reacted) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Reacted) ProtoMessage() {}
+
+func (x *Reacted) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[98]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Reacted.ProtoReflect.Descriptor instead.
+func (*Reacted) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{98}
+}
+
+func (x *Reacted) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Reacted) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Reacted) GetEmoji() string {
+	if x != nil {
+		return x.Emoji
+	}
+	return ""
+}
+
+func (x *Reacted) GetRemoved() bool {
+	if x != nil {
+		return x.Removed
+	}
+	return false
+}
+
+func (x *Reacted) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+// ListReactors pages through who has reacted so.
+type ListReactors struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Emoji         string                 `protobuf:"bytes,3,opt,name=emoji,proto3" json:"emoji,omitempty"`
+	After         string                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListReactors) Reset() {
+	*x = ListReactors{}
+	mi := &file_wire_quorate_proto_msgTypes[99]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListReactors) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListReactors) ProtoMessage() {}
+
+func (x *ListReactors) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[99]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListReactors.ProtoReflect.Descriptor instead.
+func (*ListReactors) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{99}
+}
+
+func (x *ListReactors) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ListReactors) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ListReactors) GetEmoji() string {
+	if x != nil {
+		return x.Emoji
+	}
+	return ""
+}
+
+func (x *ListReactors) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListReactors) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type UserPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Users         []string               `protobuf:"bytes,1,rep,name=users,proto3" json:"users,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UserPage) Reset() {
+	*x = UserPage{}
+	mi := &file_wire_quorate_proto_msgTypes[100]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UserPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UserPage) ProtoMessage() {}
+
+func (x *UserPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[100]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UserPage.ProtoReflect.Descriptor instead.
+func (*UserPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{100}
+}
+
+func (x *UserPage) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *UserPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// SetExtensions changes up to 20 of a message's 300 extensions. It answers with those that were not changed
+// because they have another version, as they are now.
+type SetExtensions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Changes       []*Extension           `protobuf:"bytes,3,rep,name=changes,proto3" json:"changes,omitempty"`
+	Clear         bool                   `protobuf:"varint,4,opt,name=clear,proto3" json:"clear,omitempty"` // remove all first
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetExtensions) Reset() {
+	*x = SetExtensions{}
+	mi := &file_wire_quorate_proto_msgTypes[101]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetExtensions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetExtensions) ProtoMessage() {}
+
+func (x *SetExtensions) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[101]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetExtensions.ProtoReflect.Descriptor instead.
+func (*SetExtensions) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{101}
+}
+
+func (x *SetExtensions) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *SetExtensions) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *SetExtensions) GetChanges() []*Extension {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+func (x *SetExtensions) GetClear() bool {
+	if x != nil {
+		return x.Clear
+	}
+	return false
+}
+
+type Extension struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`                // at most 100 bytes
+	Value         string                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`            // at most 1 KiB
+	Version       *uint64                `protobuf:"varint,3,opt,name=version,proto3,oneof" json:"version,omitempty"` // in a change: the one that is replaced, 0 for none; absent: whichever
+	Removed       bool                   `protobuf:"varint,4,opt,name=removed,proto3" json:"removed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Extension) Reset() {
+	*x = Extension{}
+	mi := &file_wire_quorate_proto_msgTypes[102]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Extension) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Extension) ProtoMessage() {}
+
+func (x *Extension) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[102]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Extension.ProtoReflect.Descriptor instead.
+func (*Extension) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{102}
+}
+
+func (x *Extension) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Extension) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
+}
+
+func (x *Extension) GetVersion() uint64 {
+	if x != nil && x.Version != nil {
+		return *x.Version
+	}
+	return 0
+}
+
+func (x *Extension) GetRemoved() bool {
+	if x != nil {
+		return x.Removed
+	}
+	return false
+}
+
+type Extensions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`
+	Extensions    []*Extension           `protobuf:"bytes,3,rep,name=extensions,proto3" json:"extensions,omitempty"`
+	Cleared       bool                   `protobuf:"varint,4,opt,name=cleared,proto3" json:"cleared,omitempty"` // in an entry: all were removed first
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Extensions) Reset() {
+	*x = Extensions{}
+	mi := &file_wire_quorate_proto_msgTypes[103]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Extensions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Extensions) ProtoMessage() {}
+
+func (x *Extensions) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[103]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Extensions.ProtoReflect.Descriptor instead.
+func (*Extensions) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{103}
+}
+
+func (x *Extensions) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Extensions) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Extensions) GetExtensions() []*Extension {
+	if x != nil {
+		return x.Extensions
+	}
+	return nil
+}
+
+func (x *Extensions) GetCleared() bool {
+	if x != nil {
+		return x.Cleared
+	}
+	return false
+}
+
+// GetExtensions returns all extensions of a message.
+type GetExtensions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetExtensions) Reset() {
+	*x = GetExtensions{}
+	mi := &file_wire_quorate_proto_msgTypes[104]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetExtensions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetExtensions) ProtoMessage() {}
+
+func (x *GetExtensions) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[104]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetExtensions.ProtoReflect.Descriptor instead.
+func (*GetExtensions) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{104}
+}
+
+func (x *GetExtensions) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *GetExtensions) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+// SendReceipts says that the user has read up to 100 messages. It changes nothing for those that do not ask for
+// it, and no count of unread.
+type SendReceipts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Ids           []string               `protobuf:"bytes,2,rep,name=ids,proto3" json:"ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SendReceipts) Reset() {
+	*x = SendReceipts{}
+	mi := &file_wire_quorate_proto_msgTypes[105]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SendReceipts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SendReceipts) ProtoMessage() {}
+
+func (x *SendReceipts) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[105]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SendReceipts.ProtoReflect.Descriptor instead.
+func (*SendReceipts) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{105}
+}
+
+func (x *SendReceipts) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *SendReceipts) GetIds() []string {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+// GetReceipts counts the readers of up to 100 of the user's own messages.
+type GetReceipts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Ids           []string               `protobuf:"bytes,2,rep,name=ids,proto3" json:"ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetReceipts) Reset() {
+	*x = GetReceipts{}
+	mi := &file_wire_quorate_proto_msgTypes[106]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetReceipts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetReceipts) ProtoMessage() {}
+
+func (x *GetReceipts) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[106]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetReceipts.ProtoReflect.Descriptor instead.
+func (*GetReceipts) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
+}
+
+func (x *GetReceipts) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *GetReceipts) GetIds() []string {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+type Receipts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Receipts      []*Receipt             `protobuf:"bytes,1,rep,name=receipts,proto3" json:"receipts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Receipts) Reset() {
+	*x = Receipts{}
+	mi := &file_wire_quorate_proto_msgTypes[107]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Receipts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Receipts) ProtoMessage() {}
+
+func (x *Receipts) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[107]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Receipts.ProtoReflect.Descriptor instead.
+func (*Receipts) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
+}
+
+func (x *Receipts) GetReceipts() []*Receipt {
+	if x != nil {
+		return x.Receipts
+	}
+	return nil
+}
+
+type Receipt struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`
+	Read          uint32                 `protobuf:"varint,4,opt,name=read,proto3" json:"read,omitempty"`
+	Audience      uint32                 `protobuf:"varint,5,opt,name=audience,proto3" json:"audience,omitempty"` // for how many it was when it was sent, without its sender
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Receipt) Reset() {
+	*x = Receipt{}
+	mi := &file_wire_quorate_proto_msgTypes[108]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Receipt) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Receipt) ProtoMessage() {}
+
+func (x *Receipt) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[108]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
+func (*Receipt) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
+}
+
+func (x *Receipt) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *Receipt) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Receipt) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Receipt) GetRead() uint32 {
+	if x != nil {
+		return x.Read
+	}
+	return 0
+}
+
+func (x *Receipt) GetAudience() uint32 {
+	if x != nil {
+		return x.Audience
+	}
+	return 0
+}
+
+// ListReaders pages through who has read one of the user's own messages.
+type ListReaders struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Unread        bool                   `protobuf:"varint,3,opt,name=unread,proto3" json:"unread,omitempty"` // instead: who of its audience has not, and is still a member
+	After         string                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListReaders) Reset() {
+	*x = ListReaders{}
+	mi := &file_wire_quorate_proto_msgTypes[109]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListReaders) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListReaders) ProtoMessage() {}
+
+func (x *ListReaders) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[109]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListReaders.ProtoReflect.Descriptor instead.
+func (*ListReaders) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
+}
+
+func (x *ListReaders) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ListReaders) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ListReaders) GetUnread() bool {
+	if x != nil {
+		return x.Unread
+	}
+	return false
+}
+
+func (x *ListReaders) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListReaders) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// PinMessage pins a message for all members. A conversation has up to 50.
+type PinMessage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Unpin         bool                   `protobuf:"varint,3,opt,name=unpin,proto3" json:"unpin,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PinMessage) Reset() {
+	*x = PinMessage{}
+	mi := &file_wire_quorate_proto_msgTypes[110]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PinMessage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PinMessage) ProtoMessage() {}
+
+func (x *PinMessage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[110]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PinMessage.ProtoReflect.Descriptor instead.
+func (*PinMessage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
+}
+
+func (x *PinMessage) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *PinMessage) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *PinMessage) GetUnpin() bool {
+	if x != nil {
+		return x.Unpin
+	}
+	return false
+}
+
+type Pinned struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`
+	Unpinned      bool                   `protobuf:"varint,3,opt,name=unpinned,proto3" json:"unpinned,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Pinned) Reset() {
+	*x = Pinned{}
+	mi := &file_wire_quorate_proto_msgTypes[111]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Pinned) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Pinned) ProtoMessage() {}
+
+func (x *Pinned) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[111]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
+func (*Pinned) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
+}
+
+func (x *Pinned) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Pinned) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Pinned) GetUnpinned() bool {
+	if x != nil {
+		return x.Unpinned
+	}
+	return false
+}
+
+// ListPinned returns the pinned messages that the user can read.
+type ListPinned struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListPinned) Reset() {
+	*x = ListPinned{}
+	mi := &file_wire_quorate_proto_msgTypes[112]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListPinned) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListPinned) ProtoMessage() {}
+
+func (x *ListPinned) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[112]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListPinned.ProtoReflect.Descriptor instead.
+func (*ListPinned) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
+}
+
+func (x *ListPinned) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+// Chat is a conversation as one member sees it. Pinned chats come first, then the later active_millis, then the
+// higher id.
+type Chat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Kind          Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`
+	Preset        Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`
+	Title         string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`   // the conversation's name; of a pair the user's remark, or the peer's name; else an id
+	Avatar        string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"` // its property "avatar"; of a pair the peer's
+	Peer          string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`
+	MemberCount   uint32                 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"`
+	Last          *Message               `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`
+	Unread        uint64                 `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`
+	Mentions      []*Mention             `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"` // the first 20 unread ones
+	ReadSeq       uint64                 `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`
+	LastOffset    uint64                 `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`       // it knows the log up to here
+	ActiveMillis  int64                  `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"` // of the last message or draft; hiding and clearing do not change it
+	Notify        Notify                 `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`
+	Pinned        bool                   `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`
+	Marks         uint64                 `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"` // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
+	Draft         string                 `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`
+	DraftMillis   int64                  `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`
+	Folders       []string               `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`
+	Deleted       bool                   `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"` // or a pair without a message; only with with_deleted
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Chat) Reset() {
+	*x = Chat{}
+	mi := &file_wire_quorate_proto_msgTypes[113]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Chat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Chat) ProtoMessage() {}
+
+func (x *Chat) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[113]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Chat.ProtoReflect.Descriptor instead.
+func (*Chat) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
+}
+
+func (x *Chat) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *Chat) GetKind() Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return Kind_KIND_UNSPECIFIED
+}
+
+func (x *Chat) GetPreset() Preset {
+	if x != nil {
+		return x.Preset
+	}
+	return Preset_PRESET_UNSPECIFIED
+}
+
+func (x *Chat) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *Chat) GetAvatar() string {
+	if x != nil {
+		return x.Avatar
+	}
+	return ""
+}
+
+func (x *Chat) GetPeer() string {
+	if x != nil {
+		return x.Peer
+	}
+	return ""
+}
+
+func (x *Chat) GetMemberCount() uint32 {
+	if x != nil {
+		return x.MemberCount
+	}
+	return 0
+}
+
+func (x *Chat) GetLast() *Message {
+	if x != nil {
+		return x.Last
+	}
+	return nil
+}
+
+func (x *Chat) GetUnread() uint64 {
+	if x != nil {
+		return x.Unread
+	}
+	return 0
+}
+
+func (x *Chat) GetMentions() []*Mention {
+	if x != nil {
+		return x.Mentions
+	}
+	return nil
+}
+
+func (x *Chat) GetReadSeq() uint64 {
+	if x != nil {
+		return x.ReadSeq
+	}
+	return 0
+}
+
+func (x *Chat) GetLastOffset() uint64 {
+	if x != nil {
+		return x.LastOffset
+	}
+	return 0
+}
+
+func (x *Chat) GetActiveMillis() int64 {
+	if x != nil {
+		return x.ActiveMillis
+	}
+	return 0
+}
+
+func (x *Chat) GetNotify() Notify {
+	if x != nil {
+		return x.Notify
+	}
+	return Notify_NOTIFY_UNSPECIFIED
+}
+
+func (x *Chat) GetPinned() bool {
+	if x != nil {
+		return x.Pinned
+	}
+	return false
+}
+
+func (x *Chat) GetMarks() uint64 {
+	if x != nil {
+		return x.Marks
+	}
+	return 0
+}
+
+func (x *Chat) GetDraft() string {
+	if x != nil {
+		return x.Draft
+	}
+	return ""
+}
+
+func (x *Chat) GetDraftMillis() int64 {
+	if x != nil {
+		return x.DraftMillis
+	}
+	return 0
+}
+
+func (x *Chat) GetFolders() []string {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
+func (x *Chat) GetDeleted() bool {
+	if x != nil {
+		return x.Deleted
+	}
+	return false
+}
+
+type Mention struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	Named         bool                   `protobuf:"varint,2,opt,name=named,proto3" json:"named,omitempty"`
+	All           bool                   `protobuf:"varint,3,opt,name=all,proto3" json:"all,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Mention) Reset() {
+	*x = Mention{}
+	mi := &file_wire_quorate_proto_msgTypes[114]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Mention) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Mention) ProtoMessage() {}
+
+func (x *Mention) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[114]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Mention.ProtoReflect.Descriptor instead.
+func (*Mention) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
+}
+
+func (x *Mention) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Mention) GetNamed() bool {
+	if x != nil {
+		return x.Named
+	}
+	return false
+}
+
+func (x *Mention) GetAll() bool {
+	if x != nil {
+		return x.All
+	}
+	return false
+}
+
+// Totals are unread messages of all chats.
+type Totals struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Unread        uint64                 `protobuf:"varint,1,opt,name=unread,proto3" json:"unread,omitempty"`
+	Loud          uint64                 `protobuf:"varint,2,opt,name=loud,proto3" json:"loud,omitempty"` // without quiet chats
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Totals) Reset() {
+	*x = Totals{}
+	mi := &file_wire_quorate_proto_msgTypes[115]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Totals) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Totals) ProtoMessage() {}
+
+func (x *Totals) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[115]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Totals.ProtoReflect.Descriptor instead.
+func (*Totals) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
+}
+
+func (x *Totals) GetUnread() uint64 {
+	if x != nil {
+		return x.Unread
+	}
+	return 0
+}
+
+func (x *Totals) GetLoud() uint64 {
+	if x != nil {
+		return x.Loud
+	}
+	return 0
+}
+
+// ListChats pages through the user's chats.
+type ListChats struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	After         string                 `protobuf:"bytes,1,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"` // at most 100; 0: 20
+	Scope         Scope                  `protobuf:"varint,3,opt,name=scope,proto3,enum=quorate.v1.Scope" json:"scope,omitempty"`
+	Marks         uint64                 `protobuf:"varint,4,opt,name=marks,proto3" json:"marks,omitempty"` // only those with one of these
+	Folder        string                 `protobuf:"bytes,5,opt,name=folder,proto3" json:"folder,omitempty"`
+	WithDeleted   bool                   `protobuf:"varint,6,opt,name=with_deleted,json=withDeleted,proto3" json:"with_deleted,omitempty"`
+	Conversations []string               `protobuf:"bytes,7,rep,name=conversations,proto3" json:"conversations,omitempty"` // instead of all that: these, up to 100
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListChats) Reset() {
+	*x = ListChats{}
+	mi := &file_wire_quorate_proto_msgTypes[116]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListChats) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListChats) ProtoMessage() {}
+
+func (x *ListChats) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[116]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListChats.ProtoReflect.Descriptor instead.
+func (*ListChats) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
+}
+
+func (x *ListChats) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListChats) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *ListChats) GetScope() Scope {
+	if x != nil {
+		return x.Scope
+	}
+	return Scope_SCOPE_UNSPECIFIED
+}
+
+func (x *ListChats) GetMarks() uint64 {
+	if x != nil {
+		return x.Marks
+	}
+	return 0
+}
+
+func (x *ListChats) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+func (x *ListChats) GetWithDeleted() bool {
+	if x != nil {
+		return x.WithDeleted
+	}
+	return false
+}
+
+func (x *ListChats) GetConversations() []string {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+type ChatPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Chats         []*Chat                `protobuf:"bytes,1,rep,name=chats,proto3" json:"chats,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	Totals        *Totals                `protobuf:"bytes,3,opt,name=totals,proto3" json:"totals,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChatPage) Reset() {
+	*x = ChatPage{}
+	mi := &file_wire_quorate_proto_msgTypes[117]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChatPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChatPage) ProtoMessage() {}
+
+func (x *ChatPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[117]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChatPage.ProtoReflect.Descriptor instead.
+func (*ChatPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
+}
+
+func (x *ChatPage) GetChats() []*Chat {
+	if x != nil {
+		return x.Chats
+	}
+	return nil
+}
+
+func (x *ChatPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+func (x *ChatPage) GetTotals() *Totals {
+	if x != nil {
+		return x.Totals
+	}
+	return nil
+}
+
+// WatchChats keeps the session told of the user's chats, beginning with a reset.
+type WatchChats struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Limit         uint32                 `protobuf:"varint,1,opt,name=limit,proto3" json:"limit,omitempty"` // of the page in a reset
+	Stop          bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WatchChats) Reset() {
+	*x = WatchChats{}
+	mi := &file_wire_quorate_proto_msgTypes[118]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WatchChats) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WatchChats) ProtoMessage() {}
+
+func (x *WatchChats) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[118]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WatchChats.ProtoReflect.Descriptor instead.
+func (*WatchChats) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
+}
+
+func (x *WatchChats) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *WatchChats) GetStop() bool {
+	if x != nil {
+		return x.Stop
+	}
+	return false
+}
+
+// ChatsChanged tells of chats as they are now. It is never older than a page of ListChats for long: so keep what
+// it has said since the last reset over what pages say.
+type ChatsChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Chats         []*Chat                `protobuf:"bytes,1,rep,name=chats,proto3" json:"chats,omitempty"`
+	Gone          []string               `protobuf:"bytes,2,rep,name=gone,proto3" json:"gone,omitempty"` // left, destroyed or deleted
+	Totals        *Totals                `protobuf:"bytes,3,opt,name=totals,proto3" json:"totals,omitempty"`
+	Reset_        bool                   `protobuf:"varint,4,opt,name=reset,proto3" json:"reset,omitempty"` // forget all: the chats are the first page
+	Next          string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`    // with reset
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChatsChanged) Reset() {
+	*x = ChatsChanged{}
+	mi := &file_wire_quorate_proto_msgTypes[119]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChatsChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChatsChanged) ProtoMessage() {}
+
+func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[119]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChatsChanged.ProtoReflect.Descriptor instead.
+func (*ChatsChanged) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
+}
+
+func (x *ChatsChanged) GetChats() []*Chat {
+	if x != nil {
+		return x.Chats
+	}
+	return nil
+}
+
+func (x *ChatsChanged) GetGone() []string {
+	if x != nil {
+		return x.Gone
+	}
+	return nil
+}
+
+func (x *ChatsChanged) GetTotals() *Totals {
+	if x != nil {
+		return x.Totals
+	}
+	return nil
+}
+
+func (x *ChatsChanged) GetReset_() bool {
+	if x != nil {
+		return x.Reset_
+	}
+	return false
+}
+
+func (x *ChatsChanged) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// SetChats changes what the user keeps about up to 100 chats, for all their devices.
+type SetChats struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversations []string               `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"`
+	Pinned        *bool                  `protobuf:"varint,2,opt,name=pinned,proto3,oneof" json:"pinned,omitempty"`
+	Mark          uint64                 `protobuf:"varint,3,opt,name=mark,proto3" json:"mark,omitempty"`
+	Unmark        uint64                 `protobuf:"varint,4,opt,name=unmark,proto3" json:"unmark,omitempty"`
+	Draft         *string                `protobuf:"bytes,5,opt,name=draft,proto3,oneof" json:"draft,omitempty"` // at most 5 KiB; empty: none
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetChats) Reset() {
+	*x = SetChats{}
+	mi := &file_wire_quorate_proto_msgTypes[120]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetChats) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetChats) ProtoMessage() {}
+
+func (x *SetChats) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[120]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetChats.ProtoReflect.Descriptor instead.
+func (*SetChats) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
+}
+
+func (x *SetChats) GetConversations() []string {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+func (x *SetChats) GetPinned() bool {
+	if x != nil && x.Pinned != nil {
+		return *x.Pinned
+	}
+	return false
+}
+
+func (x *SetChats) GetMark() uint64 {
+	if x != nil {
+		return x.Mark
+	}
+	return 0
+}
+
+func (x *SetChats) GetUnmark() uint64 {
+	if x != nil {
+		return x.Unmark
+	}
+	return 0
+}
+
+func (x *SetChats) GetDraft() string {
+	if x != nil && x.Draft != nil {
+		return *x.Draft
+	}
+	return ""
+}
+
+// SetNotify says how the user wants to hear of up to 100 conversations.
+type SetNotify struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversations []string               `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"`
+	Notify        Notify                 `protobuf:"varint,2,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetNotify) Reset() {
+	*x = SetNotify{}
+	mi := &file_wire_quorate_proto_msgTypes[121]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetNotify) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetNotify) ProtoMessage() {}
+
+func (x *SetNotify) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[121]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetNotify.ProtoReflect.Descriptor instead.
+func (*SetNotify) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
+}
+
+func (x *SetNotify) GetConversations() []string {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+func (x *SetNotify) GetNotify() Notify {
+	if x != nil {
+		return x.Notify
+	}
+	return Notify_NOTIFY_UNSPECIFIED
+}
+
+// HideMessages deletes up to 100 messages for the user alone, for good.
+type HideMessages struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Ids           []string               `protobuf:"bytes,2,rep,name=ids,proto3" json:"ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HideMessages) Reset() {
+	*x = HideMessages{}
+	mi := &file_wire_quorate_proto_msgTypes[122]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HideMessages) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HideMessages) ProtoMessage() {}
+
+func (x *HideMessages) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[122]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HideMessages.ProtoReflect.Descriptor instead.
+func (*HideMessages) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
+}
+
+func (x *HideMessages) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *HideMessages) GetIds() []string {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+type Hidden struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seqs          []uint64               `protobuf:"varint,1,rep,packed,name=seqs,proto3" json:"seqs,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Hidden) Reset() {
+	*x = Hidden{}
+	mi := &file_wire_quorate_proto_msgTypes[123]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Hidden) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Hidden) ProtoMessage() {}
+
+func (x *Hidden) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[123]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Hidden.ProtoReflect.Descriptor instead.
+func (*Hidden) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
+}
+
+func (x *Hidden) GetSeqs() []uint64 {
+	if x != nil {
+		return x.Seqs
+	}
+	return nil
+}
+
+// ClearHistory deletes all messages so far for the user alone, for good.
+type ClearHistory struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	DeleteChat    bool                   `protobuf:"varint,2,opt,name=delete_chat,json=deleteChat,proto3" json:"delete_chat,omitempty"` // it also leaves the list, until the next message
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClearHistory) Reset() {
+	*x = ClearHistory{}
+	mi := &file_wire_quorate_proto_msgTypes[124]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClearHistory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClearHistory) ProtoMessage() {}
+
+func (x *ClearHistory) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[124]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClearHistory.ProtoReflect.Descriptor instead.
+func (*ClearHistory) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
+}
+
+func (x *ClearHistory) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ClearHistory) GetDeleteChat() bool {
+	if x != nil {
+		return x.DeleteChat
+	}
+	return false
+}
+
+type Cleared struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UptoSeq       uint64                 `protobuf:"varint,1,opt,name=upto_seq,json=uptoSeq,proto3" json:"upto_seq,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Cleared) Reset() {
+	*x = Cleared{}
+	mi := &file_wire_quorate_proto_msgTypes[125]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Cleared) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Cleared) ProtoMessage() {}
+
+func (x *Cleared) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[125]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
+func (*Cleared) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
+}
+
+func (x *Cleared) GetUptoSeq() uint64 {
+	if x != nil {
+		return x.UptoSeq
+	}
+	return 0
+}
+
+// MarkAllRead moves the read cursors of the user's chats to their ends.
+type MarkAllRead struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Scope         Scope                  `protobuf:"varint,1,opt,name=scope,proto3,enum=quorate.v1.Scope" json:"scope,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MarkAllRead) Reset() {
+	*x = MarkAllRead{}
+	mi := &file_wire_quorate_proto_msgTypes[126]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MarkAllRead) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MarkAllRead) ProtoMessage() {}
+
+func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[126]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MarkAllRead.ProtoReflect.Descriptor instead.
+func (*MarkAllRead) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
+}
+
+func (x *MarkAllRead) GetScope() Scope {
+	if x != nil {
+		return x.Scope
+	}
+	return Scope_SCOPE_UNSPECIFIED
+}
+
+// ChangeLabel makes, renames, fills or removes a folder or a list of friends. A user has up to 100 of each.
+type ChangeLabel struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Shelf         Shelf                  `protobuf:"varint,1,opt,name=shelf,proto3,enum=quorate.v1.Shelf" json:"shelf,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"` // at most 64 bytes
+	Create        bool                   `protobuf:"varint,3,opt,name=create,proto3" json:"create,omitempty"`
+	Rename        string                 `protobuf:"bytes,4,opt,name=rename,proto3" json:"rename,omitempty"`
+	Destroy       bool                   `protobuf:"varint,5,opt,name=destroy,proto3" json:"destroy,omitempty"` // what was in it stays
+	Add           []string               `protobuf:"bytes,6,rep,name=add,proto3" json:"add,omitempty"`          // conversations or friends, up to 100
+	Remove        []string               `protobuf:"bytes,7,rep,name=remove,proto3" json:"remove,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ChangeLabel) Reset() {
+	*x = ChangeLabel{}
+	mi := &file_wire_quorate_proto_msgTypes[127]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ChangeLabel) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ChangeLabel) ProtoMessage() {}
+
+func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[127]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ChangeLabel.ProtoReflect.Descriptor instead.
+func (*ChangeLabel) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
+}
+
+func (x *ChangeLabel) GetShelf() Shelf {
+	if x != nil {
+		return x.Shelf
+	}
+	return Shelf_SHELF_UNSPECIFIED
+}
+
+func (x *ChangeLabel) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ChangeLabel) GetCreate() bool {
+	if x != nil {
+		return x.Create
+	}
+	return false
+}
+
+func (x *ChangeLabel) GetRename() string {
+	if x != nil {
+		return x.Rename
+	}
+	return ""
+}
+
+func (x *ChangeLabel) GetDestroy() bool {
+	if x != nil {
+		return x.Destroy
+	}
+	return false
+}
+
+func (x *ChangeLabel) GetAdd() []string {
+	if x != nil {
+		return x.Add
+	}
+	return nil
+}
+
+func (x *ChangeLabel) GetRemove() []string {
+	if x != nil {
+		return x.Remove
+	}
+	return nil
+}
+
+// ListLabels returns the names of the user's folders and lists of friends, the oldest first.
+type ListLabels struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListLabels) Reset() {
+	*x = ListLabels{}
+	mi := &file_wire_quorate_proto_msgTypes[128]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListLabels) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListLabels) ProtoMessage() {}
+
+func (x *ListLabels) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[128]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListLabels.ProtoReflect.Descriptor instead.
+func (*ListLabels) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
+}
+
+type Labels struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Folders       []string               `protobuf:"bytes,1,rep,name=folders,proto3" json:"folders,omitempty"`
+	FriendLists   []string               `protobuf:"bytes,2,rep,name=friend_lists,json=friendLists,proto3" json:"friend_lists,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Labels) Reset() {
+	*x = Labels{}
+	mi := &file_wire_quorate_proto_msgTypes[129]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Labels) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Labels) ProtoMessage() {}
+
+func (x *Labels) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[129]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Labels.ProtoReflect.Descriptor instead.
+func (*Labels) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
+}
+
+func (x *Labels) GetFolders() []string {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
+func (x *Labels) GetFriendLists() []string {
+	if x != nil {
+		return x.FriendLists
+	}
+	return nil
+}
+
+// OwnChanged says what the user has changed, perhaps on another device.
+type OwnChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Folders       bool                   `protobuf:"varint,1,opt,name=folders,proto3" json:"folders,omitempty"`
+	FriendLists   bool                   `protobuf:"varint,2,opt,name=friend_lists,json=friendLists,proto3" json:"friend_lists,omitempty"`
+	RequestsRead  bool                   `protobuf:"varint,3,opt,name=requests_read,json=requestsRead,proto3" json:"requests_read,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OwnChanged) Reset() {
+	*x = OwnChanged{}
+	mi := &file_wire_quorate_proto_msgTypes[130]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OwnChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OwnChanged) ProtoMessage() {}
+
+func (x *OwnChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[130]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OwnChanged.ProtoReflect.Descriptor instead.
+func (*OwnChanged) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
+}
+
+func (x *OwnChanged) GetFolders() bool {
+	if x != nil {
+		return x.Folders
+	}
+	return false
+}
+
+func (x *OwnChanged) GetFriendLists() bool {
+	if x != nil {
+		return x.FriendLists
+	}
+	return false
+}
+
+func (x *OwnChanged) GetRequestsRead() bool {
+	if x != nil {
+		return x.RequestsRead
+	}
+	return false
+}
+
+// SetProfile changes the user's profile. What is left out stays.
+type SetProfile struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`                                                                         // for the app: whose
+	Name          *string                `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`                                                                   // at most 256 bytes
+	Avatar        *string                `protobuf:"bytes,3,opt,name=avatar,proto3,oneof" json:"avatar,omitempty"`                                                               // a URL of at most 512 bytes
+	Set           map[string][]byte      `protobuf:"bytes,4,rep,name=set,proto3" json:"set,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // each value is JSON; at most 4 KiB together
+	Unset         []string               `protobuf:"bytes,5,rep,name=unset,proto3" json:"unset,omitempty"`
+	Befriend      Befriend               `protobuf:"varint,6,opt,name=befriend,proto3,enum=quorate.v1.Befriend" json:"befriend,omitempty"`
+	Presence      Audience               `protobuf:"varint,7,opt,name=presence,proto3,enum=quorate.v1.Audience" json:"presence,omitempty"`
+	Barred        *bool                  `protobuf:"varint,8,opt,name=barred,proto3,oneof" json:"barred,omitempty"` // only the app: the user may not ask anybody to be friends
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetProfile) Reset() {
+	*x = SetProfile{}
+	mi := &file_wire_quorate_proto_msgTypes[131]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetProfile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetProfile) ProtoMessage() {}
+
+func (x *SetProfile) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[131]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetProfile.ProtoReflect.Descriptor instead.
+func (*SetProfile) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
+}
+
+func (x *SetProfile) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *SetProfile) GetName() string {
+	if x != nil && x.Name != nil {
+		return *x.Name
+	}
+	return ""
+}
+
+func (x *SetProfile) GetAvatar() string {
+	if x != nil && x.Avatar != nil {
+		return *x.Avatar
+	}
+	return ""
+}
+
+func (x *SetProfile) GetSet() map[string][]byte {
+	if x != nil {
+		return x.Set
+	}
+	return nil
+}
+
+func (x *SetProfile) GetUnset() []string {
+	if x != nil {
+		return x.Unset
+	}
+	return nil
+}
+
+func (x *SetProfile) GetBefriend() Befriend {
+	if x != nil {
+		return x.Befriend
+	}
+	return Befriend_BEFRIEND_UNSPECIFIED
+}
+
+func (x *SetProfile) GetPresence() Audience {
+	if x != nil {
+		return x.Presence
+	}
+	return Audience_AUDIENCE_UNSPECIFIED
+}
+
+func (x *SetProfile) GetBarred() bool {
+	if x != nil && x.Barred != nil {
+		return *x.Barred
+	}
+	return false
+}
+
+type Profile struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Avatar        string                 `protobuf:"bytes,2,opt,name=avatar,proto3" json:"avatar,omitempty"`
+	Properties    map[string][]byte      `protobuf:"bytes,3,rep,name=properties,proto3" json:"properties,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Befriend      Befriend               `protobuf:"varint,4,opt,name=befriend,proto3,enum=quorate.v1.Befriend" json:"befriend,omitempty"`
+	Presence      Audience               `protobuf:"varint,5,opt,name=presence,proto3,enum=quorate.v1.Audience" json:"presence,omitempty"`       // only for the user and the app
+	Barred        bool                   `protobuf:"varint,6,opt,name=barred,proto3" json:"barred,omitempty"`                                    // only for the user and the app
+	UpdatedMillis int64                  `protobuf:"varint,7,opt,name=updated_millis,json=updatedMillis,proto3" json:"updated_millis,omitempty"` // 0: it was never set
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Profile) Reset() {
+	*x = Profile{}
+	mi := &file_wire_quorate_proto_msgTypes[132]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Profile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Profile) ProtoMessage() {}
+
+func (x *Profile) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[132]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Profile.ProtoReflect.Descriptor instead.
+func (*Profile) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
+}
+
+func (x *Profile) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Profile) GetAvatar() string {
+	if x != nil {
+		return x.Avatar
+	}
+	return ""
+}
+
+func (x *Profile) GetProperties() map[string][]byte {
+	if x != nil {
+		return x.Properties
+	}
+	return nil
+}
+
+func (x *Profile) GetBefriend() Befriend {
+	if x != nil {
+		return x.Befriend
+	}
+	return Befriend_BEFRIEND_UNSPECIFIED
+}
+
+func (x *Profile) GetPresence() Audience {
+	if x != nil {
+		return x.Presence
+	}
+	return Audience_AUDIENCE_UNSPECIFIED
+}
+
+func (x *Profile) GetBarred() bool {
+	if x != nil {
+		return x.Barred
+	}
+	return false
+}
+
+func (x *Profile) GetUpdatedMillis() int64 {
+	if x != nil {
+		return x.UpdatedMillis
+	}
+	return 0
+}
+
+type Presence struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Online        Online                 `protobuf:"varint,1,opt,name=online,proto3,enum=quorate.v1.Online" json:"online,omitempty"`
+	SeenMillis    int64                  `protobuf:"varint,2,opt,name=seen_millis,json=seenMillis,proto3" json:"seen_millis,omitempty"` // when they came, or went; 0: never
+	Status        string                 `protobuf:"bytes,3,opt,name=status,proto3" json:"status,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Presence) Reset() {
+	*x = Presence{}
+	mi := &file_wire_quorate_proto_msgTypes[133]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Presence) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Presence) ProtoMessage() {}
+
+func (x *Presence) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[133]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Presence.ProtoReflect.Descriptor instead.
+func (*Presence) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
+}
+
+func (x *Presence) GetOnline() Online {
+	if x != nil {
+		return x.Online
+	}
+	return Online_ONLINE_UNSPECIFIED
+}
+
+func (x *Presence) GetSeenMillis() int64 {
+	if x != nil {
+		return x.SeenMillis
+	}
+	return 0
+}
+
+func (x *Presence) GetStatus() string {
+	if x != nil {
+		return x.Status
+	}
+	return ""
+}
+
+// SetStatus says what the user is doing, in at most 256 bytes, until they are gone from all devices.
+type SetStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Status        string                 `protobuf:"bytes,1,opt,name=status,proto3" json:"status,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetStatus) Reset() {
+	*x = SetStatus{}
+	mi := &file_wire_quorate_proto_msgTypes[134]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetStatus) ProtoMessage() {}
+
+func (x *SetStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[134]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
+func (*SetStatus) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
+}
+
+func (x *SetStatus) GetStatus() string {
+	if x != nil {
+		return x.Status
+	}
+	return ""
+}
+
+// Contact is what a user has to do with another.
+type Contact struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Friend        bool                   `protobuf:"varint,2,opt,name=friend,proto3" json:"friend,omitempty"`   // they are in the reader's list
+	Reverse       bool                   `protobuf:"varint,3,opt,name=reverse,proto3" json:"reverse,omitempty"` // the reader is in theirs
+	Blocked       bool                   `protobuf:"varint,4,opt,name=blocked,proto3" json:"blocked,omitempty"` // by the reader
+	Sent          *FriendRequest         `protobuf:"bytes,5,opt,name=sent,proto3" json:"sent,omitempty"`
+	Received      *FriendRequest         `protobuf:"bytes,6,opt,name=received,proto3" json:"received,omitempty"`
+	SinceMillis   int64                  `protobuf:"varint,7,opt,name=since_millis,json=sinceMillis,proto3" json:"since_millis,omitempty"` // of the friendship
+	Source        string                 `protobuf:"bytes,8,opt,name=source,proto3" json:"source,omitempty"`
+	Remark        string                 `protobuf:"bytes,9,opt,name=remark,proto3" json:"remark,omitempty"`
+	Lists         []string               `protobuf:"bytes,10,rep,name=lists,proto3" json:"lists,omitempty"`
+	Properties    map[string][]byte      `protobuf:"bytes,11,rep,name=properties,proto3" json:"properties,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Contact) Reset() {
+	*x = Contact{}
+	mi := &file_wire_quorate_proto_msgTypes[135]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Contact) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Contact) ProtoMessage() {}
+
+func (x *Contact) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[135]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Contact.ProtoReflect.Descriptor instead.
+func (*Contact) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
+}
+
+func (x *Contact) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *Contact) GetFriend() bool {
+	if x != nil {
+		return x.Friend
+	}
+	return false
+}
+
+func (x *Contact) GetReverse() bool {
+	if x != nil {
+		return x.Reverse
+	}
+	return false
+}
+
+func (x *Contact) GetBlocked() bool {
+	if x != nil {
+		return x.Blocked
+	}
+	return false
+}
+
+func (x *Contact) GetSent() *FriendRequest {
+	if x != nil {
+		return x.Sent
+	}
+	return nil
+}
+
+func (x *Contact) GetReceived() *FriendRequest {
+	if x != nil {
+		return x.Received
+	}
+	return nil
+}
+
+func (x *Contact) GetSinceMillis() int64 {
+	if x != nil {
+		return x.SinceMillis
+	}
+	return 0
+}
+
+func (x *Contact) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *Contact) GetRemark() string {
+	if x != nil {
+		return x.Remark
+	}
+	return ""
+}
+
+func (x *Contact) GetLists() []string {
+	if x != nil {
+		return x.Lists
+	}
+	return nil
+}
+
+func (x *Contact) GetProperties() map[string][]byte {
+	if x != nil {
+		return x.Properties
+	}
+	return nil
+}
+
+type FriendRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
+	Source        string                 `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
+	AskedMillis   int64                  `protobuf:"varint,3,opt,name=asked_millis,json=askedMillis,proto3" json:"asked_millis,omitempty"`
+	Unread        bool                   `protobuf:"varint,4,opt,name=unread,proto3" json:"unread,omitempty"` // of a received one: it came after mark_requests_read
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FriendRequest) Reset() {
+	*x = FriendRequest{}
+	mi := &file_wire_quorate_proto_msgTypes[136]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FriendRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FriendRequest) ProtoMessage() {}
+
+func (x *FriendRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[136]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FriendRequest.ProtoReflect.Descriptor instead.
+func (*FriendRequest) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
+}
+
+func (x *FriendRequest) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *FriendRequest) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *FriendRequest) GetAskedMillis() int64 {
+	if x != nil {
+		return x.AskedMillis
+	}
+	return 0
+}
+
+func (x *FriendRequest) GetUnread() bool {
+	if x != nil {
+		return x.Unread
+	}
+	return false
+}
+
+type Person struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Profile       *Profile               `protobuf:"bytes,2,opt,name=profile,proto3" json:"profile,omitempty"`
+	Presence      *Presence              `protobuf:"bytes,3,opt,name=presence,proto3" json:"presence,omitempty"`
+	Contact       *Contact               `protobuf:"bytes,4,opt,name=contact,proto3" json:"contact,omitempty"` // absent: a stranger
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Person) Reset() {
+	*x = Person{}
+	mi := &file_wire_quorate_proto_msgTypes[137]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Person) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Person) ProtoMessage() {}
+
+func (x *Person) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[137]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Person.ProtoReflect.Descriptor instead.
+func (*Person) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
+}
+
+func (x *Person) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *Person) GetProfile() *Profile {
+	if x != nil {
+		return x.Profile
+	}
+	return nil
+}
+
+func (x *Person) GetPresence() *Presence {
+	if x != nil {
+		return x.Presence
+	}
+	return nil
+}
+
+func (x *Person) GetContact() *Contact {
+	if x != nil {
+		return x.Contact
+	}
+	return nil
+}
+
+type PeoplePage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	People        []*Person              `protobuf:"bytes,1,rep,name=people,proto3" json:"people,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PeoplePage) Reset() {
+	*x = PeoplePage{}
+	mi := &file_wire_quorate_proto_msgTypes[138]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PeoplePage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PeoplePage) ProtoMessage() {}
+
+func (x *PeoplePage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[138]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PeoplePage.ProtoReflect.Descriptor instead.
+func (*PeoplePage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
+}
+
+func (x *PeoplePage) GetPeople() []*Person {
+	if x != nil {
+		return x.People
+	}
+	return nil
+}
+
+func (x *PeoplePage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// GetPeople describes up to 100 users of the app, in that order.
+type GetPeople struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Users         []string               `protobuf:"bytes,1,rep,name=users,proto3" json:"users,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetPeople) Reset() {
+	*x = GetPeople{}
+	mi := &file_wire_quorate_proto_msgTypes[139]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetPeople) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetPeople) ProtoMessage() {}
+
+func (x *GetPeople) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[139]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetPeople.ProtoReflect.Descriptor instead.
+func (*GetPeople) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
+}
+
+func (x *GetPeople) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+// WatchPeople keeps the session told of users: first as they are, then whenever they are otherwise. The user
+// is always among them, and contacts are left out. A session watches up to 1,000 beside the friends.
+type WatchPeople struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Add           []string               `protobuf:"bytes,1,rep,name=add,proto3" json:"add,omitempty"`
+	Remove        []string               `protobuf:"bytes,2,rep,name=remove,proto3" json:"remove,omitempty"`
+	Clear         bool                   `protobuf:"varint,3,opt,name=clear,proto3" json:"clear,omitempty"`           // remove all first
+	Friends       *bool                  `protobuf:"varint,4,opt,name=friends,proto3,oneof" json:"friends,omitempty"` // whoever is a friend at the time
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WatchPeople) Reset() {
+	*x = WatchPeople{}
+	mi := &file_wire_quorate_proto_msgTypes[140]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WatchPeople) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WatchPeople) ProtoMessage() {}
+
+func (x *WatchPeople) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[140]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WatchPeople.ProtoReflect.Descriptor instead.
+func (*WatchPeople) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
+}
+
+func (x *WatchPeople) GetAdd() []string {
+	if x != nil {
+		return x.Add
+	}
+	return nil
+}
+
+func (x *WatchPeople) GetRemove() []string {
+	if x != nil {
+		return x.Remove
+	}
+	return nil
+}
+
+func (x *WatchPeople) GetClear() bool {
+	if x != nil {
+		return x.Clear
+	}
+	return false
+}
+
+func (x *WatchPeople) GetFriends() bool {
+	if x != nil && x.Friends != nil {
+		return *x.Friends
+	}
+	return false
+}
+
+// OpenPair returns the chat of the user and another. It is the same one for ever: nobody joins or leaves.
+type OpenPair struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenPair) Reset() {
+	*x = OpenPair{}
+	mi := &file_wire_quorate_proto_msgTypes[141]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenPair) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenPair) ProtoMessage() {}
+
+func (x *OpenPair) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[141]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenPair.ProtoReflect.Descriptor instead.
+func (*OpenPair) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
+}
+
+func (x *OpenPair) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+// AddFriend makes another user a friend, or asks them. If they have asked too, both are friends.
+type AddFriend struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Text          string                 `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`                    // at most 256 bytes
+	Source        string                 `protobuf:"bytes,3,opt,name=source,proto3" json:"source,omitempty"`                // where the user found them, at most 64 bytes
+	OneWay        bool                   `protobuf:"varint,4,opt,name=one_way,json=oneWay,proto3" json:"one_way,omitempty"` // the user does not enter their list
+	Remark        string                 `protobuf:"bytes,5,opt,name=remark,proto3" json:"remark,omitempty"`
+	List          string                 `protobuf:"bytes,6,opt,name=list,proto3" json:"list,omitempty"` // one of the user's lists of friends
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddFriend) Reset() {
+	*x = AddFriend{}
+	mi := &file_wire_quorate_proto_msgTypes[142]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddFriend) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddFriend) ProtoMessage() {}
+
+func (x *AddFriend) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[142]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddFriend.ProtoReflect.Descriptor instead.
+func (*AddFriend) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
+}
+
+func (x *AddFriend) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *AddFriend) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *AddFriend) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *AddFriend) GetOneWay() bool {
+	if x != nil {
+		return x.OneWay
+	}
+	return false
+}
+
+func (x *AddFriend) GetRemark() string {
+	if x != nil {
+		return x.Remark
+	}
+	return ""
+}
+
+func (x *AddFriend) GetList() string {
+	if x != nil {
+		return x.List
+	}
+	return ""
+}
+
+// DecideFriend answers a request.
+type DecideFriend struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Accept        bool                   `protobuf:"varint,2,opt,name=accept,proto3" json:"accept,omitempty"`
+	OneWay        bool                   `protobuf:"varint,3,opt,name=one_way,json=oneWay,proto3" json:"one_way,omitempty"` // they do not enter the user's list
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DecideFriend) Reset() {
+	*x = DecideFriend{}
+	mi := &file_wire_quorate_proto_msgTypes[143]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DecideFriend) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DecideFriend) ProtoMessage() {}
+
+func (x *DecideFriend) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[143]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DecideFriend.ProtoReflect.Descriptor instead.
+func (*DecideFriend) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
+}
+
+func (x *DecideFriend) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *DecideFriend) GetAccept() bool {
+	if x != nil {
+		return x.Accept
+	}
+	return false
+}
+
+func (x *DecideFriend) GetOneWay() bool {
+	if x != nil {
+		return x.OneWay
+	}
+	return false
+}
+
+// RemoveFriends ends up to 100 friendships, and takes the user's requests back.
+type RemoveFriends struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Users         []string               `protobuf:"bytes,1,rep,name=users,proto3" json:"users,omitempty"`
+	OneWay        bool                   `protobuf:"varint,2,opt,name=one_way,json=oneWay,proto3" json:"one_way,omitempty"` // the user stays in their lists
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveFriends) Reset() {
+	*x = RemoveFriends{}
+	mi := &file_wire_quorate_proto_msgTypes[144]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveFriends) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveFriends) ProtoMessage() {}
+
+func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[144]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveFriends.ProtoReflect.Descriptor instead.
+func (*RemoveFriends) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
+}
+
+func (x *RemoveFriends) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *RemoveFriends) GetOneWay() bool {
+	if x != nil {
+		return x.OneWay
+	}
+	return false
+}
+
+// BlockUsers ends friendships with up to 100 users, and keeps them from asking and from writing in the pair.
+type BlockUsers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Users         []string               `protobuf:"bytes,1,rep,name=users,proto3" json:"users,omitempty"`
+	Unblock       bool                   `protobuf:"varint,2,opt,name=unblock,proto3" json:"unblock,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BlockUsers) Reset() {
+	*x = BlockUsers{}
+	mi := &file_wire_quorate_proto_msgTypes[145]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BlockUsers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BlockUsers) ProtoMessage() {}
+
+func (x *BlockUsers) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[145]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BlockUsers.ProtoReflect.Descriptor instead.
+func (*BlockUsers) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
+}
+
+func (x *BlockUsers) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *BlockUsers) GetUnblock() bool {
+	if x != nil {
+		return x.Unblock
+	}
+	return false
+}
+
+// SetFriend changes what the user keeps about a friend.
+type SetFriend struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Remark        *string                `protobuf:"bytes,2,opt,name=remark,proto3,oneof" json:"remark,omitempty"`                                                               // at most 256 bytes
+	Set           map[string][]byte      `protobuf:"bytes,3,rep,name=set,proto3" json:"set,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // each value is JSON; at most 2 KiB together
+	Unset         []string               `protobuf:"bytes,4,rep,name=unset,proto3" json:"unset,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetFriend) Reset() {
+	*x = SetFriend{}
+	mi := &file_wire_quorate_proto_msgTypes[146]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetFriend) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetFriend) ProtoMessage() {}
+
+func (x *SetFriend) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[146]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetFriend.ProtoReflect.Descriptor instead.
+func (*SetFriend) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
+}
+
+func (x *SetFriend) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *SetFriend) GetRemark() string {
+	if x != nil && x.Remark != nil {
+		return *x.Remark
+	}
+	return ""
+}
+
+func (x *SetFriend) GetSet() map[string][]byte {
+	if x != nil {
+		return x.Set
+	}
+	return nil
+}
+
+func (x *SetFriend) GetUnset() []string {
+	if x != nil {
+		return x.Unset
+	}
+	return nil
+}
+
+// ListContacts pages through friends, blocked users or requests, by id.
+type ListContacts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Relation      Relation               `protobuf:"varint,1,opt,name=relation,proto3,enum=quorate.v1.Relation" json:"relation,omitempty"`
+	List          string                 `protobuf:"bytes,2,opt,name=list,proto3" json:"list,omitempty"` // only friends in this list
+	After         string                 `protobuf:"bytes,3,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"` // at most 100; 0: 100
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListContacts) Reset() {
+	*x = ListContacts{}
+	mi := &file_wire_quorate_proto_msgTypes[147]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListContacts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListContacts) ProtoMessage() {}
+
+func (x *ListContacts) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[147]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListContacts.ProtoReflect.Descriptor instead.
+func (*ListContacts) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
+}
+
+func (x *ListContacts) GetRelation() Relation {
+	if x != nil {
+		return x.Relation
+	}
+	return Relation_RELATION_UNSPECIFIED
+}
+
+func (x *ListContacts) GetList() string {
+	if x != nil {
+		return x.List
+	}
+	return ""
+}
+
+func (x *ListContacts) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListContacts) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// KickUser, of the app, signs a user out: on one device, or on all, and then tokens from before open nothing.
+type KickUser struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`
+	Device        string                 `protobuf:"bytes,2,opt,name=device,proto3" json:"device,omitempty"`
+	Reason        string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KickUser) Reset() {
+	*x = KickUser{}
+	mi := &file_wire_quorate_proto_msgTypes[148]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KickUser) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KickUser) ProtoMessage() {}
+
+func (x *KickUser) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[148]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
+func (*KickUser) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
+}
+
+func (x *KickUser) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *KickUser) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *KickUser) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 var File_wire_quorate_proto protoreflect.FileDescriptor
 
 const file_wire_quorate_proto_rawDesc = "" +
@@ -5835,7 +13178,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xed\r\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x97!\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -5875,8 +13218,65 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"set_device\x18\" \x01(\v2\x15.quorate.v1.SetDeviceH\x00R\tsetDevice\x12?\n" +
 	"\rremove_device\x18# \x01(\v2\x18.quorate.v1.RemoveDeviceH\x00R\fremoveDevice\x123\n" +
-	"\tset_quiet\x18$ \x01(\v2\x14.quorate.v1.SetQuietH\x00R\bsetQuietB\x04\n" +
-	"\x02op\"\xd6\x04\n" +
+	"\tset_quiet\x18$ \x01(\v2\x14.quorate.v1.SetQuietH\x00R\bsetQuiet\x12K\n" +
+	"\x11get_conversations\x18% \x01(\v2\x1c.quorate.v1.GetConversationsH\x00R\x10getConversations\x126\n" +
+	"\n" +
+	"set_policy\x18& \x01(\v2\x15.quorate.v1.SetPolicyH\x00R\tsetPolicy\x12<\n" +
+	"\frequest_join\x18' \x01(\v2\x17.quorate.v1.RequestJoinH\x00R\vrequestJoin\x129\n" +
+	"\vdecide_join\x18( \x01(\v2\x16.quorate.v1.DecideJoinH\x00R\n" +
+	"decideJoin\x12L\n" +
+	"\x12list_join_requests\x18) \x01(\v2\x1c.quorate.v1.ListJoinRequestsH\x00R\x10listJoinRequests\x12L\n" +
+	"\x12mark_requests_read\x18* \x01(\v2\x1c.quorate.v1.MarkRequestsReadH\x00R\x10markRequestsRead\x12#\n" +
+	"\x03ban\x18+ \x01(\v2\x0f.quorate.v1.BanH\x00R\x03ban\x123\n" +
+	"\tlist_bans\x18, \x01(\v2\x14.quorate.v1.ListBansH\x00R\blistBans\x126\n" +
+	"\n" +
+	"set_member\x18- \x01(\v2\x15.quorate.v1.SetMemberH\x00R\tsetMember\x129\n" +
+	"\vget_members\x18. \x01(\v2\x16.quorate.v1.GetMembersH\x00R\n" +
+	"getMembers\x12<\n" +
+	"\fget_messages\x18/ \x01(\v2\x17.quorate.v1.GetMessagesH\x00R\vgetMessages\x12)\n" +
+	"\x05react\x180 \x01(\v2\x11.quorate.v1.ReactH\x00R\x05react\x12?\n" +
+	"\rlist_reactors\x181 \x01(\v2\x18.quorate.v1.ListReactorsH\x00R\flistReactors\x12B\n" +
+	"\x0eset_extensions\x182 \x01(\v2\x19.quorate.v1.SetExtensionsH\x00R\rsetExtensions\x12B\n" +
+	"\x0eget_extensions\x183 \x01(\v2\x19.quorate.v1.GetExtensionsH\x00R\rgetExtensions\x12?\n" +
+	"\rsend_receipts\x184 \x01(\v2\x18.quorate.v1.SendReceiptsH\x00R\fsendReceipts\x12<\n" +
+	"\fget_receipts\x185 \x01(\v2\x17.quorate.v1.GetReceiptsH\x00R\vgetReceipts\x12<\n" +
+	"\flist_readers\x186 \x01(\v2\x17.quorate.v1.ListReadersH\x00R\vlistReaders\x129\n" +
+	"\vpin_message\x187 \x01(\v2\x16.quorate.v1.PinMessageH\x00R\n" +
+	"pinMessage\x129\n" +
+	"\vlist_pinned\x188 \x01(\v2\x16.quorate.v1.ListPinnedH\x00R\n" +
+	"listPinned\x126\n" +
+	"\n" +
+	"list_chats\x189 \x01(\v2\x15.quorate.v1.ListChatsH\x00R\tlistChats\x129\n" +
+	"\vwatch_chats\x18: \x01(\v2\x16.quorate.v1.WatchChatsH\x00R\n" +
+	"watchChats\x123\n" +
+	"\tset_chats\x18; \x01(\v2\x14.quorate.v1.SetChatsH\x00R\bsetChats\x126\n" +
+	"\n" +
+	"set_notify\x18< \x01(\v2\x15.quorate.v1.SetNotifyH\x00R\tsetNotify\x12?\n" +
+	"\rhide_messages\x18= \x01(\v2\x18.quorate.v1.HideMessagesH\x00R\fhideMessages\x12?\n" +
+	"\rclear_history\x18> \x01(\v2\x18.quorate.v1.ClearHistoryH\x00R\fclearHistory\x12=\n" +
+	"\rmark_all_read\x18? \x01(\v2\x17.quorate.v1.MarkAllReadH\x00R\vmarkAllRead\x12<\n" +
+	"\fchange_label\x18@ \x01(\v2\x17.quorate.v1.ChangeLabelH\x00R\vchangeLabel\x129\n" +
+	"\vlist_labels\x18A \x01(\v2\x16.quorate.v1.ListLabelsH\x00R\n" +
+	"listLabels\x129\n" +
+	"\vset_profile\x18B \x01(\v2\x16.quorate.v1.SetProfileH\x00R\n" +
+	"setProfile\x126\n" +
+	"\n" +
+	"get_people\x18C \x01(\v2\x15.quorate.v1.GetPeopleH\x00R\tgetPeople\x12<\n" +
+	"\fwatch_people\x18D \x01(\v2\x17.quorate.v1.WatchPeopleH\x00R\vwatchPeople\x126\n" +
+	"\n" +
+	"set_status\x18E \x01(\v2\x15.quorate.v1.SetStatusH\x00R\tsetStatus\x123\n" +
+	"\topen_pair\x18F \x01(\v2\x14.quorate.v1.OpenPairH\x00R\bopenPair\x126\n" +
+	"\n" +
+	"add_friend\x18G \x01(\v2\x15.quorate.v1.AddFriendH\x00R\taddFriend\x12?\n" +
+	"\rdecide_friend\x18H \x01(\v2\x18.quorate.v1.DecideFriendH\x00R\fdecideFriend\x12B\n" +
+	"\x0eremove_friends\x18I \x01(\v2\x19.quorate.v1.RemoveFriendsH\x00R\rremoveFriends\x129\n" +
+	"\vblock_users\x18J \x01(\v2\x16.quorate.v1.BlockUsersH\x00R\n" +
+	"blockUsers\x126\n" +
+	"\n" +
+	"set_friend\x18K \x01(\v2\x15.quorate.v1.SetFriendH\x00R\tsetFriend\x12?\n" +
+	"\rlist_contacts\x18L \x01(\v2\x18.quorate.v1.ListContactsH\x00R\flistContacts\x123\n" +
+	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUserB\x04\n" +
+	"\x02op\"\xe7\b\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -5892,14 +13292,26 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\aunreads\x18\x12 \x01(\v2\x13.quorate.v1.UnreadsH\x00R\aunreads\x128\n" +
 	"\n" +
 	"subscribed\x18\x13 \x01(\v2\x16.quorate.v1.SubscribedH\x00R\n" +
-	"subscribedB\b\n" +
+	"subscribed\x12K\n" +
+	"\x11conversation_list\x18\x14 \x01(\v2\x1c.quorate.v1.ConversationListH\x00R\x10conversationList\x12)\n" +
+	"\x05asked\x18\x15 \x01(\v2\x11.quorate.v1.AskedH\x00R\x05asked\x12B\n" +
+	"\rjoin_requests\x18\x16 \x01(\v2\x1b.quorate.v1.JoinRequestPageH\x00R\fjoinRequests\x12)\n" +
+	"\x04bans\x18\x17 \x01(\v2\x13.quorate.v1.BanPageH\x00R\x04bans\x12,\n" +
+	"\x05users\x18\x18 \x01(\v2\x14.quorate.v1.UserPageH\x00R\x05users\x128\n" +
+	"\n" +
+	"extensions\x18\x19 \x01(\v2\x16.quorate.v1.ExtensionsH\x00R\n" +
+	"extensions\x122\n" +
+	"\breceipts\x18\x1a \x01(\v2\x14.quorate.v1.ReceiptsH\x00R\breceipts\x12,\n" +
+	"\x05chats\x18\x1b \x01(\v2\x14.quorate.v1.ChatPageH\x00R\x05chats\x12,\n" +
+	"\x06labels\x18\x1c \x01(\v2\x12.quorate.v1.LabelsH\x00R\x06labels\x120\n" +
+	"\x06people\x18\x1d \x01(\v2\x16.quorate.v1.PeoplePageH\x00R\x06peopleB\b\n" +
 	"\x06result\"M\n" +
 	"\x04Done\x12\x16\n" +
 	"\x06offset\x18\x01 \x01(\x04R\x06offset\x12-\n" +
 	"\askipped\x18\x02 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"L\n" +
 	"\aSkipped\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\tR\asubject\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xe6\x02\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xf0\x03\n" +
 	"\x12CreateConversation\x12$\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
@@ -5911,13 +13323,18 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"properties\x12\x1f\n" +
 	"\vttl_seconds\x18\a \x01(\rR\n" +
 	"ttlSeconds\x12$\n" +
-	"\x04join\x18\b \x01(\x0e2\x10.quorate.v1.JoinR\x04join\x1a=\n" +
+	"\x04join\x18\b \x01(\x0e2\x10.quorate.v1.JoinR\x04join\x12*\n" +
+	"\x06preset\x18\t \x01(\x0e2\x12.quorate.v1.PresetR\x06preset\x12*\n" +
+	"\x06policy\x18\n" +
+	" \x01(\v2\x12.quorate.v1.PolicyR\x06policy\x12\x1a\n" +
+	"\bmanagers\x18\v \x03(\tR\bmanagers\x12\x14\n" +
+	"\x05owner\x18\f \x01(\tR\x05owner\x1a=\n" +
 	"\x0fPropertiesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"O\n" +
 	"\x0fGetConversation\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
-	"\amembers\x18\x02 \x01(\rR\amembers\"\x87\x05\n" +
+	"\amembers\x18\x02 \x01(\rR\amembers\"\xfc\x05\n" +
 	"\fConversation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12$\n" +
@@ -5939,7 +13356,10 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x0eexpires_millis\x18\x0e \x01(\x03R\rexpiresMillis\x12\x18\n" +
 	"\aexisted\x18\x0f \x01(\bR\aexisted\x12\x14\n" +
 	"\x05muted\x18\x10 \x01(\bR\x05muted\x12$\n" +
-	"\x04join\x18\x11 \x01(\x0e2\x10.quorate.v1.JoinR\x04join\x1a=\n" +
+	"\x04join\x18\x11 \x01(\x0e2\x10.quorate.v1.JoinR\x04join\x12*\n" +
+	"\x06policy\x18\x12 \x01(\v2\x12.quorate.v1.PolicyR\x06policy\x12-\n" +
+	"\askipped\x18\x13 \x03(\v2\x13.quorate.v1.SkippedR\askipped\x12\x18\n" +
+	"\achanges\x18\x14 \x01(\fR\achanges\x1a=\n" +
 	"\x0fPropertiesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"?\n" +
@@ -5973,22 +13393,30 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x05users\x18\x02 \x03(\tR\x05users\"I\n" +
 	"\rRemoveMembers\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
-	"\x05users\x18\x02 \x03(\tR\x05users\"]\n" +
+	"\x05users\x18\x02 \x03(\tR\x05users\"\x83\x01\n" +
 	"\vListMembers\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\tR\x05after\x12\x14\n" +
-	"\x05limit\x18\x03 \x01(\rR\x05limit\"N\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\x12$\n" +
+	"\x04role\x18\x04 \x01(\x0e2\x10.quorate.v1.RoleR\x04role\"N\n" +
 	"\n" +
 	"MemberPage\x12,\n" +
 	"\amembers\x18\x01 \x03(\v2\x12.quorate.v1.MemberR\amembers\x12\x12\n" +
-	"\x04next\x18\x02 \x01(\tR\x04next\"\xd6\x01\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\xef\x02\n" +
 	"\x06Member\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12$\n" +
 	"\x04role\x18\x02 \x01(\x0e2\x10.quorate.v1.RoleR\x04role\x12\x1a\n" +
 	"\bnickname\x18\x03 \x01(\tR\bnickname\x12#\n" +
 	"\rjoined_millis\x18\x04 \x01(\x03R\fjoinedMillis\x12#\n" +
 	"\rjoined_offset\x18\x05 \x01(\x04R\fjoinedOffset\x12,\n" +
-	"\x12muted_until_millis\x18\x06 \x01(\x03R\x10mutedUntilMillis\"g\n" +
+	"\x12muted_until_millis\x18\x06 \x01(\x03R\x10mutedUntilMillis\x12\x14\n" +
+	"\x05title\x18\a \x01(\tR\x05title\x12B\n" +
+	"\n" +
+	"properties\x18\b \x03(\v2\".quorate.v1.Member.PropertiesEntryR\n" +
+	"properties\x1a=\n" +
+	"\x0fPropertiesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"g\n" +
 	"\aSetRole\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
 	"\x04user\x18\x02 \x01(\tR\x04user\x12$\n" +
@@ -6018,7 +13446,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\ttime_zone\x18\n" +
 	" \x01(\tR\btimeZone\"\x1e\n" +
 	"\fRemoveDevice\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\tR\x02id\"\xf1\x01\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\"\xbf\x04\n" +
 	"\vSendMessage\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
 	"\x04body\x18\x02 \x01(\fR\x04body\x12!\n" +
@@ -6028,12 +13456,26 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"mentionAll\x12\x18\n" +
 	"\atargets\x18\x06 \x03(\tR\atargets\x12\x1c\n" +
 	"\ttransient\x18\a \x01(\bR\ttransient\x12\x12\n" +
-	"\x04push\x18\b \x01(\tR\x04push\"k\n" +
+	"\x04push\x18\b \x01(\tR\x04push\x12/\n" +
+	"\belements\x18\t \x03(\v2\x13.quorate.v1.ElementR\belements\x12\x1b\n" +
+	"\tclient_id\x18\n" +
+	" \x01(\tR\bclientId\x12\x16\n" +
+	"\x06custom\x18\v \x01(\fR\x06custom\x12\x19\n" +
+	"\breply_to\x18\f \x01(\tR\areplyTo\x12\x14\n" +
+	"\x05quote\x18\r \x01(\tR\x05quote\x12!\n" +
+	"\fask_receipts\x18\x0e \x01(\bR\vaskReceipts\x12\x1c\n" +
+	"\tuncounted\x18\x0f \x01(\bR\tuncounted\x12\x1a\n" +
+	"\bunlisted\x18\x10 \x01(\bR\bunlisted\x12\x1e\n" +
+	"\n" +
+	"extensible\x18\x11 \x01(\bR\n" +
+	"extensible\x12\x1c\n" +
+	"\tforwarded\x18\x12 \x01(\bR\tforwarded\x12\x1a\n" +
+	"\bplatform\x18\x13 \x01(\tR\bplatform\"k\n" +
 	"\x04Sent\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
 	"\x06offset\x18\x03 \x01(\x04R\x06offset\x12)\n" +
-	"\x10timestamp_millis\x18\x04 \x01(\x03R\x0ftimestampMillis\"\xb5\x01\n" +
+	"\x10timestamp_millis\x18\x04 \x01(\x03R\x0ftimestampMillis\"\xd2\x02\n" +
 	"\vEditMessage\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
@@ -6041,7 +13483,12 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fcontent_type\x18\x04 \x01(\tR\vcontentType\x12\x1a\n" +
 	"\bmentions\x18\x05 \x03(\tR\bmentions\x12\x1f\n" +
 	"\vmention_all\x18\x06 \x01(\bR\n" +
-	"mentionAll\"C\n" +
+	"mentionAll\x12-\n" +
+	"\x10if_edited_millis\x18\a \x01(\x03H\x00R\x0eifEditedMillis\x88\x01\x01\x12\x1b\n" +
+	"\x06custom\x18\b \x01(\fH\x01R\x06custom\x88\x01\x01\x12/\n" +
+	"\belements\x18\t \x03(\v2\x13.quorate.v1.ElementR\belementsB\x13\n" +
+	"\x11_if_edited_millisB\t\n" +
+	"\a_custom\"C\n" +
 	"\rRecallMessage\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\x86\x02\n" +
@@ -6062,7 +13509,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\blast_seq\x18\x03 \x01(\x04R\alastSeq\x12\x1f\n" +
 	"\vlast_offset\x18\x04 \x01(\x04R\n" +
 	"lastOffset\x12\x19\n" +
-	"\bnext_seq\x18\x05 \x01(\x04R\anextSeq\"\x93\x03\n" +
+	"\bnext_seq\x18\x05 \x01(\x04R\anextSeq\"\xeb\x06\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
@@ -6079,7 +13526,23 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\atargets\x18\v \x03(\tR\atargets\x12#\n" +
 	"\redited_millis\x18\f \x01(\x03R\feditedMillis\x12\x1a\n" +
 	"\brecalled\x18\r \x01(\bR\brecalled\x12\x1c\n" +
-	"\ttransient\x18\x0e \x01(\bR\ttransient\",\n" +
+	"\ttransient\x18\x0e \x01(\bR\ttransient\x12/\n" +
+	"\belements\x18\x0f \x03(\v2\x13.quorate.v1.ElementR\belements\x12\x1b\n" +
+	"\tclient_id\x18\x10 \x01(\tR\bclientId\x12\x16\n" +
+	"\x06custom\x18\x11 \x01(\fR\x06custom\x12'\n" +
+	"\x05reply\x18\x12 \x01(\v2\x11.quorate.v1.ReplyR\x05reply\x12#\n" +
+	"\rasks_receipts\x18\x13 \x01(\bR\fasksReceipts\x12\x1c\n" +
+	"\tuncounted\x18\x14 \x01(\bR\tuncounted\x12\x1a\n" +
+	"\bunlisted\x18\x15 \x01(\bR\bunlisted\x12\x1e\n" +
+	"\n" +
+	"extensible\x18\x16 \x01(\bR\n" +
+	"extensible\x12\x1c\n" +
+	"\tforwarded\x18\x17 \x01(\bR\tforwarded\x12\x1a\n" +
+	"\bplatform\x18\x18 \x01(\tR\bplatform\x12*\n" +
+	"\x06sender\x18\x19 \x01(\v2\x12.quorate.v1.SenderR\x06sender\x12\x16\n" +
+	"\x06editor\x18\x1a \x01(\tR\x06editor\x122\n" +
+	"\treactions\x18\x1b \x03(\v2\x14.quorate.v1.ReactionR\treactions\x12\x16\n" +
+	"\x06pinned\x18\x1c \x01(\bR\x06pinned\",\n" +
 	"\x06LogRef\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\"\x83\x01\n" +
 	"\aReadLog\x12$\n" +
@@ -6094,7 +13557,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\aentries\x18\x04 \x03(\v2\x14.quorate.v1.LogEntryR\aentries\x12\x12\n" +
 	"\x04last\x18\x05 \x01(\x04R\x04last\x12\x16\n" +
 	"\x06behind\x18\x06 \x01(\bR\x06behind\x12\x14\n" +
-	"\x05ended\x18\a \x01(\bR\x05ended\"\xbb\a\n" +
+	"\x05ended\x18\a \x01(\bR\x05ended\"\xd3\r\n" +
 	"\bLogEntry\x12\x16\n" +
 	"\x06offset\x18\x01 \x01(\x04R\x06offset\x12)\n" +
 	"\x10timestamp_millis\x18\x02 \x01(\x03R\x0ftimestampMillis\x12\x14\n" +
@@ -6110,12 +13573,27 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\aupdated\x18\x11 \x01(\v2\x18.quorate.v1.ConversationH\x00R\aupdated\x125\n" +
 	"\tdestroyed\x18\x12 \x01(\v2\x15.quorate.v1.DestroyedH\x00R\tdestroyed\x120\n" +
 	"\x05muted\x18\x13 \x01(\v2\x18.quorate.v1.MutesChangedH\x00R\x05muted\x124\n" +
-	"\aunmuted\x18\x14 \x01(\v2\x18.quorate.v1.MutesChangedH\x00R\aunmuted\x12,\n" +
+	"\aunmuted\x18\x14 \x01(\v2\x18.quorate.v1.MutesChangedH\x00R\aunmuted\x121\n" +
+	"\x06banned\x18\x15 \x01(\v2\x17.quorate.v1.BansChangedH\x00R\x06banned\x125\n" +
+	"\bunbanned\x18\x16 \x01(\v2\x17.quorate.v1.BansChangedH\x00R\bunbanned\x129\n" +
+	"\x0epolicy_changed\x18\x17 \x01(\v2\x10.quorate.v1.DoneH\x00R\rpolicyChanged\x12E\n" +
+	"\x0fmembers_changed\x18\x18 \x01(\v2\x1a.quorate.v1.MembersChangedH\x00R\x0emembersChanged\x12/\n" +
+	"\areacted\x18\x19 \x01(\v2\x13.quorate.v1.ReactedH\x00R\areacted\x124\n" +
+	"\bextended\x18\x1a \x01(\v2\x16.quorate.v1.ExtensionsH\x00R\bextended\x12,\n" +
+	"\x06pinned\x18\x1b \x01(\v2\x12.quorate.v1.PinnedH\x00R\x06pinned\x12,\n" +
+	"\x06hidden\x18\x1c \x01(\v2\x12.quorate.v1.HiddenH\x00R\x06hidden\x12/\n" +
+	"\acleared\x18\x1d \x01(\v2\x13.quorate.v1.ClearedH\x00R\acleared\x12,\n" +
 	"\x06joined\x18\x1e \x01(\v2\x12.quorate.v1.JoinedH\x00R\x06joined\x12&\n" +
 	"\x04left\x18\x1f \x01(\v2\x10.quorate.v1.LeftH\x00R\x04left\x123\n" +
 	"\ttag_taken\x18  \x01(\v2\x14.quorate.v1.TagTakenH\x00R\btagTaken\x12,\n" +
 	"\x06kicked\x18! \x01(\v2\x12.quorate.v1.KickedH\x00R\x06kicked\x12/\n" +
-	"\ablocked\x18\" \x01(\v2\x13.quorate.v1.BlockedH\x00R\ablockedB\x06\n" +
+	"\ablocked\x18\" \x01(\v2\x13.quorate.v1.BlockedH\x00R\ablocked\x12@\n" +
+	"\x0ejoin_requested\x18# \x01(\v2\x17.quorate.v1.JoinRequestH\x00R\rjoinRequested\x12<\n" +
+	"\fjoin_decided\x18$ \x01(\v2\x17.quorate.v1.JoinRequestH\x00R\vjoinDecided\x12>\n" +
+	"\x0fcontact_changed\x18% \x01(\v2\x13.quorate.v1.ContactH\x00R\x0econtactChanged\x12;\n" +
+	"\x0fprofile_changed\x18& \x01(\v2\x10.quorate.v1.DoneH\x00R\x0eprofileChanged\x129\n" +
+	"\vown_changed\x18' \x01(\v2\x16.quorate.v1.OwnChangedH\x00R\n" +
+	"ownChangedB\x06\n" +
 	"\x04what\"&\n" +
 	"\x0eMembersChanged\x12\x14\n" +
 	"\x05users\x18\x01 \x03(\tR\x05users\"G\n" +
@@ -6145,13 +13623,16 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\"K\n" +
 	"\aBlocked\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x1c\n" +
-	"\tunblocked\x18\x02 \x01(\bR\tunblocked\"\x9a\x01\n" +
+	"\tunblocked\x18\x02 \x01(\bR\tunblocked\"\xa7\x02\n" +
 	"\x06Events\x12(\n" +
 	"\x04logs\x18\x01 \x03(\v2\x14.quorate.v1.LogBatchR\x04logs\x121\n" +
 	"\acursors\x18\x02 \x03(\v2\x17.quorate.v1.CursorMovedR\acursors\x123\n" +
 	"\n" +
 	"transients\x18\x03 \x03(\v2\x13.quorate.v1.MessageR\n" +
-	"transients\"\x85\x01\n" +
+	"transients\x12/\n" +
+	"\breceipts\x18\x04 \x03(\v2\x13.quorate.v1.ReceiptR\breceipts\x12.\n" +
+	"\x05chats\x18\x05 \x01(\v2\x18.quorate.v1.ChatsChangedR\x05chats\x12*\n" +
+	"\x06people\x18\x06 \x03(\v2\x12.quorate.v1.PersonR\x06people\"\x85\x01\n" +
 	"\vCursorMoved\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
 	"\x04user\x18\x02 \x01(\tR\x04user\x12\x19\n" +
@@ -6210,24 +13691,546 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\"/\n" +
 	"\tLeaveRoom\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\"\x0e\n" +
-	"\fCloseSession*`\n" +
+	"\fCloseSession\"G\n" +
+	"\vPermissions\x128\n" +
+	"\vpermissions\x18\x01 \x03(\x0e2\x16.quorate.v1.PermissionR\vpermissions\"\xcb\n" +
+	"\n" +
+	"\x06Policy\x12*\n" +
+	"\x06preset\x18\x01 \x01(\x0e2\x12.quorate.v1.PresetR\x06preset\x12$\n" +
+	"\x04join\x18\x02 \x01(\x0e2\x10.quorate.v1.JoinR\x04join\x12'\n" +
+	"\x06invite\x18\x03 \x01(\x0e2\x0f.quorate.v1.WhoR\x06invite\x12'\n" +
+	"\x06remove\x18\x04 \x01(\x0e2\x0f.quorate.v1.WhoR\x06remove\x12%\n" +
+	"\x05speak\x18\x05 \x01(\x0e2\x0f.quorate.v1.WhoR\x05speak\x12'\n" +
+	"\x06change\x18\x06 \x01(\x0e2\x0f.quorate.v1.WhoR\x06change\x12#\n" +
+	"\x04mute\x18\a \x01(\x0e2\x0f.quorate.v1.WhoR\x04mute\x12!\n" +
+	"\x03ban\x18\b \x01(\x0e2\x0f.quorate.v1.WhoR\x03ban\x12'\n" +
+	"\x06recall\x18\t \x01(\x0e2\x0f.quorate.v1.WhoR\x06recall\x12#\n" +
+	"\x04edit\x18\n" +
+	" \x01(\x0e2\x0f.quorate.v1.WhoR\x04edit\x12!\n" +
+	"\x03pin\x18\v \x01(\x0e2\x0f.quorate.v1.WhoR\x03pin\x12)\n" +
+	"\aapprove\x18\f \x01(\x0e2\x0f.quorate.v1.WhoR\aapprove\x120\n" +
+	"\vmention_all\x18\r \x01(\x0e2\x0f.quorate.v1.WhoR\n" +
+	"mentionAll\x12)\n" +
+	"\adestroy\x18\x0e \x01(\x0e2\x0f.quorate.v1.WhoR\adestroy\x12-\n" +
+	"\tconfigure\x18\x0f \x01(\x0e2\x0f.quorate.v1.WhoR\tconfigure\x12)\n" +
+	"\aappoint\x18\x10 \x01(\x0e2\x0f.quorate.v1.WhoR\aappoint\x12\x17\n" +
+	"\x04past\x18\x11 \x01(\bH\x00R\x04past\x88\x01\x01\x12\x1b\n" +
+	"\x06unread\x18\x12 \x01(\bH\x01R\x06unread\x88\x01\x01\x12\x1f\n" +
+	"\bfindable\x18\x13 \x01(\bH\x02R\bfindable\x88\x01\x01\x12\x1f\n" +
+	"\breceipts\x18\x14 \x01(\bH\x03R\breceipts\x88\x01\x01\x12#\n" +
+	"\n" +
+	"extensions\x18\x15 \x01(\bH\x04R\n" +
+	"extensions\x88\x01\x01\x12\x1d\n" +
+	"\atargets\x18\x16 \x01(\bH\x05R\atargets\x88\x01\x01\x12\x1f\n" +
+	"\bmanagers\x18\x17 \x01(\bH\x06R\bmanagers\x88\x01\x01\x12&\n" +
+	"\fowner_leaves\x18\x18 \x01(\bH\aR\vownerLeaves\x88\x01\x01\x12&\n" +
+	"\fmember_limit\x18\x19 \x01(\rH\bR\vmemberLimit\x88\x01\x01\x12*\n" +
+	"\x0erecall_seconds\x18\x1a \x01(\rH\tR\rrecallSeconds\x88\x01\x01\x120\n" +
+	"\x11retention_seconds\x18\x1b \x01(\rH\n" +
+	"R\x10retentionSeconds\x88\x01\x01\x123\n" +
+	"\x05roles\x18\x1c \x03(\v2\x1d.quorate.v1.Policy.RolesEntryR\x05roles\x1aQ\n" +
+	"\n" +
+	"RolesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12-\n" +
+	"\x05value\x18\x02 \x01(\v2\x17.quorate.v1.PermissionsR\x05value:\x028\x01B\a\n" +
+	"\x05_pastB\t\n" +
+	"\a_unreadB\v\n" +
+	"\t_findableB\v\n" +
+	"\t_receiptsB\r\n" +
+	"\v_extensionsB\n" +
+	"\n" +
+	"\b_targetsB\v\n" +
+	"\t_managersB\x0f\n" +
+	"\r_owner_leavesB\x0f\n" +
+	"\r_member_limitB\x11\n" +
+	"\x0f_recall_secondsB\x14\n" +
+	"\x12_retention_seconds\"8\n" +
+	"\x10GetConversations\x12$\n" +
+	"\rconversations\x18\x01 \x03(\tR\rconversations\"\x81\x01\n" +
+	"\x10ConversationList\x12>\n" +
+	"\rconversations\x18\x01 \x03(\v2\x18.quorate.v1.ConversationR\rconversations\x12-\n" +
+	"\askipped\x18\x02 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"[\n" +
+	"\tSetPolicy\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12*\n" +
+	"\x06policy\x18\x02 \x01(\v2\x12.quorate.v1.PolicyR\x06policy\"E\n" +
+	"\vRequestJoin\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\";\n" +
+	"\x05Asked\x12\x18\n" +
+	"\apending\x18\x01 \x01(\bR\apending\x12\x18\n" +
+	"\aexisted\x18\x02 \x01(\bR\aexisted\"t\n" +
+	"\n" +
+	"DecideJoin\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
+	"\x04user\x18\x02 \x01(\tR\x04user\x12\x16\n" +
+	"\x06accept\x18\x03 \x01(\bR\x06accept\x12\x16\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\"|\n" +
+	"\x10ListJoinRequests\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
+	"\adecided\x18\x02 \x01(\bR\adecided\x12\x14\n" +
+	"\x05after\x18\x03 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x04 \x01(\rR\x05limit\"Z\n" +
+	"\x0fJoinRequestPage\x123\n" +
+	"\brequests\x18\x01 \x03(\v2\x17.quorate.v1.JoinRequestR\brequests\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\xff\x01\n" +
+	"\vJoinRequest\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
+	"\x04user\x18\x02 \x01(\tR\x04user\x12\x12\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\x12!\n" +
+	"\fasked_millis\x18\x04 \x01(\x03R\vaskedMillis\x12%\n" +
+	"\x0edecided_millis\x18\x05 \x01(\x03R\rdecidedMillis\x12\x1a\n" +
+	"\baccepted\x18\x06 \x01(\bR\baccepted\x12\x0e\n" +
+	"\x02by\x18\a \x01(\tR\x02by\x12\x16\n" +
+	"\x06reason\x18\b \x01(\tR\x06reason\x12\x16\n" +
+	"\x06unread\x18\t \x01(\bR\x06unread\">\n" +
+	"\x10MarkRequestsRead\x12\x12\n" +
+	"\x04join\x18\x01 \x01(\bR\x04join\x12\x16\n" +
+	"\x06friend\x18\x02 \x01(\bR\x06friend\"\x85\x01\n" +
+	"\x03Ban\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05users\x18\x02 \x03(\tR\x05users\x12\x18\n" +
+	"\aseconds\x18\x03 \x01(\rR\aseconds\x12\x16\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\x12\x12\n" +
+	"\x04lift\x18\x05 \x01(\bR\x04lift\"F\n" +
+	"\vBansChanged\x12\x14\n" +
+	"\x05users\x18\x01 \x03(\tR\x05users\x12!\n" +
+	"\funtil_millis\x18\x02 \x01(\x03R\vuntilMillis\"Z\n" +
+	"\bListBans\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05after\x18\x02 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"E\n" +
+	"\aBanPage\x12&\n" +
+	"\x04bans\x18\x01 \x03(\v2\x12.quorate.v1.BannedR\x04bans\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\x8a\x01\n" +
+	"\x06Banned\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12!\n" +
+	"\fsince_millis\x18\x02 \x01(\x03R\vsinceMillis\x12!\n" +
+	"\funtil_millis\x18\x03 \x01(\x03R\vuntilMillis\x12\x0e\n" +
+	"\x02by\x18\x04 \x01(\tR\x02by\x12\x16\n" +
+	"\x06reason\x18\x05 \x01(\tR\x06reason\"\x96\x02\n" +
+	"\tSetMember\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
+	"\x04user\x18\x02 \x01(\tR\x04user\x12\x1f\n" +
+	"\bnickname\x18\x03 \x01(\tH\x00R\bnickname\x88\x01\x01\x12\x19\n" +
+	"\x05title\x18\x04 \x01(\tH\x01R\x05title\x88\x01\x01\x120\n" +
+	"\x03set\x18\x05 \x03(\v2\x1e.quorate.v1.SetMember.SetEntryR\x03set\x12\x14\n" +
+	"\x05unset\x18\x06 \x03(\tR\x05unset\x1a6\n" +
+	"\bSetEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01B\v\n" +
+	"\t_nicknameB\b\n" +
+	"\x06_title\"F\n" +
+	"\n" +
+	"GetMembers\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05users\x18\x02 \x03(\tR\x05users\"\xb3\x02\n" +
+	"\aElement\x12\x14\n" +
+	"\x04text\x18\x01 \x01(\tH\x00R\x04text\x12)\n" +
+	"\x05image\x18\x02 \x01(\v2\x11.quorate.v1.MediaH\x00R\x05image\x12)\n" +
+	"\x05audio\x18\x03 \x01(\v2\x11.quorate.v1.MediaH\x00R\x05audio\x12)\n" +
+	"\x05video\x18\x04 \x01(\v2\x11.quorate.v1.MediaH\x00R\x05video\x12'\n" +
+	"\x04file\x18\x05 \x01(\v2\x11.quorate.v1.MediaH\x00R\x04file\x122\n" +
+	"\blocation\x18\x06 \x01(\v2\x14.quorate.v1.LocationH\x00R\blocation\x12,\n" +
+	"\x06custom\x18\a \x01(\v2\x12.quorate.v1.CustomH\x00R\x06customB\x06\n" +
+	"\x04what\"\xa1\x01\n" +
+	"\x05Media\x12\x10\n" +
+	"\x03url\x18\x01 \x01(\tR\x03url\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06format\x18\x03 \x01(\tR\x06format\x12\x12\n" +
+	"\x04size\x18\x04 \x01(\x04R\x04size\x12\x14\n" +
+	"\x05width\x18\x05 \x01(\rR\x05width\x12\x16\n" +
+	"\x06height\x18\x06 \x01(\rR\x06height\x12\x18\n" +
+	"\aseconds\x18\a \x01(\x01R\aseconds\"D\n" +
+	"\bLocation\x12\x1a\n" +
+	"\blatitude\x18\x01 \x01(\x01R\blatitude\x12\x1c\n" +
+	"\tlongitude\x18\x02 \x01(\x01R\tlongitude\"0\n" +
+	"\x06Custom\x12\x12\n" +
+	"\x04type\x18\x01 \x01(\tR\x04type\x12\x12\n" +
+	"\x04data\x18\x02 \x01(\tR\x04data\"?\n" +
+	"\x05Reply\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x14\n" +
+	"\x05quote\x18\x03 \x01(\tR\x05quote\"v\n" +
+	"\x06Sender\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06avatar\x18\x02 \x01(\tR\x06avatar\x12\x1a\n" +
+	"\bnickname\x18\x03 \x01(\tR\bnickname\x12$\n" +
+	"\x04role\x18\x04 \x01(\x0e2\x10.quorate.v1.RoleR\x04role\"C\n" +
+	"\vGetMessages\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x10\n" +
+	"\x03ids\x18\x02 \x03(\tR\x03ids\"i\n" +
+	"\x05React\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05emoji\x18\x03 \x01(\tR\x05emoji\x12\x16\n" +
+	"\x06remove\x18\x04 \x01(\bR\x06remove\"H\n" +
+	"\bReaction\x12\x14\n" +
+	"\x05emoji\x18\x01 \x01(\tR\x05emoji\x12\x14\n" +
+	"\x05count\x18\x02 \x01(\rR\x05count\x12\x10\n" +
+	"\x03own\x18\x03 \x01(\bR\x03own\"q\n" +
+	"\aReacted\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x14\n" +
+	"\x05emoji\x18\x03 \x01(\tR\x05emoji\x12\x18\n" +
+	"\aremoved\x18\x04 \x01(\bR\aremoved\x12\x14\n" +
+	"\x05count\x18\x05 \x01(\rR\x05count\"\x84\x01\n" +
+	"\fListReactors\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05emoji\x18\x03 \x01(\tR\x05emoji\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\rR\x05limit\"4\n" +
+	"\bUserPage\x12\x14\n" +
+	"\x05users\x18\x01 \x03(\tR\x05users\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\x8a\x01\n" +
+	"\rSetExtensions\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12/\n" +
+	"\achanges\x18\x03 \x03(\v2\x15.quorate.v1.ExtensionR\achanges\x12\x14\n" +
+	"\x05clear\x18\x04 \x01(\bR\x05clear\"x\n" +
+	"\tExtension\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value\x12\x1d\n" +
+	"\aversion\x18\x03 \x01(\x04H\x00R\aversion\x88\x01\x01\x12\x18\n" +
+	"\aremoved\x18\x04 \x01(\bR\aremovedB\n" +
+	"\n" +
+	"\b_version\"\x7f\n" +
+	"\n" +
+	"Extensions\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03seq\x18\x02 \x01(\x04R\x03seq\x125\n" +
+	"\n" +
+	"extensions\x18\x03 \x03(\v2\x15.quorate.v1.ExtensionR\n" +
+	"extensions\x12\x18\n" +
+	"\acleared\x18\x04 \x01(\bR\acleared\"C\n" +
+	"\rGetExtensions\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\"D\n" +
+	"\fSendReceipts\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x10\n" +
+	"\x03ids\x18\x02 \x03(\tR\x03ids\"C\n" +
+	"\vGetReceipts\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x10\n" +
+	"\x03ids\x18\x02 \x03(\tR\x03ids\";\n" +
+	"\bReceipts\x12/\n" +
+	"\breceipts\x18\x01 \x03(\v2\x13.quorate.v1.ReceiptR\breceipts\"\x7f\n" +
+	"\aReceipt\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x10\n" +
+	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x12\n" +
+	"\x04read\x18\x04 \x01(\rR\x04read\x12\x1a\n" +
+	"\baudience\x18\x05 \x01(\rR\baudience\"\x85\x01\n" +
+	"\vListReaders\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x16\n" +
+	"\x06unread\x18\x03 \x01(\bR\x06unread\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\rR\x05limit\"V\n" +
+	"\n" +
+	"PinMessage\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05unpin\x18\x03 \x01(\bR\x05unpin\"F\n" +
+	"\x06Pinned\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x1a\n" +
+	"\bunpinned\x18\x03 \x01(\bR\bunpinned\"0\n" +
+	"\n" +
+	"ListPinned\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\"\xfb\x04\n" +
+	"\x04Chat\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12$\n" +
+	"\x04kind\x18\x02 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12*\n" +
+	"\x06preset\x18\x03 \x01(\x0e2\x12.quorate.v1.PresetR\x06preset\x12\x14\n" +
+	"\x05title\x18\x04 \x01(\tR\x05title\x12\x16\n" +
+	"\x06avatar\x18\x05 \x01(\tR\x06avatar\x12\x12\n" +
+	"\x04peer\x18\x06 \x01(\tR\x04peer\x12!\n" +
+	"\fmember_count\x18\a \x01(\rR\vmemberCount\x12'\n" +
+	"\x04last\x18\b \x01(\v2\x13.quorate.v1.MessageR\x04last\x12\x16\n" +
+	"\x06unread\x18\t \x01(\x04R\x06unread\x12/\n" +
+	"\bmentions\x18\n" +
+	" \x03(\v2\x13.quorate.v1.MentionR\bmentions\x12\x19\n" +
+	"\bread_seq\x18\v \x01(\x04R\areadSeq\x12\x1f\n" +
+	"\vlast_offset\x18\f \x01(\x04R\n" +
+	"lastOffset\x12#\n" +
+	"\ractive_millis\x18\r \x01(\x03R\factiveMillis\x12*\n" +
+	"\x06notify\x18\x0e \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12\x16\n" +
+	"\x06pinned\x18\x0f \x01(\bR\x06pinned\x12\x14\n" +
+	"\x05marks\x18\x10 \x01(\x04R\x05marks\x12\x14\n" +
+	"\x05draft\x18\x11 \x01(\tR\x05draft\x12!\n" +
+	"\fdraft_millis\x18\x12 \x01(\x03R\vdraftMillis\x12\x18\n" +
+	"\afolders\x18\x13 \x03(\tR\afolders\x12\x18\n" +
+	"\adeleted\x18\x14 \x01(\bR\adeleted\"C\n" +
+	"\aMention\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
+	"\x05named\x18\x02 \x01(\bR\x05named\x12\x10\n" +
+	"\x03all\x18\x03 \x01(\bR\x03all\"4\n" +
+	"\x06Totals\x12\x16\n" +
+	"\x06unread\x18\x01 \x01(\x04R\x06unread\x12\x12\n" +
+	"\x04loud\x18\x02 \x01(\x04R\x04loud\"\xd7\x01\n" +
+	"\tListChats\x12\x14\n" +
+	"\x05after\x18\x01 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x02 \x01(\rR\x05limit\x12'\n" +
+	"\x05scope\x18\x03 \x01(\x0e2\x11.quorate.v1.ScopeR\x05scope\x12\x14\n" +
+	"\x05marks\x18\x04 \x01(\x04R\x05marks\x12\x16\n" +
+	"\x06folder\x18\x05 \x01(\tR\x06folder\x12!\n" +
+	"\fwith_deleted\x18\x06 \x01(\bR\vwithDeleted\x12$\n" +
+	"\rconversations\x18\a \x03(\tR\rconversations\"r\n" +
+	"\bChatPage\x12&\n" +
+	"\x05chats\x18\x01 \x03(\v2\x10.quorate.v1.ChatR\x05chats\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\x12*\n" +
+	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\"6\n" +
+	"\n" +
+	"WatchChats\x12\x14\n" +
+	"\x05limit\x18\x01 \x01(\rR\x05limit\x12\x12\n" +
+	"\x04stop\x18\x02 \x01(\bR\x04stop\"\xa0\x01\n" +
+	"\fChatsChanged\x12&\n" +
+	"\x05chats\x18\x01 \x03(\v2\x10.quorate.v1.ChatR\x05chats\x12\x12\n" +
+	"\x04gone\x18\x02 \x03(\tR\x04gone\x12*\n" +
+	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\x12\x14\n" +
+	"\x05reset\x18\x04 \x01(\bR\x05reset\x12\x12\n" +
+	"\x04next\x18\x05 \x01(\tR\x04next\"\xa9\x01\n" +
+	"\bSetChats\x12$\n" +
+	"\rconversations\x18\x01 \x03(\tR\rconversations\x12\x1b\n" +
+	"\x06pinned\x18\x02 \x01(\bH\x00R\x06pinned\x88\x01\x01\x12\x12\n" +
+	"\x04mark\x18\x03 \x01(\x04R\x04mark\x12\x16\n" +
+	"\x06unmark\x18\x04 \x01(\x04R\x06unmark\x12\x19\n" +
+	"\x05draft\x18\x05 \x01(\tH\x01R\x05draft\x88\x01\x01B\t\n" +
+	"\a_pinnedB\b\n" +
+	"\x06_draft\"]\n" +
+	"\tSetNotify\x12$\n" +
+	"\rconversations\x18\x01 \x03(\tR\rconversations\x12*\n" +
+	"\x06notify\x18\x02 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\"D\n" +
+	"\fHideMessages\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x10\n" +
+	"\x03ids\x18\x02 \x03(\tR\x03ids\"\x1c\n" +
+	"\x06Hidden\x12\x12\n" +
+	"\x04seqs\x18\x01 \x03(\x04R\x04seqs\"S\n" +
+	"\fClearHistory\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x1f\n" +
+	"\vdelete_chat\x18\x02 \x01(\bR\n" +
+	"deleteChat\"$\n" +
+	"\aCleared\x12\x19\n" +
+	"\bupto_seq\x18\x01 \x01(\x04R\auptoSeq\"6\n" +
+	"\vMarkAllRead\x12'\n" +
+	"\x05scope\x18\x01 \x01(\x0e2\x11.quorate.v1.ScopeR\x05scope\"\xbe\x01\n" +
+	"\vChangeLabel\x12'\n" +
+	"\x05shelf\x18\x01 \x01(\x0e2\x11.quorate.v1.ShelfR\x05shelf\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06create\x18\x03 \x01(\bR\x06create\x12\x16\n" +
+	"\x06rename\x18\x04 \x01(\tR\x06rename\x12\x18\n" +
+	"\adestroy\x18\x05 \x01(\bR\adestroy\x12\x10\n" +
+	"\x03add\x18\x06 \x03(\tR\x03add\x12\x16\n" +
+	"\x06remove\x18\a \x03(\tR\x06remove\"\f\n" +
+	"\n" +
+	"ListLabels\"E\n" +
+	"\x06Labels\x12\x18\n" +
+	"\afolders\x18\x01 \x03(\tR\afolders\x12!\n" +
+	"\ffriend_lists\x18\x02 \x03(\tR\vfriendLists\"n\n" +
+	"\n" +
+	"OwnChanged\x12\x18\n" +
+	"\afolders\x18\x01 \x01(\bR\afolders\x12!\n" +
+	"\ffriend_lists\x18\x02 \x01(\bR\vfriendLists\x12#\n" +
+	"\rrequests_read\x18\x03 \x01(\bR\frequestsRead\"\xf7\x02\n" +
+	"\n" +
+	"SetProfile\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x17\n" +
+	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1b\n" +
+	"\x06avatar\x18\x03 \x01(\tH\x01R\x06avatar\x88\x01\x01\x121\n" +
+	"\x03set\x18\x04 \x03(\v2\x1f.quorate.v1.SetProfile.SetEntryR\x03set\x12\x14\n" +
+	"\x05unset\x18\x05 \x03(\tR\x05unset\x120\n" +
+	"\bbefriend\x18\x06 \x01(\x0e2\x14.quorate.v1.BefriendR\bbefriend\x120\n" +
+	"\bpresence\x18\a \x01(\x0e2\x14.quorate.v1.AudienceR\bpresence\x12\x1b\n" +
+	"\x06barred\x18\b \x01(\bH\x02R\x06barred\x88\x01\x01\x1a6\n" +
+	"\bSetEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01B\a\n" +
+	"\x05_nameB\t\n" +
+	"\a_avatarB\t\n" +
+	"\a_barred\"\xdc\x02\n" +
+	"\aProfile\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06avatar\x18\x02 \x01(\tR\x06avatar\x12C\n" +
+	"\n" +
+	"properties\x18\x03 \x03(\v2#.quorate.v1.Profile.PropertiesEntryR\n" +
+	"properties\x120\n" +
+	"\bbefriend\x18\x04 \x01(\x0e2\x14.quorate.v1.BefriendR\bbefriend\x120\n" +
+	"\bpresence\x18\x05 \x01(\x0e2\x14.quorate.v1.AudienceR\bpresence\x12\x16\n" +
+	"\x06barred\x18\x06 \x01(\bR\x06barred\x12%\n" +
+	"\x0eupdated_millis\x18\a \x01(\x03R\rupdatedMillis\x1a=\n" +
+	"\x0fPropertiesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"o\n" +
+	"\bPresence\x12*\n" +
+	"\x06online\x18\x01 \x01(\x0e2\x12.quorate.v1.OnlineR\x06online\x12\x1f\n" +
+	"\vseen_millis\x18\x02 \x01(\x03R\n" +
+	"seenMillis\x12\x16\n" +
+	"\x06status\x18\x03 \x01(\tR\x06status\"#\n" +
+	"\tSetStatus\x12\x16\n" +
+	"\x06status\x18\x01 \x01(\tR\x06status\"\xbc\x03\n" +
+	"\aContact\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
+	"\x06friend\x18\x02 \x01(\bR\x06friend\x12\x18\n" +
+	"\areverse\x18\x03 \x01(\bR\areverse\x12\x18\n" +
+	"\ablocked\x18\x04 \x01(\bR\ablocked\x12-\n" +
+	"\x04sent\x18\x05 \x01(\v2\x19.quorate.v1.FriendRequestR\x04sent\x125\n" +
+	"\breceived\x18\x06 \x01(\v2\x19.quorate.v1.FriendRequestR\breceived\x12!\n" +
+	"\fsince_millis\x18\a \x01(\x03R\vsinceMillis\x12\x16\n" +
+	"\x06source\x18\b \x01(\tR\x06source\x12\x16\n" +
+	"\x06remark\x18\t \x01(\tR\x06remark\x12\x14\n" +
+	"\x05lists\x18\n" +
+	" \x03(\tR\x05lists\x12C\n" +
+	"\n" +
+	"properties\x18\v \x03(\v2#.quorate.v1.Contact.PropertiesEntryR\n" +
+	"properties\x1a=\n" +
+	"\x0fPropertiesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"v\n" +
+	"\rFriendRequest\x12\x12\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text\x12\x16\n" +
+	"\x06source\x18\x02 \x01(\tR\x06source\x12!\n" +
+	"\fasked_millis\x18\x03 \x01(\x03R\vaskedMillis\x12\x16\n" +
+	"\x06unread\x18\x04 \x01(\bR\x06unread\"\xac\x01\n" +
+	"\x06Person\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12-\n" +
+	"\aprofile\x18\x02 \x01(\v2\x13.quorate.v1.ProfileR\aprofile\x120\n" +
+	"\bpresence\x18\x03 \x01(\v2\x14.quorate.v1.PresenceR\bpresence\x12-\n" +
+	"\acontact\x18\x04 \x01(\v2\x13.quorate.v1.ContactR\acontact\"L\n" +
+	"\n" +
+	"PeoplePage\x12*\n" +
+	"\x06people\x18\x01 \x03(\v2\x12.quorate.v1.PersonR\x06people\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"!\n" +
+	"\tGetPeople\x12\x14\n" +
+	"\x05users\x18\x01 \x03(\tR\x05users\"x\n" +
+	"\vWatchPeople\x12\x10\n" +
+	"\x03add\x18\x01 \x03(\tR\x03add\x12\x16\n" +
+	"\x06remove\x18\x02 \x03(\tR\x06remove\x12\x14\n" +
+	"\x05clear\x18\x03 \x01(\bR\x05clear\x12\x1d\n" +
+	"\afriends\x18\x04 \x01(\bH\x00R\afriends\x88\x01\x01B\n" +
+	"\n" +
+	"\b_friends\"\x1e\n" +
+	"\bOpenPair\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\"\x90\x01\n" +
+	"\tAddFriend\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x12\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\x12\x16\n" +
+	"\x06source\x18\x03 \x01(\tR\x06source\x12\x17\n" +
+	"\aone_way\x18\x04 \x01(\bR\x06oneWay\x12\x16\n" +
+	"\x06remark\x18\x05 \x01(\tR\x06remark\x12\x12\n" +
+	"\x04list\x18\x06 \x01(\tR\x04list\"S\n" +
+	"\fDecideFriend\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
+	"\x06accept\x18\x02 \x01(\bR\x06accept\x12\x17\n" +
+	"\aone_way\x18\x03 \x01(\bR\x06oneWay\">\n" +
+	"\rRemoveFriends\x12\x14\n" +
+	"\x05users\x18\x01 \x03(\tR\x05users\x12\x17\n" +
+	"\aone_way\x18\x02 \x01(\bR\x06oneWay\"<\n" +
+	"\n" +
+	"BlockUsers\x12\x14\n" +
+	"\x05users\x18\x01 \x03(\tR\x05users\x12\x18\n" +
+	"\aunblock\x18\x02 \x01(\bR\aunblock\"\xc7\x01\n" +
+	"\tSetFriend\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x1b\n" +
+	"\x06remark\x18\x02 \x01(\tH\x00R\x06remark\x88\x01\x01\x120\n" +
+	"\x03set\x18\x03 \x03(\v2\x1e.quorate.v1.SetFriend.SetEntryR\x03set\x12\x14\n" +
+	"\x05unset\x18\x04 \x03(\tR\x05unset\x1a6\n" +
+	"\bSetEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01B\t\n" +
+	"\a_remark\"\x80\x01\n" +
+	"\fListContacts\x120\n" +
+	"\brelation\x18\x01 \x01(\x0e2\x14.quorate.v1.RelationR\brelation\x12\x12\n" +
+	"\x04list\x18\x02 \x01(\tR\x04list\x12\x14\n" +
+	"\x05after\x18\x03 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x04 \x01(\rR\x05limit\"N\n" +
+	"\bKickUser\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
+	"\x06device\x18\x02 \x01(\tR\x06device\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason*`\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
 	"KIND_BASIC\x10\x01\x12\r\n" +
 	"\tKIND_ROOM\x10\x02\x12\x0f\n" +
 	"\vKIND_SYSTEM\x10\x03\x12\x12\n" +
-	"\x0eKIND_TEMPORARY\x10\x04*?\n" +
+	"\x0eKIND_TEMPORARY\x10\x04*c\n" +
 	"\x04Join\x12\x14\n" +
 	"\x10JOIN_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vJOIN_ANYONE\x10\x01\x12\x10\n" +
-	"\fJOIN_INVITED\x10\x02*O\n" +
+	"\fJOIN_INVITED\x10\x02\x12\x11\n" +
+	"\rJOIN_APPROVAL\x10\x03\x12\x0f\n" +
+	"\vJOIN_NOBODY\x10\x04*O\n" +
 	"\x04Role\x12\x14\n" +
 	"\x10ROLE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vROLE_MEMBER\x10\x01\x12\x10\n" +
 	"\fROLE_MANAGER\x10\x02\x12\x0e\n" +
 	"\n" +
-	"ROLE_OWNER\x10\x03B$Z\"github.com/quorate/quorate/wire/pbb\x06proto3"
+	"ROLE_OWNER\x10\x03*\x90\x01\n" +
+	"\x06Preset\x12\x16\n" +
+	"\x12PRESET_UNSPECIFIED\x10\x00\x12\x0f\n" +
+	"\vPRESET_WORK\x10\x01\x12\x11\n" +
+	"\rPRESET_PUBLIC\x10\x02\x12\x12\n" +
+	"\x0ePRESET_MEETING\x10\x03\x12\x14\n" +
+	"\x10PRESET_COMMUNITY\x10\x04\x12\x0f\n" +
+	"\vPRESET_LIVE\x10\x05\x12\x0f\n" +
+	"\vPRESET_PAIR\x10\x06*W\n" +
+	"\x03Who\x12\x13\n" +
+	"\x0fWHO_UNSPECIFIED\x10\x00\x12\v\n" +
+	"\aWHO_APP\x10\x01\x12\r\n" +
+	"\tWHO_OWNER\x10\x02\x12\x0f\n" +
+	"\vWHO_MANAGER\x10\x03\x12\x0e\n" +
+	"\n" +
+	"WHO_MEMBER\x10\x04*\xa0\x02\n" +
+	"\n" +
+	"Permission\x12\x1a\n" +
+	"\x16PERMISSION_UNSPECIFIED\x10\x00\x12\x15\n" +
+	"\x11PERMISSION_INVITE\x10\x01\x12\x15\n" +
+	"\x11PERMISSION_REMOVE\x10\x02\x12\x14\n" +
+	"\x10PERMISSION_SPEAK\x10\x03\x12\x15\n" +
+	"\x11PERMISSION_CHANGE\x10\x04\x12\x13\n" +
+	"\x0fPERMISSION_MUTE\x10\x05\x12\x12\n" +
+	"\x0ePERMISSION_BAN\x10\x06\x12\x15\n" +
+	"\x11PERMISSION_RECALL\x10\a\x12\x13\n" +
+	"\x0fPERMISSION_EDIT\x10\b\x12\x12\n" +
+	"\x0ePERMISSION_PIN\x10\t\x12\x16\n" +
+	"\x12PERMISSION_APPROVE\x10\n" +
+	"\x12\x1a\n" +
+	"\x16PERMISSION_MENTION_ALL\x10\v*V\n" +
+	"\x06Notify\x12\x16\n" +
+	"\x12NOTIFY_UNSPECIFIED\x10\x00\x12\x0e\n" +
+	"\n" +
+	"NOTIFY_ALL\x10\x01\x12\x10\n" +
+	"\fNOTIFY_QUIET\x10\x02\x12\x12\n" +
+	"\x0eNOTIFY_NOTHING\x10\x03*A\n" +
+	"\x05Scope\x12\x15\n" +
+	"\x11SCOPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
+	"\vSCOPE_PAIRS\x10\x01\x12\x10\n" +
+	"\fSCOPE_GROUPS\x10\x02*I\n" +
+	"\x05Shelf\x12\x15\n" +
+	"\x11SHELF_UNSPECIFIED\x10\x00\x12\x11\n" +
+	"\rSHELF_FOLDERS\x10\x01\x12\x16\n" +
+	"\x12SHELF_FRIEND_LISTS\x10\x02*e\n" +
+	"\bBefriend\x12\x18\n" +
+	"\x14BEFRIEND_UNSPECIFIED\x10\x00\x12\x15\n" +
+	"\x11BEFRIEND_APPROVAL\x10\x01\x12\x13\n" +
+	"\x0fBEFRIEND_ANYONE\x10\x02\x12\x13\n" +
+	"\x0fBEFRIEND_NOBODY\x10\x03*g\n" +
+	"\bAudience\x12\x18\n" +
+	"\x14AUDIENCE_UNSPECIFIED\x10\x00\x12\x16\n" +
+	"\x12AUDIENCE_EVERYBODY\x10\x01\x12\x14\n" +
+	"\x10AUDIENCE_FRIENDS\x10\x02\x12\x13\n" +
+	"\x0fAUDIENCE_NOBODY\x10\x03*X\n" +
+	"\x06Online\x12\x16\n" +
+	"\x12ONLINE_UNSPECIFIED\x10\x00\x12\x0e\n" +
+	"\n" +
+	"ONLINE_YES\x10\x01\x12\x0f\n" +
+	"\vONLINE_AWAY\x10\x02\x12\x15\n" +
+	"\x11ONLINE_SIGNED_OUT\x10\x03*g\n" +
+	"\bRelation\x12\x18\n" +
+	"\x14RELATION_UNSPECIFIED\x10\x00\x12\x14\n" +
+	"\x10RELATION_FRIENDS\x10\x01\x12\x14\n" +
+	"\x10RELATION_BLOCKED\x10\x02\x12\x15\n" +
+	"\x11RELATION_REQUESTS\x10\x03B$Z\"github.com/quorate/quorate/wire/pbb\x06proto3"
 
 var (
 	file_wire_quorate_proto_rawDescOnce sync.Once
@@ -6241,189 +14244,429 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 	return file_wire_quorate_proto_rawDescData
 }
 
-var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 73)
+var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 13)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 159)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
 	(Role)(0),                   // 2: quorate.v1.Role
-	(*ClientFrame)(nil),         // 3: quorate.v1.ClientFrame
-	(*ServerFrame)(nil),         // 4: quorate.v1.ServerFrame
-	(*Ping)(nil),                // 5: quorate.v1.Ping
-	(*Pong)(nil),                // 6: quorate.v1.Pong
-	(*Goaway)(nil),              // 7: quorate.v1.Goaway
-	(*Error)(nil),               // 8: quorate.v1.Error
-	(*Hello)(nil),               // 9: quorate.v1.Hello
-	(*Will)(nil),                // 10: quorate.v1.Will
-	(*Welcome)(nil),             // 11: quorate.v1.Welcome
-	(*NodeInfo)(nil),            // 12: quorate.v1.NodeInfo
-	(*Request)(nil),             // 13: quorate.v1.Request
-	(*Response)(nil),            // 14: quorate.v1.Response
-	(*Done)(nil),                // 15: quorate.v1.Done
-	(*Skipped)(nil),             // 16: quorate.v1.Skipped
-	(*CreateConversation)(nil),  // 17: quorate.v1.CreateConversation
-	(*GetConversation)(nil),     // 18: quorate.v1.GetConversation
-	(*Conversation)(nil),        // 19: quorate.v1.Conversation
-	(*ListConversations)(nil),   // 20: quorate.v1.ListConversations
-	(*ConversationPage)(nil),    // 21: quorate.v1.ConversationPage
-	(*Membership)(nil),          // 22: quorate.v1.Membership
-	(*UpdateConversation)(nil),  // 23: quorate.v1.UpdateConversation
-	(*DestroyConversation)(nil), // 24: quorate.v1.DestroyConversation
-	(*AddMembers)(nil),          // 25: quorate.v1.AddMembers
-	(*RemoveMembers)(nil),       // 26: quorate.v1.RemoveMembers
-	(*ListMembers)(nil),         // 27: quorate.v1.ListMembers
-	(*MemberPage)(nil),          // 28: quorate.v1.MemberPage
-	(*Member)(nil),              // 29: quorate.v1.Member
-	(*SetRole)(nil),             // 30: quorate.v1.SetRole
-	(*Mute)(nil),                // 31: quorate.v1.Mute
-	(*BlockConversation)(nil),   // 32: quorate.v1.BlockConversation
-	(*SetQuiet)(nil),            // 33: quorate.v1.SetQuiet
-	(*SetDevice)(nil),           // 34: quorate.v1.SetDevice
-	(*RemoveDevice)(nil),        // 35: quorate.v1.RemoveDevice
-	(*SendMessage)(nil),         // 36: quorate.v1.SendMessage
-	(*Sent)(nil),                // 37: quorate.v1.Sent
-	(*EditMessage)(nil),         // 38: quorate.v1.EditMessage
-	(*RecallMessage)(nil),       // 39: quorate.v1.RecallMessage
-	(*History)(nil),             // 40: quorate.v1.History
-	(*MessagePage)(nil),         // 41: quorate.v1.MessagePage
-	(*Message)(nil),             // 42: quorate.v1.Message
-	(*LogRef)(nil),              // 43: quorate.v1.LogRef
-	(*ReadLog)(nil),             // 44: quorate.v1.ReadLog
-	(*LogBatch)(nil),            // 45: quorate.v1.LogBatch
-	(*LogEntry)(nil),            // 46: quorate.v1.LogEntry
-	(*MembersChanged)(nil),      // 47: quorate.v1.MembersChanged
-	(*RoleChanged)(nil),         // 48: quorate.v1.RoleChanged
-	(*MutesChanged)(nil),        // 49: quorate.v1.MutesChanged
-	(*Destroyed)(nil),           // 50: quorate.v1.Destroyed
-	(*Joined)(nil),              // 51: quorate.v1.Joined
-	(*Left)(nil),                // 52: quorate.v1.Left
-	(*TagTaken)(nil),            // 53: quorate.v1.TagTaken
-	(*Kicked)(nil),              // 54: quorate.v1.Kicked
-	(*Blocked)(nil),             // 55: quorate.v1.Blocked
-	(*Events)(nil),              // 56: quorate.v1.Events
-	(*CursorMoved)(nil),         // 57: quorate.v1.CursorMoved
-	(*MoveCursor)(nil),          // 58: quorate.v1.MoveCursor
-	(*GetCursors)(nil),          // 59: quorate.v1.GetCursors
-	(*Cursors)(nil),             // 60: quorate.v1.Cursors
-	(*Cursor)(nil),              // 61: quorate.v1.Cursor
-	(*GetUnread)(nil),           // 62: quorate.v1.GetUnread
-	(*Unreads)(nil),             // 63: quorate.v1.Unreads
-	(*Unread)(nil),              // 64: quorate.v1.Unread
-	(*Subscribe)(nil),           // 65: quorate.v1.Subscribe
-	(*Position)(nil),            // 66: quorate.v1.Position
-	(*Subscribed)(nil),          // 67: quorate.v1.Subscribed
-	(*SubscribedLog)(nil),       // 68: quorate.v1.SubscribedLog
-	(*Unsubscribe)(nil),         // 69: quorate.v1.Unsubscribe
-	(*EnterRoom)(nil),           // 70: quorate.v1.EnterRoom
-	(*LeaveRoom)(nil),           // 71: quorate.v1.LeaveRoom
-	(*CloseSession)(nil),        // 72: quorate.v1.CloseSession
-	nil,                         // 73: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 74: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 75: quorate.v1.UpdateConversation.SetEntry
+	(Preset)(0),                 // 3: quorate.v1.Preset
+	(Who)(0),                    // 4: quorate.v1.Who
+	(Permission)(0),             // 5: quorate.v1.Permission
+	(Notify)(0),                 // 6: quorate.v1.Notify
+	(Scope)(0),                  // 7: quorate.v1.Scope
+	(Shelf)(0),                  // 8: quorate.v1.Shelf
+	(Befriend)(0),               // 9: quorate.v1.Befriend
+	(Audience)(0),               // 10: quorate.v1.Audience
+	(Online)(0),                 // 11: quorate.v1.Online
+	(Relation)(0),               // 12: quorate.v1.Relation
+	(*ClientFrame)(nil),         // 13: quorate.v1.ClientFrame
+	(*ServerFrame)(nil),         // 14: quorate.v1.ServerFrame
+	(*Ping)(nil),                // 15: quorate.v1.Ping
+	(*Pong)(nil),                // 16: quorate.v1.Pong
+	(*Goaway)(nil),              // 17: quorate.v1.Goaway
+	(*Error)(nil),               // 18: quorate.v1.Error
+	(*Hello)(nil),               // 19: quorate.v1.Hello
+	(*Will)(nil),                // 20: quorate.v1.Will
+	(*Welcome)(nil),             // 21: quorate.v1.Welcome
+	(*NodeInfo)(nil),            // 22: quorate.v1.NodeInfo
+	(*Request)(nil),             // 23: quorate.v1.Request
+	(*Response)(nil),            // 24: quorate.v1.Response
+	(*Done)(nil),                // 25: quorate.v1.Done
+	(*Skipped)(nil),             // 26: quorate.v1.Skipped
+	(*CreateConversation)(nil),  // 27: quorate.v1.CreateConversation
+	(*GetConversation)(nil),     // 28: quorate.v1.GetConversation
+	(*Conversation)(nil),        // 29: quorate.v1.Conversation
+	(*ListConversations)(nil),   // 30: quorate.v1.ListConversations
+	(*ConversationPage)(nil),    // 31: quorate.v1.ConversationPage
+	(*Membership)(nil),          // 32: quorate.v1.Membership
+	(*UpdateConversation)(nil),  // 33: quorate.v1.UpdateConversation
+	(*DestroyConversation)(nil), // 34: quorate.v1.DestroyConversation
+	(*AddMembers)(nil),          // 35: quorate.v1.AddMembers
+	(*RemoveMembers)(nil),       // 36: quorate.v1.RemoveMembers
+	(*ListMembers)(nil),         // 37: quorate.v1.ListMembers
+	(*MemberPage)(nil),          // 38: quorate.v1.MemberPage
+	(*Member)(nil),              // 39: quorate.v1.Member
+	(*SetRole)(nil),             // 40: quorate.v1.SetRole
+	(*Mute)(nil),                // 41: quorate.v1.Mute
+	(*BlockConversation)(nil),   // 42: quorate.v1.BlockConversation
+	(*SetQuiet)(nil),            // 43: quorate.v1.SetQuiet
+	(*SetDevice)(nil),           // 44: quorate.v1.SetDevice
+	(*RemoveDevice)(nil),        // 45: quorate.v1.RemoveDevice
+	(*SendMessage)(nil),         // 46: quorate.v1.SendMessage
+	(*Sent)(nil),                // 47: quorate.v1.Sent
+	(*EditMessage)(nil),         // 48: quorate.v1.EditMessage
+	(*RecallMessage)(nil),       // 49: quorate.v1.RecallMessage
+	(*History)(nil),             // 50: quorate.v1.History
+	(*MessagePage)(nil),         // 51: quorate.v1.MessagePage
+	(*Message)(nil),             // 52: quorate.v1.Message
+	(*LogRef)(nil),              // 53: quorate.v1.LogRef
+	(*ReadLog)(nil),             // 54: quorate.v1.ReadLog
+	(*LogBatch)(nil),            // 55: quorate.v1.LogBatch
+	(*LogEntry)(nil),            // 56: quorate.v1.LogEntry
+	(*MembersChanged)(nil),      // 57: quorate.v1.MembersChanged
+	(*RoleChanged)(nil),         // 58: quorate.v1.RoleChanged
+	(*MutesChanged)(nil),        // 59: quorate.v1.MutesChanged
+	(*Destroyed)(nil),           // 60: quorate.v1.Destroyed
+	(*Joined)(nil),              // 61: quorate.v1.Joined
+	(*Left)(nil),                // 62: quorate.v1.Left
+	(*TagTaken)(nil),            // 63: quorate.v1.TagTaken
+	(*Kicked)(nil),              // 64: quorate.v1.Kicked
+	(*Blocked)(nil),             // 65: quorate.v1.Blocked
+	(*Events)(nil),              // 66: quorate.v1.Events
+	(*CursorMoved)(nil),         // 67: quorate.v1.CursorMoved
+	(*MoveCursor)(nil),          // 68: quorate.v1.MoveCursor
+	(*GetCursors)(nil),          // 69: quorate.v1.GetCursors
+	(*Cursors)(nil),             // 70: quorate.v1.Cursors
+	(*Cursor)(nil),              // 71: quorate.v1.Cursor
+	(*GetUnread)(nil),           // 72: quorate.v1.GetUnread
+	(*Unreads)(nil),             // 73: quorate.v1.Unreads
+	(*Unread)(nil),              // 74: quorate.v1.Unread
+	(*Subscribe)(nil),           // 75: quorate.v1.Subscribe
+	(*Position)(nil),            // 76: quorate.v1.Position
+	(*Subscribed)(nil),          // 77: quorate.v1.Subscribed
+	(*SubscribedLog)(nil),       // 78: quorate.v1.SubscribedLog
+	(*Unsubscribe)(nil),         // 79: quorate.v1.Unsubscribe
+	(*EnterRoom)(nil),           // 80: quorate.v1.EnterRoom
+	(*LeaveRoom)(nil),           // 81: quorate.v1.LeaveRoom
+	(*CloseSession)(nil),        // 82: quorate.v1.CloseSession
+	(*Permissions)(nil),         // 83: quorate.v1.Permissions
+	(*Policy)(nil),              // 84: quorate.v1.Policy
+	(*GetConversations)(nil),    // 85: quorate.v1.GetConversations
+	(*ConversationList)(nil),    // 86: quorate.v1.ConversationList
+	(*SetPolicy)(nil),           // 87: quorate.v1.SetPolicy
+	(*RequestJoin)(nil),         // 88: quorate.v1.RequestJoin
+	(*Asked)(nil),               // 89: quorate.v1.Asked
+	(*DecideJoin)(nil),          // 90: quorate.v1.DecideJoin
+	(*ListJoinRequests)(nil),    // 91: quorate.v1.ListJoinRequests
+	(*JoinRequestPage)(nil),     // 92: quorate.v1.JoinRequestPage
+	(*JoinRequest)(nil),         // 93: quorate.v1.JoinRequest
+	(*MarkRequestsRead)(nil),    // 94: quorate.v1.MarkRequestsRead
+	(*Ban)(nil),                 // 95: quorate.v1.Ban
+	(*BansChanged)(nil),         // 96: quorate.v1.BansChanged
+	(*ListBans)(nil),            // 97: quorate.v1.ListBans
+	(*BanPage)(nil),             // 98: quorate.v1.BanPage
+	(*Banned)(nil),              // 99: quorate.v1.Banned
+	(*SetMember)(nil),           // 100: quorate.v1.SetMember
+	(*GetMembers)(nil),          // 101: quorate.v1.GetMembers
+	(*Element)(nil),             // 102: quorate.v1.Element
+	(*Media)(nil),               // 103: quorate.v1.Media
+	(*Location)(nil),            // 104: quorate.v1.Location
+	(*Custom)(nil),              // 105: quorate.v1.Custom
+	(*Reply)(nil),               // 106: quorate.v1.Reply
+	(*Sender)(nil),              // 107: quorate.v1.Sender
+	(*GetMessages)(nil),         // 108: quorate.v1.GetMessages
+	(*React)(nil),               // 109: quorate.v1.React
+	(*Reaction)(nil),            // 110: quorate.v1.Reaction
+	(*Reacted)(nil),             // 111: quorate.v1.Reacted
+	(*ListReactors)(nil),        // 112: quorate.v1.ListReactors
+	(*UserPage)(nil),            // 113: quorate.v1.UserPage
+	(*SetExtensions)(nil),       // 114: quorate.v1.SetExtensions
+	(*Extension)(nil),           // 115: quorate.v1.Extension
+	(*Extensions)(nil),          // 116: quorate.v1.Extensions
+	(*GetExtensions)(nil),       // 117: quorate.v1.GetExtensions
+	(*SendReceipts)(nil),        // 118: quorate.v1.SendReceipts
+	(*GetReceipts)(nil),         // 119: quorate.v1.GetReceipts
+	(*Receipts)(nil),            // 120: quorate.v1.Receipts
+	(*Receipt)(nil),             // 121: quorate.v1.Receipt
+	(*ListReaders)(nil),         // 122: quorate.v1.ListReaders
+	(*PinMessage)(nil),          // 123: quorate.v1.PinMessage
+	(*Pinned)(nil),              // 124: quorate.v1.Pinned
+	(*ListPinned)(nil),          // 125: quorate.v1.ListPinned
+	(*Chat)(nil),                // 126: quorate.v1.Chat
+	(*Mention)(nil),             // 127: quorate.v1.Mention
+	(*Totals)(nil),              // 128: quorate.v1.Totals
+	(*ListChats)(nil),           // 129: quorate.v1.ListChats
+	(*ChatPage)(nil),            // 130: quorate.v1.ChatPage
+	(*WatchChats)(nil),          // 131: quorate.v1.WatchChats
+	(*ChatsChanged)(nil),        // 132: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 133: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 134: quorate.v1.SetNotify
+	(*HideMessages)(nil),        // 135: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 136: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 137: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 138: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 139: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 140: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 141: quorate.v1.ListLabels
+	(*Labels)(nil),              // 142: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 143: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 144: quorate.v1.SetProfile
+	(*Profile)(nil),             // 145: quorate.v1.Profile
+	(*Presence)(nil),            // 146: quorate.v1.Presence
+	(*SetStatus)(nil),           // 147: quorate.v1.SetStatus
+	(*Contact)(nil),             // 148: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 149: quorate.v1.FriendRequest
+	(*Person)(nil),              // 150: quorate.v1.Person
+	(*PeoplePage)(nil),          // 151: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 152: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 153: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 154: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 155: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 156: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 157: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 158: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 159: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 160: quorate.v1.ListContacts
+	(*KickUser)(nil),            // 161: quorate.v1.KickUser
+	nil,                         // 162: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 163: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 164: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 165: quorate.v1.Member.PropertiesEntry
+	nil,                         // 166: quorate.v1.Policy.RolesEntry
+	nil,                         // 167: quorate.v1.SetMember.SetEntry
+	nil,                         // 168: quorate.v1.SetProfile.SetEntry
+	nil,                         // 169: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 170: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 171: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
-	9,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
-	13, // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
-	5,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
-	6,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
-	11, // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
-	14, // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
-	56, // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
-	5,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
-	6,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
-	7,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
-	8,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
-	10, // 11: quorate.v1.Hello.will:type_name -> quorate.v1.Will
-	12, // 12: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
-	17, // 13: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
-	18, // 14: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
-	20, // 15: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
-	23, // 16: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
-	24, // 17: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
-	25, // 18: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
-	26, // 19: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
-	27, // 20: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
-	30, // 21: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
-	36, // 22: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
-	38, // 23: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
-	39, // 24: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
-	40, // 25: quorate.v1.Request.history:type_name -> quorate.v1.History
-	44, // 26: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
-	58, // 27: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
-	59, // 28: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
-	62, // 29: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
-	65, // 30: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
-	69, // 31: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
-	32, // 32: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
-	70, // 33: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
-	71, // 34: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
-	31, // 35: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
-	72, // 36: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
-	34, // 37: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
-	35, // 38: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
-	33, // 39: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
-	8,  // 40: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	15, // 41: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	19, // 42: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	21, // 43: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	28, // 44: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	37, // 45: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	41, // 46: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	45, // 47: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	60, // 48: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	63, // 49: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	67, // 50: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	16, // 51: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	8,  // 52: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,  // 53: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	73, // 54: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,  // 55: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	0,  // 56: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	74, // 57: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,  // 58: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	22, // 59: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	75, // 60: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	29, // 61: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,  // 62: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	2,  // 63: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	42, // 64: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	43, // 65: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	43, // 66: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	46, // 67: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	42, // 68: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	42, // 69: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	42, // 70: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	47, // 71: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	47, // 72: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	48, // 73: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	19, // 74: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	19, // 75: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	50, // 76: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	49, // 77: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	49, // 78: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	51, // 79: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	52, // 80: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	53, // 81: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	54, // 82: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	55, // 83: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	2,  // 84: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	45, // 85: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	57, // 86: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	42, // 87: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	61, // 88: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	64, // 89: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	8,  // 90: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	66, // 91: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	43, // 92: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	68, // 93: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	43, // 94: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	8,  // 95: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	43, // 96: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	97, // [97:97] is the sub-list for method output_type
-	97, // [97:97] is the sub-list for method input_type
-	97, // [97:97] is the sub-list for extension type_name
-	97, // [97:97] is the sub-list for extension extendee
-	0,  // [0:97] is the sub-list for field type_name
+	19,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
+	23,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
+	15,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
+	16,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
+	21,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
+	24,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
+	66,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
+	15,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
+	16,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
+	17,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
+	18,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
+	20,  // 11: quorate.v1.Hello.will:type_name -> quorate.v1.Will
+	22,  // 12: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
+	27,  // 13: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
+	28,  // 14: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
+	30,  // 15: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
+	33,  // 16: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
+	34,  // 17: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
+	35,  // 18: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
+	36,  // 19: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
+	37,  // 20: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
+	40,  // 21: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
+	46,  // 22: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
+	48,  // 23: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
+	49,  // 24: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
+	50,  // 25: quorate.v1.Request.history:type_name -> quorate.v1.History
+	54,  // 26: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
+	68,  // 27: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
+	69,  // 28: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
+	72,  // 29: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
+	75,  // 30: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
+	79,  // 31: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
+	42,  // 32: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
+	80,  // 33: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
+	81,  // 34: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
+	41,  // 35: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
+	82,  // 36: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
+	44,  // 37: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
+	45,  // 38: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
+	43,  // 39: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
+	85,  // 40: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
+	87,  // 41: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
+	88,  // 42: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
+	90,  // 43: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
+	91,  // 44: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
+	94,  // 45: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
+	95,  // 46: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
+	97,  // 47: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
+	100, // 48: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
+	101, // 49: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
+	108, // 50: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
+	109, // 51: quorate.v1.Request.react:type_name -> quorate.v1.React
+	112, // 52: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
+	114, // 53: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
+	117, // 54: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
+	118, // 55: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
+	119, // 56: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
+	122, // 57: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
+	123, // 58: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
+	125, // 59: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
+	129, // 60: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	131, // 61: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	133, // 62: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	134, // 63: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	135, // 64: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	137, // 65: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	139, // 66: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	140, // 67: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	141, // 68: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	144, // 69: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	152, // 70: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	153, // 71: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	147, // 72: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	154, // 73: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	155, // 74: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	156, // 75: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	157, // 76: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	158, // 77: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	159, // 78: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	160, // 79: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	161, // 80: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	18,  // 81: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	25,  // 82: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	29,  // 83: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	31,  // 84: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	38,  // 85: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	47,  // 86: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	51,  // 87: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	55,  // 88: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	70,  // 89: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	73,  // 90: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	77,  // 91: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	86,  // 92: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	89,  // 93: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	92,  // 94: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	98,  // 95: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	113, // 96: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	116, // 97: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	120, // 98: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	130, // 99: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	142, // 100: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	151, // 101: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	26,  // 102: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	18,  // 103: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 104: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	162, // 105: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 106: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	3,   // 107: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	84,  // 108: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 109: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	163, // 110: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 111: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	84,  // 112: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	26,  // 113: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	32,  // 114: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	164, // 115: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 116: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	39,  // 117: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 118: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	165, // 119: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 120: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	102, // 121: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	102, // 122: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	52,  // 123: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	102, // 124: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	106, // 125: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	107, // 126: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	110, // 127: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	53,  // 128: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	53,  // 129: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	56,  // 130: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	52,  // 131: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	52,  // 132: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	52,  // 133: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	57,  // 134: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	57,  // 135: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	58,  // 136: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	29,  // 137: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	29,  // 138: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	60,  // 139: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	59,  // 140: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	59,  // 141: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	96,  // 142: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	96,  // 143: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	25,  // 144: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	57,  // 145: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	111, // 146: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	116, // 147: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	124, // 148: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	136, // 149: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	138, // 150: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	61,  // 151: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	62,  // 152: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	63,  // 153: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	64,  // 154: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	65,  // 155: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	93,  // 156: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	93,  // 157: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	148, // 158: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	25,  // 159: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	143, // 160: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 161: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	55,  // 162: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	67,  // 163: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	52,  // 164: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	121, // 165: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	132, // 166: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	150, // 167: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	71,  // 168: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	74,  // 169: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	18,  // 170: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	76,  // 171: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	53,  // 172: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	78,  // 173: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	53,  // 174: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	18,  // 175: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	53,  // 176: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 177: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	3,   // 178: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 179: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	4,   // 180: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	4,   // 181: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	4,   // 182: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	4,   // 183: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	4,   // 184: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	4,   // 185: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	4,   // 186: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	4,   // 187: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	4,   // 188: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	4,   // 189: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	4,   // 190: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	4,   // 191: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	4,   // 192: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	4,   // 193: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	166, // 194: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	29,  // 195: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	26,  // 196: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	84,  // 197: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	93,  // 198: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	99,  // 199: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	167, // 200: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	103, // 201: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	103, // 202: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	103, // 203: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	103, // 204: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	104, // 205: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	105, // 206: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	2,   // 207: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	115, // 208: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	115, // 209: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	121, // 210: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	0,   // 211: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	3,   // 212: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	52,  // 213: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	127, // 214: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	6,   // 215: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	7,   // 216: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	126, // 217: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	128, // 218: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	126, // 219: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	128, // 220: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	6,   // 221: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	7,   // 222: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	8,   // 223: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	168, // 224: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	9,   // 225: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 226: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	169, // 227: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	9,   // 228: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 229: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	11,  // 230: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	149, // 231: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	149, // 232: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	170, // 233: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	145, // 234: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	146, // 235: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	148, // 236: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	150, // 237: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	171, // 238: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	12,  // 239: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	83,  // 240: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	241, // [241:241] is the sub-list for method output_type
+	241, // [241:241] is the sub-list for method input_type
+	241, // [241:241] is the sub-list for extension type_name
+	241, // [241:241] is the sub-list for extension extendee
+	0,   // [0:241] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -6474,6 +14717,47 @@ func file_wire_quorate_proto_init() {
 		(*Request_SetDevice)(nil),
 		(*Request_RemoveDevice)(nil),
 		(*Request_SetQuiet)(nil),
+		(*Request_GetConversations)(nil),
+		(*Request_SetPolicy)(nil),
+		(*Request_RequestJoin)(nil),
+		(*Request_DecideJoin)(nil),
+		(*Request_ListJoinRequests)(nil),
+		(*Request_MarkRequestsRead)(nil),
+		(*Request_Ban)(nil),
+		(*Request_ListBans)(nil),
+		(*Request_SetMember)(nil),
+		(*Request_GetMembers)(nil),
+		(*Request_GetMessages)(nil),
+		(*Request_React)(nil),
+		(*Request_ListReactors)(nil),
+		(*Request_SetExtensions)(nil),
+		(*Request_GetExtensions)(nil),
+		(*Request_SendReceipts)(nil),
+		(*Request_GetReceipts)(nil),
+		(*Request_ListReaders)(nil),
+		(*Request_PinMessage)(nil),
+		(*Request_ListPinned)(nil),
+		(*Request_ListChats)(nil),
+		(*Request_WatchChats)(nil),
+		(*Request_SetChats)(nil),
+		(*Request_SetNotify)(nil),
+		(*Request_HideMessages)(nil),
+		(*Request_ClearHistory)(nil),
+		(*Request_MarkAllRead)(nil),
+		(*Request_ChangeLabel)(nil),
+		(*Request_ListLabels)(nil),
+		(*Request_SetProfile)(nil),
+		(*Request_GetPeople)(nil),
+		(*Request_WatchPeople)(nil),
+		(*Request_SetStatus)(nil),
+		(*Request_OpenPair)(nil),
+		(*Request_AddFriend)(nil),
+		(*Request_DecideFriend)(nil),
+		(*Request_RemoveFriends)(nil),
+		(*Request_BlockUsers)(nil),
+		(*Request_SetFriend)(nil),
+		(*Request_ListContacts)(nil),
+		(*Request_KickUser)(nil),
 	}
 	file_wire_quorate_proto_msgTypes[11].OneofWrappers = []any{
 		(*Response_Error)(nil),
@@ -6487,8 +14771,19 @@ func file_wire_quorate_proto_init() {
 		(*Response_Cursors)(nil),
 		(*Response_Unreads)(nil),
 		(*Response_Subscribed)(nil),
+		(*Response_ConversationList)(nil),
+		(*Response_Asked)(nil),
+		(*Response_JoinRequests)(nil),
+		(*Response_Bans)(nil),
+		(*Response_Users)(nil),
+		(*Response_Extensions)(nil),
+		(*Response_Receipts)(nil),
+		(*Response_Chats)(nil),
+		(*Response_Labels)(nil),
+		(*Response_People)(nil),
 	}
 	file_wire_quorate_proto_msgTypes[20].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[35].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[43].OneofWrappers = []any{
 		(*LogEntry_Message)(nil),
 		(*LogEntry_Edited)(nil),
@@ -6501,19 +14796,49 @@ func file_wire_quorate_proto_init() {
 		(*LogEntry_Destroyed)(nil),
 		(*LogEntry_Muted)(nil),
 		(*LogEntry_Unmuted)(nil),
+		(*LogEntry_Banned)(nil),
+		(*LogEntry_Unbanned)(nil),
+		(*LogEntry_PolicyChanged)(nil),
+		(*LogEntry_MembersChanged)(nil),
+		(*LogEntry_Reacted)(nil),
+		(*LogEntry_Extended)(nil),
+		(*LogEntry_Pinned)(nil),
+		(*LogEntry_Hidden)(nil),
+		(*LogEntry_Cleared)(nil),
 		(*LogEntry_Joined)(nil),
 		(*LogEntry_Left)(nil),
 		(*LogEntry_TagTaken)(nil),
 		(*LogEntry_Kicked)(nil),
 		(*LogEntry_Blocked)(nil),
+		(*LogEntry_JoinRequested)(nil),
+		(*LogEntry_JoinDecided)(nil),
+		(*LogEntry_ContactChanged)(nil),
+		(*LogEntry_ProfileChanged)(nil),
+		(*LogEntry_OwnChanged)(nil),
 	}
+	file_wire_quorate_proto_msgTypes[71].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[87].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[89].OneofWrappers = []any{
+		(*Element_Text)(nil),
+		(*Element_Image)(nil),
+		(*Element_Audio)(nil),
+		(*Element_Video)(nil),
+		(*Element_File)(nil),
+		(*Element_Location)(nil),
+		(*Element_Custom)(nil),
+	}
+	file_wire_quorate_proto_msgTypes[102].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[120].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[131].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[140].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[146].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
-			NumEnums:      3,
-			NumMessages:   73,
+			NumEnums:      13,
+			NumMessages:   159,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,0 +1,80 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// ChatList keeps a user's chats in their order. Make [ChatList.Apply] the client's
+// [Handlers.Chats], and call [Chats.Watch]. Its zero value is empty; any goroutine may use it.
+type ChatList struct {
+	mu     sync.Mutex
+	chats  map[wire.ConversationID]*Chat // nil: it is gone
+	totals Totals
+	next   string
+	resets int
+}
+
+// Apply takes what has changed.
+func (l *ChatList) Apply(c ChatsChanged) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if c.Reset || l.chats == nil {
+		l.chats, l.next = map[wire.ConversationID]*Chat{}, c.Next
+		l.resets++
+	}
+	for _, chat := range c.Chats {
+		l.chats[chat.ID] = &chat
+	}
+	for _, id := range c.Gone {
+		l.chats[id] = nil
+	}
+	l.totals = c.Totals
+}
+
+// More reads the next page, and tells whether there is another one.
+func (l *ChatList) More(ctx context.Context, from Chats) (bool, error) {
+	l.mu.Lock()
+	next, resets := l.next, l.resets
+	l.mu.Unlock()
+	if next == "" {
+		return false, nil
+	}
+	page, err := from.List(ctx, ChatQuery{Paging: Paging{After: next, Limit: 100}})
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if err == nil && resets == l.resets && next == l.next {
+		for _, chat := range page.Items {
+			if _, told := l.chats[chat.ID]; !told { // what was told is kept current, and a page may be older
+				l.chats[chat.ID] = &chat
+			}
+		}
+		l.next = page.Next
+	}
+	return l.next != "", err
+}
+
+// All returns the chats that are known, in their order, and the totals of all.
+func (l *ChatList) All() (all []Chat, _ Totals) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, chat := range l.chats {
+		if chat != nil {
+			all = append(all, *chat)
+		}
+	}
+	slices.SortFunc(all, func(a, b Chat) int {
+		if a.Pinned != b.Pinned {
+			if a.Pinned {
+				return -1
+			}
+			return 1
+		}
+		return cmp.Or(b.Active.Compare(a.Active), cmp.Compare(b.ID, a.ID))
+	})
+	return all, l.totals
+}

@@ -1,0 +1,172 @@
+package client
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Chats is a handle for the user's view of their conversations. What it changes, it changes
+// for all of their devices.
+type Chats struct{ link *link }
+
+// Chats returns it.
+func (c *Client) Chats() Chats { return Chats{c.link} }
+
+// Notify is how a user wants to hear of a conversation.
+type Notify int32
+
+// The ways to hear.
+const (
+	NotifyAll     = Notify(pb.Notify_NOTIFY_ALL)
+	NotifyQuiet   = Notify(pb.Notify_NOTIFY_QUIET)   // no push notifications; unread is counted
+	NotifyNothing = Notify(pb.Notify_NOTIFY_NOTHING) // the chat stands still, too; the history goes on
+)
+
+// Scope says which chats are meant.
+type Scope int32
+
+// The scopes.
+const (
+	AllChats   = Scope(pb.Scope_SCOPE_UNSPECIFIED)
+	PairChats  = Scope(pb.Scope_SCOPE_PAIRS)
+	GroupChats = Scope(pb.Scope_SCOPE_GROUPS)
+)
+
+// Marks are labels that change nothing else. Bits 32 to 63 are the app's.
+type Marks uint64
+
+// The marks that have a name.
+const (
+	MarkStar Marks = 1 << iota
+	MarkUnread
+	MarkFolded
+	MarkHidden
+)
+
+// Chat is a conversation as the user sees it.
+type Chat struct {
+	ID          wire.ConversationID
+	Kind        Kind
+	Preset      Preset
+	Title       string // its name; of a pair the user's remark, or the peer's name; else an id
+	Avatar      string // its property "avatar"; of a pair the peer's
+	Peer        wire.UserID
+	MemberCount int
+	Last        *Message // nil: there is none
+	Unread      uint64
+	Mentions    []Mention // the first 20 unread ones
+	Read        wire.Seq
+	LastOffset  wire.Offset // it knows the log up to here
+	Active      time.Time   // of the last message or draft; hiding and clearing do not change it
+	Notify      Notify
+	Pinned      bool
+	Marks       Marks
+	Draft       string
+	Drafted     time.Time
+	Folders     []string
+	Deleted     bool // or a pair without a message
+}
+
+// Mention is an unread message that mentions the user.
+type Mention struct {
+	Seq        wire.Seq
+	Named, All bool
+}
+
+// Totals count the unread messages of all chats.
+type Totals struct {
+	Unread uint64
+	Loud   uint64 // without quiet chats
+}
+
+func totalsOf(p *pb.Totals) Totals { return Totals{p.GetUnread(), p.GetLoud()} }
+
+func chatOf(p *pb.Chat) Chat {
+	c := Chat{
+		ID: wire.ConversationID(p.GetConversation()), Kind: Kind(p.GetKind()), Preset: Preset(p.GetPreset()), Title: p.GetTitle(), Avatar: p.GetAvatar(),
+		Peer: wire.UserID(p.GetPeer()), MemberCount: int(p.GetMemberCount()), Unread: p.GetUnread(), Read: wire.Seq(p.GetReadSeq()),
+		LastOffset: wire.Offset(p.GetLastOffset()), Active: timeOf(p.GetActiveMillis()), Notify: Notify(p.GetNotify()), Pinned: p.GetPinned(),
+		Marks: Marks(p.GetMarks()), Draft: p.GetDraft(), Drafted: timeOf(p.GetDraftMillis()), Folders: p.GetFolders(), Deleted: p.GetDeleted(),
+		Mentions: each(p.GetMentions(), func(m *pb.Mention) Mention { return Mention{wire.Seq(m.GetSeq()), m.GetNamed(), m.GetAll()} }),
+	}
+	if p.GetLast() != nil {
+		c.Last = new(messageOf(p.GetLast(), p.GetConversation()))
+	}
+	return c
+}
+
+// ChatQuery says which chats to list. Its zero value asks for the first 20.
+type ChatQuery struct {
+	Paging      // at most 100
+	Scope       Scope
+	Marks       Marks // only those with one of these
+	Folder      string
+	WithDeleted bool
+}
+
+// ChatPage is a page of chats: the pinned ones first, and the latest first.
+type ChatPage struct {
+	Listed[Chat]
+	Totals Totals
+}
+
+func chatPage(resp *pb.Response, err error) (ChatPage, error) {
+	p := resp.GetChats()
+	return ChatPage{listed(p.GetChats(), p.GetNext(), chatOf), totalsOf(p.GetTotals())}, err
+}
+
+// List pages through the chats.
+func (c Chats) List(ctx context.Context, q ChatQuery) (ChatPage, error) {
+	return chatPage(read(ctx, c.link, &pb.ListChats{
+		After: q.After, Limit: limitOf(q.Limit), Scope: pb.Scope(q.Scope), Marks: uint64(q.Marks), Folder: q.Folder, WithDeleted: q.WithDeleted,
+	}))
+}
+
+// Get returns those of 1 to 100 chats that are the user's, also deleted ones.
+func (c Chats) Get(ctx context.Context, ids ...wire.ConversationID) ([]Chat, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	page, err := chatPage(read(ctx, c.link, &pb.ListChats{Conversations: texts(ids)}))
+	return page.Items, err
+}
+
+// ChatChange is what to change of chats.
+type ChatChange struct {
+	Pinned       *bool
+	Mark, Unmark Marks
+	Draft        *string // empty: none
+}
+
+// Set changes up to 100 chats.
+func (c Chats) Set(ctx context.Context, to ChatChange, ids ...wire.ConversationID) ([]Refusal, error) {
+	return refusals(write(ctx, c.link, "", &pb.SetChats{Conversations: texts(ids), Pinned: to.Pinned, Mark: uint64(to.Mark), Unmark: uint64(to.Unmark), Draft: to.Draft}))
+}
+
+// SetNotify says how the user wants to hear of up to 100 conversations.
+func (c Chats) SetNotify(ctx context.Context, how Notify, ids ...wire.ConversationID) ([]Refusal, error) {
+	return refusals(read(ctx, c.link, &pb.SetNotify{Conversations: texts(ids), Notify: pb.Notify(how)}))
+}
+
+// Clear deletes all messages of a chat so far for the user alone, for good.
+func (c Chats) Clear(ctx context.Context, id wire.ConversationID) error {
+	return onlyError(write(ctx, c.link, id, &pb.ClearHistory{Conversation: string(id)}))
+}
+
+// Delete is Clear, and the chat leaves the list until its next message. The user stays a member.
+func (c Chats) Delete(ctx context.Context, id wire.ConversationID) error {
+	return onlyError(write(ctx, c.link, id, &pb.ClearHistory{Conversation: string(id), DeleteChat: true}))
+}
+
+// MarkAllRead moves the read cursors of chats to their ends.
+func (c Chats) MarkAllRead(ctx context.Context, scope Scope) error {
+	return onlyError(read(ctx, c.link, &pb.MarkAllRead{Scope: pb.Scope(scope)}))
+}
+
+// Folders returns the handle for the user's folders of chats.
+func (c Chats) Folders() Labels[wire.ConversationID] {
+	return Labels[wire.ConversationID]{c.link, pb.Shelf_SHELF_FOLDERS}
+}

@@ -1,0 +1,96 @@
+package client
+
+import (
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// More kinds of entry, with the fields of Entry that they set.
+const (
+	EntryBanned         EntryKind = iota + EntryUnblocked + 1 // Users, Until
+	EntryUnbanned                                             // Users
+	EntryPolicyChanged                                        // read it with Get
+	EntryMembersChanged                                       // Users have another nickname, title or properties
+	EntryReacted                                              // Detail: ID, Seqs, Reaction, Undone
+	EntryExtended                                             // Detail: ID, Seqs, Extensions; Undone: all were removed first
+	EntryPinned                                               // Detail: ID, Seqs, Undone
+	EntryHidden                                               // Detail: Seqs, which the user has deleted for themselves
+	EntryCleared                                              // Detail: Seqs, up to which they have
+	EntryJoinRequested                                        // user log: Conversation; Detail: Request, without a user if one was decided
+	EntryJoinDecided                                          // user log: Conversation; Detail: Request
+	EntryContactChanged                                       // user log: Users (one); Detail: Contact, without what the user keeps about them
+	EntryProfileChanged                                       // user log
+	EntryFoldersChanged                                       // user log
+	EntryListsChanged                                         // user log: lists of friends
+	EntryRequestsRead                                         // user log
+)
+
+// Detail is what only some kinds of entry have.
+type Detail struct {
+	ID         wire.MessageID
+	Seqs       []wire.Seq
+	Undone     bool
+	Reaction   Reaction
+	Extensions []Extension
+	Request    JoinRequest
+	Contact    Contact
+}
+
+func about(id string, seq uint64, undone bool) *Detail {
+	return &Detail{ID: wire.MessageID(id), Seqs: []wire.Seq{wire.Seq(seq)}, Undone: undone}
+}
+
+// ofChat reads these kinds in a conversation's log.
+func (e *Entry) ofChat(p *pb.LogEntry) {
+	switch what := p.GetWhat().(type) {
+	case *pb.LogEntry_Banned:
+		e.Kind, e.Users, e.Until = EntryBanned, idsOf(what.Banned.GetUsers()), untilOf(what.Banned.GetUntilMillis())
+	case *pb.LogEntry_Unbanned:
+		e.Kind, e.Users = EntryUnbanned, idsOf(what.Unbanned.GetUsers())
+	case *pb.LogEntry_PolicyChanged:
+		e.Kind = EntryPolicyChanged
+	case *pb.LogEntry_MembersChanged:
+		e.Kind, e.Users = EntryMembersChanged, idsOf(what.MembersChanged.GetUsers())
+	case *pb.LogEntry_Reacted:
+		r := what.Reacted
+		e.Kind, e.Detail = EntryReacted, about(r.GetId(), r.GetSeq(), r.GetRemoved())
+		e.Detail.Reaction = Reaction{Emoji: r.GetEmoji(), Count: int(r.GetCount())}
+	case *pb.LogEntry_Extended:
+		e.Kind, e.Detail = EntryExtended, about(what.Extended.GetId(), what.Extended.GetSeq(), what.Extended.GetCleared())
+		e.Detail.Extensions = extensionsOf(what.Extended)
+	case *pb.LogEntry_Pinned:
+		e.Kind, e.Detail = EntryPinned, about(what.Pinned.GetId(), what.Pinned.GetSeq(), what.Pinned.GetUnpinned())
+	case *pb.LogEntry_Hidden:
+		e.Kind, e.Detail = EntryHidden, &Detail{Seqs: each(what.Hidden.GetSeqs(), func(seq uint64) wire.Seq { return wire.Seq(seq) })}
+	case *pb.LogEntry_Cleared:
+		e.Kind, e.Detail = EntryCleared, about("", what.Cleared.GetUptoSeq(), false)
+	default:
+		e.ofPerson(p)
+	}
+}
+
+// ofPerson reads them in a user log.
+func (e *Entry) ofPerson(p *pb.LogEntry) {
+	request := func(kind EntryKind, r *pb.JoinRequest) {
+		e.Kind, e.Conversation, e.Detail = kind, wire.ConversationID(r.GetConversation()), &Detail{Request: joinRequestOf(r)}
+	}
+	switch what := p.GetWhat().(type) {
+	case *pb.LogEntry_JoinRequested:
+		request(EntryJoinRequested, what.JoinRequested)
+	case *pb.LogEntry_JoinDecided:
+		request(EntryJoinDecided, what.JoinDecided)
+	case *pb.LogEntry_ContactChanged:
+		e.Kind, e.Users, e.Detail = EntryContactChanged, []wire.UserID{wire.UserID(what.ContactChanged.GetUser())}, &Detail{Contact: contactOf(what.ContactChanged)}
+	case *pb.LogEntry_ProfileChanged:
+		e.Kind = EntryProfileChanged
+	case *pb.LogEntry_OwnChanged:
+		switch own := what.OwnChanged; {
+		case own.GetFolders():
+			e.Kind = EntryFoldersChanged
+		case own.GetFriendLists():
+			e.Kind = EntryListsChanged
+		case own.GetRequestsRead():
+			e.Kind = EntryRequestsRead
+		}
+	}
+}

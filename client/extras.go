@@ -1,0 +1,175 @@
+package client
+
+import (
+	"encoding/hex"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Trait is a set of things that a sender says of a message.
+type Trait uint32
+
+// The traits.
+const (
+	AskReceipts Trait = 1 << iota // members may say that they have read it
+	Uncounted                     // it is nobody's unread
+	Unlisted                      // it is no chat's last message, and moves none up
+	Extensible                    // members may attach extensions
+	Forwarded
+)
+
+// Element is one part of a message: set one of its fields. A message has at most one text.
+type Element struct {
+	Text                      string
+	Image, Audio, Video, File *Media
+	Location                  *Location
+	Custom                    *Custom
+}
+
+// Media is a file that lies elsewhere.
+type Media struct {
+	URL, Name     string
+	Format        string // as "png"
+	Size          uint64 // bytes
+	Width, Height uint32
+	Seconds       float64
+}
+
+// Location is a place on the earth, in degrees.
+type Location struct{ Latitude, Longitude float64 }
+
+// Custom is what only the app understands, such as a sticker.
+type Custom struct{ Type, Data string }
+
+// Extras is what a message has beside its body.
+type Extras struct {
+	Elements  []Element // what the body says, if it was made of elements or by an SDK of LeanMessage
+	ClientID  string
+	Custom    []byte
+	Traits    Trait
+	Platform  string
+	Reply     *Reply
+	Sender    *Sender
+	Editor    wire.UserID // who has edited it last, if not its sender
+	Reactions []Reaction
+	Pinned    bool
+}
+
+// Reply says which message another one answers.
+type Reply struct {
+	ID    wire.MessageID
+	Seq   wire.Seq
+	Quote string
+}
+
+// Sender is who the sender was when they sent it.
+type Sender struct {
+	Name, Avatar string // of their profile
+	Nickname     string // in the conversation
+	Role         Role
+}
+
+// Reaction is how many have reacted to a message in one way.
+type Reaction struct {
+	Emoji string
+	Count int
+	Own   bool // the user is among them; not known in a log's entry
+}
+
+// NewClientID returns a [Draft.ClientID] by which IsEcho knows the message.
+func (c *Client) NewClientID() string { return echoMark(c) + strconv.FormatUint(rand.Uint64(), 36) }
+
+// IsEcho tells whether this client has sent a message, with an id of NewClientID. A subscription
+// has those too, so that its log has no hole.
+func (c *Client) IsEcho(m *Message) bool {
+	return m.From == c.user && strings.HasPrefix(m.ClientID, echoMark(c))
+}
+
+func echoMark(c *Client) string { return hex.EncodeToString(c.link.instance[:6]) }
+
+// carries tells whether a draft has more than encodeSend writes by hand.
+func (d *Draft) carries() bool {
+	return d.Traits != 0 || len(d.Elements)+len(d.ClientID)+len(d.Custom)+len(d.ReplyTo)+len(d.Quote)+len(d.Platform) > 0
+}
+
+func (d *Draft) encode(conversation wire.ConversationID) *pb.SendMessage {
+	return &pb.SendMessage{
+		Conversation: string(conversation), Body: d.Body, ContentType: d.ContentType, Mentions: texts(d.Mentions), MentionAll: d.MentionAll,
+		Targets: texts(d.Targets), Transient: d.Transient, Push: d.Push, Elements: each(d.Elements, Element.encode),
+		ClientId: d.ClientID, Custom: d.Custom, ReplyTo: string(d.ReplyTo), Quote: d.Quote, Platform: d.Platform,
+		AskReceipts: d.Traits&AskReceipts != 0, Uncounted: d.Traits&Uncounted != 0, Unlisted: d.Traits&Unlisted != 0,
+		Extensible: d.Traits&Extensible != 0, Forwarded: d.Traits&Forwarded != 0,
+	}
+}
+
+func (d *Draft) edit(conversation wire.ConversationID, id wire.MessageID) *pb.EditMessage {
+	return &pb.EditMessage{
+		Conversation: string(conversation), Id: string(id), Body: d.Body, ContentType: d.ContentType, Mentions: texts(d.Mentions), MentionAll: d.MentionAll,
+		Custom: d.Custom, Elements: each(d.Elements, Element.encode),
+	}
+}
+
+func extrasOf(p *pb.Message) Extras {
+	e := Extras{
+		Elements: each(p.GetElements(), elementOf), ClientID: p.GetClientId(), Custom: p.GetCustom(), Platform: p.GetPlatform(),
+		Editor: wire.UserID(p.GetEditor()), Pinned: p.GetPinned(),
+		Reactions: each(p.GetReactions(), func(r *pb.Reaction) Reaction { return Reaction{r.GetEmoji(), int(r.GetCount()), r.GetOwn()} }),
+	}
+	for i, has := range [...]bool{p.GetAsksReceipts(), p.GetUncounted(), p.GetUnlisted(), p.GetExtensible(), p.GetForwarded()} {
+		if has {
+			e.Traits |= 1 << i
+		}
+	}
+	if r := p.GetReply(); r != nil {
+		e.Reply = &Reply{wire.MessageID(r.GetId()), wire.Seq(r.GetSeq()), r.GetQuote()}
+	}
+	if s := p.GetSender(); s != nil {
+		e.Sender = &Sender{s.GetName(), s.GetAvatar(), s.GetNickname(), Role(s.GetRole())}
+	}
+	return e
+}
+
+func (e Element) encode() *pb.Element {
+	switch {
+	case e.Image != nil:
+		return &pb.Element{What: &pb.Element_Image{Image: e.Image.encode()}}
+	case e.Audio != nil:
+		return &pb.Element{What: &pb.Element_Audio{Audio: e.Audio.encode()}}
+	case e.Video != nil:
+		return &pb.Element{What: &pb.Element_Video{Video: e.Video.encode()}}
+	case e.File != nil:
+		return &pb.Element{What: &pb.Element_File{File: e.File.encode()}}
+	case e.Location != nil:
+		return &pb.Element{What: &pb.Element_Location{Location: &pb.Location{Latitude: e.Location.Latitude, Longitude: e.Location.Longitude}}}
+	case e.Custom != nil:
+		return &pb.Element{What: &pb.Element_Custom{Custom: &pb.Custom{Type: e.Custom.Type, Data: e.Custom.Data}}}
+	default:
+		return &pb.Element{What: &pb.Element_Text{Text: e.Text}}
+	}
+}
+
+func (m *Media) encode() *pb.Media {
+	return &pb.Media{Url: m.URL, Name: m.Name, Format: m.Format, Size: m.Size, Width: m.Width, Height: m.Height, Seconds: m.Seconds}
+}
+
+func elementOf(p *pb.Element) Element {
+	e := Element{Text: p.GetText(), Image: mediaOf(p.GetImage()), Audio: mediaOf(p.GetAudio()), Video: mediaOf(p.GetVideo()), File: mediaOf(p.GetFile())}
+	if l := p.GetLocation(); l != nil {
+		e.Location = &Location{l.GetLatitude(), l.GetLongitude()}
+	}
+	if c := p.GetCustom(); c != nil {
+		e.Custom = &Custom{c.GetType(), c.GetData()}
+	}
+	return e
+}
+
+func mediaOf(p *pb.Media) *Media {
+	if p == nil {
+		return nil
+	}
+	return &Media{p.GetUrl(), p.GetName(), p.GetFormat(), p.GetSize(), p.GetWidth(), p.GetHeight(), p.GetSeconds()}
+}

@@ -1,0 +1,146 @@
+package client
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Preset is a policy to begin with. It can be changed later.
+type Preset int32
+
+// The presets.
+const (
+	Work      = Preset(pb.Preset_PRESET_WORK)      // colleagues: any member invites, no managers
+	Public    = Preset(pb.Preset_PRESET_PUBLIC)    // strangers ask, managers decide
+	Meeting   = Preset(pb.Preset_PRESET_MEETING)   // anybody joins and sees the past, no unread
+	Community = Preset(pb.Preset_PRESET_COMMUNITY) // anybody joins, up to 100,000
+	Live      = Preset(pb.Preset_PRESET_LIVE)      // a chat room that keeps messages for a day
+	Pair      = Preset(pb.Preset_PRESET_PAIR)      // see [People.Pair]
+)
+
+// More ways to join, for a [Policy].
+const (
+	ApprovedJoins = Join(pb.Join_JOIN_APPROVAL) // strangers ask, see [Group.Ask]
+	NobodyJoins   = Join(pb.Join_JOIN_NOBODY)   // only the app adds users
+)
+
+// Who is the lowest rank that may do a thing. The app may do everything.
+type Who int32
+
+// The answers to who may.
+const (
+	WhoApp     = Who(pb.Who_WHO_APP)
+	WhoOwner   = Who(pb.Who_WHO_OWNER)
+	WhoManager = Who(pb.Who_WHO_MANAGER)
+	WhoMember  = Who(pb.Who_WHO_MEMBER)
+)
+
+// Permission is something that a policy leaves to some.
+type Permission int32
+
+// The permissions. A role can grant those up to MayMentionAll.
+const (
+	MayInvite Permission = iota + 1
+	MayRemove
+	MaySpeak
+	MayChange // name and properties
+	MayMute   // also: change another member's nickname and properties
+	MayBan
+	MayRecall // others' messages, and any after the window
+	MayEdit   // others' messages
+	MayPin
+	MayApprove // decide on requests to join, and change who may join
+	MayMentionAll
+	MayDestroy
+	MayConfigure // change the policy
+	MayAppoint   // give ranks and titles
+)
+
+// Feature is something that a conversation has or not.
+type Feature int32
+
+// The features.
+const (
+	HasPast     Feature = iota + 1 // newcomers read what was said before
+	HasUnread                      // it is counted
+	IsFindable                     // strangers read name, properties and policy
+	HasReceipts                    // see [AskReceipts]
+	HasExtensions
+	HasTargets // messages for some members
+	HasManagers
+	OwnerLeaves
+)
+
+// Policy says how a conversation behaves. In a change, what is left out stays as it is.
+type Policy struct {
+	Preset      Preset // what it began with; it cannot be changed
+	Join        Join
+	Who         map[Permission]Who
+	Features    map[Feature]bool
+	MemberLimit int
+	Recall      *time.Duration          // how long senders can recall; 0: always
+	Retention   *time.Duration          // how long messages are kept; 0: for ever; only the app changes it
+	Roles       map[string][]Permission // what members with that title may beside their rank; none: the role is removed
+}
+
+// places returns where a policy has its permissions and its features, each from the first one on.
+func places(p *pb.Policy) ([]*pb.Who, []**bool) {
+	return []*pb.Who{
+		&p.Invite, &p.Remove, &p.Speak, &p.Change, &p.Mute, &p.Ban, &p.Recall, &p.Edit, &p.Pin, &p.Approve, &p.MentionAll, &p.Destroy, &p.Configure, &p.Appoint,
+	}, []**bool{&p.Past, &p.Unread, &p.Findable, &p.Receipts, &p.Extensions, &p.Targets, &p.Managers, &p.OwnerLeaves}
+}
+
+func (p *Policy) encode() *pb.Policy {
+	if p == nil {
+		return nil
+	}
+	out := &pb.Policy{Join: pb.Join(p.Join), Roles: map[string]*pb.Permissions{}}
+	who, has := places(out)
+	for i := range who {
+		*who[i] = pb.Who(p.Who[Permission(i+1)])
+	}
+	for i := range has {
+		if on, said := p.Features[Feature(i+1)]; said {
+			*has[i] = &on
+		}
+	}
+	if p.MemberLimit > 0 {
+		out.MemberLimit = new(uint32(p.MemberLimit))
+	}
+	if p.Recall != nil {
+		out.RecallSeconds = new(secondsOf(*p.Recall))
+	}
+	if p.Retention != nil {
+		out.RetentionSeconds = new(secondsOf(*p.Retention))
+	}
+	for name, grants := range p.Roles {
+		out.Roles[name] = &pb.Permissions{Permissions: each(grants, func(may Permission) pb.Permission { return pb.Permission(may) })}
+	}
+	return out
+}
+
+// secondsOf rounds up, so that a short time is not taken for none.
+func secondsOf(d time.Duration) uint32 { return uint32((max(d, 0) + time.Second - 1) / time.Second) }
+
+func policyOf(p *pb.Policy) *Policy {
+	if p == nil {
+		return nil
+	}
+	out := &Policy{
+		Preset: Preset(p.GetPreset()), Join: Join(p.GetJoin()), MemberLimit: int(p.GetMemberLimit()),
+		Recall: new(time.Duration(p.GetRecallSeconds()) * time.Second), Retention: new(time.Duration(p.GetRetentionSeconds()) * time.Second),
+		Who: map[Permission]Who{}, Features: map[Feature]bool{}, Roles: map[string][]Permission{},
+	}
+	who, has := places(p)
+	for i := range who {
+		out.Who[Permission(i+1)] = Who(*who[i])
+	}
+	for i := range has {
+		out.Features[Feature(i+1)] = *has[i] != nil && **has[i]
+	}
+	for name, grants := range p.GetRoles() {
+		out.Roles[name] = each(grants.GetPermissions(), func(may pb.Permission) Permission { return Permission(may) })
+	}
+	return out
+}

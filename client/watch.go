@@ -1,0 +1,149 @@
+package client
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// watching is what the client wants to be told of. Each session is asked for it anew. The link's
+// lock guards it.
+type watching struct {
+	chats   *pb.WatchChats
+	people  map[wire.UserID]bool // nil: not even the user's own
+	friends bool
+	changes int // counts them
+}
+
+// ChatsChanged tells of chats as they are now. [ChatList] makes a list of these.
+type ChatsChanged struct {
+	Chats  []Chat
+	Gone   []wire.ConversationID // left, destroyed or deleted
+	Totals Totals
+	Reset  bool   // forget all: the chats are the first page
+	Next   string // with Reset: where the next one begins
+}
+
+// Watch has [Handlers.Chats] told of the user's chats from now on, whichever node the client is
+// at. It begins with a reset, whose page has up to limit chats.
+func (c Chats) Watch(ctx context.Context, limit int) error {
+	op := &pb.WatchChats{Limit: limitOf(limit)}
+	return watch(ctx, c.link, op, func(w *watching) { w.chats = op })
+}
+
+// Unwatch ends that.
+func (c Chats) Unwatch(ctx context.Context) error {
+	return watch(ctx, c.link, &pb.WatchChats{Stop: true}, func(w *watching) { w.chats = nil })
+}
+
+// Watch has [Handlers.Person] told of users: first as they are, then whenever they are otherwise.
+// The user is always among them. A client watches up to 1,000, and names up to 200 in one call.
+func (p People) Watch(ctx context.Context, users ...wire.UserID) error {
+	return watch(ctx, p.link, &pb.WatchPeople{Add: texts(users)}, func(w *watching) { w.person(users, true) })
+}
+
+// Unwatch ends that for some users; without any, for all.
+func (p People) Unwatch(ctx context.Context, users ...wire.UserID) error {
+	return watch(ctx, p.link, &pb.WatchPeople{Remove: texts(users), Clear: len(users) == 0}, func(w *watching) {
+		if w.person(users, false); len(users) == 0 {
+			clear(w.people)
+		}
+	})
+}
+
+// WatchFriends says whether whoever is a friend at the time is watched, too.
+func (p People) WatchFriends(ctx context.Context, on bool) error {
+	return watch(ctx, p.link, &pb.WatchPeople{Friends: &on}, func(w *watching) {
+		w.person(nil, true)
+		w.friends = on
+	})
+}
+
+// person makes another set of people, so that a copy of the old one stays as it is.
+func (w *watching) person(users []wire.UserID, wanted bool) {
+	people := map[wire.UserID]bool{}
+	maps.Copy(people, w.people)
+	for _, user := range users {
+		if people[user] = true; !wanted {
+			delete(people, user)
+		}
+	}
+	w.people = people
+}
+
+// watch notes a wish before it asks: the session may be another one before the answer.
+func watch(ctx context.Context, l *link, op proto.Message, note func(*watching)) error {
+	l.mu.Lock()
+	before := l.mu.watching
+	note(&l.mu.watching)
+	l.mu.watching.changes++
+	l.mu.Unlock()
+	_, err := read(ctx, l, op)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if code := wire.CodeOf(err); (code == wire.CodeInvalid || code == wire.CodeLimit) && l.mu.watching.changes == before.changes+1 {
+		l.mu.watching = before
+	}
+	return err
+}
+
+// watchedAtOnce is how many users fit into a request, however long their ids are.
+const watchedAtOnce = 200
+
+// watchAgainLocked asks a new session.
+func watchAgainLocked(l *link) {
+	w, s := &l.mu.watching, l.mu.session
+	var ops []proto.Message
+	if w.chats != nil {
+		ops = append(ops, w.chats)
+	}
+	if w.people != nil {
+		ops = append(ops, &pb.WatchPeople{Friends: &w.friends})
+	}
+	for users := range slices.Chunk(slices.Sorted(maps.Keys(w.people)), watchedAtOnce) {
+		ops = append(ops, &pb.WatchPeople{Add: texts(users)})
+	}
+	retried := false
+	for _, op := range ops {
+		payload, _ := encode(requestOf(op)) // it was encoded before
+		l.boundLocked(payload, func(_ *pb.Response, err error) {
+			l.mu.Lock()
+			defer l.mu.Unlock()
+			if err == nil || !wire.CodeOf(err).Retryable() || retried {
+				return
+			}
+			retried = true
+			l.pauseLocked(pause{due: time.Now().Add(time.Second), resume: func() {
+				if l.mu.session == s {
+					watchAgainLocked(l)
+				}
+			}})
+		})
+	}
+}
+
+// tell hands out what a node says of receipts, chats and people.
+func (h *Handlers) tell(e *pb.Events) {
+	for _, r := range e.GetReceipts() {
+		if h.Receipt != nil {
+			h.Receipt(receiptOf(r))
+		}
+	}
+	for _, p := range e.GetPeople() {
+		if h.Person != nil {
+			h.Person(personOf(p))
+		}
+	}
+	if c := e.GetChats(); c != nil && h.Chats != nil {
+		h.Chats(ChatsChanged{
+			Chats: each(c.GetChats(), chatOf), Totals: totalsOf(c.GetTotals()), Reset: c.GetReset_(), Next: c.GetNext(),
+			Gone: each(c.GetGone(), func(id string) wire.ConversationID { return wire.ConversationID(id) }),
+		})
+	}
+}

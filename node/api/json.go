@@ -1,0 +1,116 @@
+package api
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// The JSON is that of protobuf, but for properties: their values are JSON already, and stand as they are.
+
+// MaxBodyBytes bounds a request's JSON.
+const MaxBodyBytes = 256 << 10
+
+// holdsJSON tells whether a field is a map of properties.
+func holdsJSON(f protoreflect.FieldDescriptor) bool {
+	return f.IsMap() && f.MapValue().Kind() == protoreflect.BytesKind
+}
+
+// Decode reads the operation's request; no body is an empty one. The error is a *wire.Error.
+func (o Operation) Decode(body []byte) (*pb.Request, error) {
+	if body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\xef\xbb\xbf"))); len(body) == 0 {
+		body = []byte("{}")
+	}
+	req := &pb.Request{}
+	var err error
+	if !utf8.Valid(body) {
+		err = errors.New("it is not UTF-8")
+	} else if body, err = convert(body, o.request.Message(), wrap); err == nil {
+		err = protojson.Unmarshal(body, req.ProtoReflect().Mutable(o.request).Message().Interface())
+	}
+	if err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %v", err)
+	}
+	return req, nil
+}
+
+// Encode writes the operation's answer.
+func (o Operation) Encode(resp *pb.Response) ([]byte, error) {
+	body, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(resp.ProtoReflect().Get(o.answer).Message().Interface())
+	if err != nil {
+		return nil, err
+	}
+	return convert(body, o.answer.Message(), unwrap)
+}
+
+func wrap(value json.RawMessage) (json.RawMessage, error) { return json.Marshal([]byte(value)) }
+
+func unwrap(value json.RawMessage) (json.RawMessage, error) {
+	return base64.StdEncoding.AppendDecode(nil, bytes.Trim(value, `"`))
+}
+
+type converter func(json.RawMessage) (json.RawMessage, error)
+
+// convert converts the values of all properties in the JSON of a message.
+func convert(body json.RawMessage, m protoreflect.MessageDescriptor, property converter) (json.RawMessage, error) {
+	return eachValue(body, func(name string, value json.RawMessage) (json.RawMessage, error) {
+		f := m.Fields().ByName(protoreflect.Name(name))
+		if f == nil {
+			f = m.Fields().ByJSONName(name)
+		}
+		inner := func(one json.RawMessage) (json.RawMessage, error) { return convert(one, f.Message(), property) }
+		switch {
+		case f != nil && holdsJSON(f):
+			return eachValue(value, func(_ string, one json.RawMessage) (json.RawMessage, error) { return property(one) })
+		case f == nil || f.Message() == nil || f.IsMap():
+			return value, nil
+		case f.IsList():
+			return eachElement(value, inner)
+		default:
+			return inner(value)
+		}
+	})
+}
+
+func eachValue(object json.RawMessage, f func(string, json.RawMessage) (json.RawMessage, error)) (json.RawMessage, error) {
+	var all map[string]json.RawMessage
+	err := json.Unmarshal(object, &all)
+	for name, value := range all {
+		if err == nil {
+			all[name], err = f(name, value)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return marshal(all)
+}
+
+func eachElement(array json.RawMessage, f converter) (json.RawMessage, error) {
+	var all []json.RawMessage
+	err := json.Unmarshal(array, &all)
+	for i := 0; i < len(all) && err == nil; i++ {
+		all[i], err = f(all[i])
+	}
+	if err != nil {
+		return nil, err
+	}
+	return marshal(all)
+}
+
+// marshal leaves <, > and & as they are.
+func marshal(v any) ([]byte, error) {
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false)
+	err := e.Encode(v)
+	return bytes.TrimSpace(b.Bytes()), err
+}

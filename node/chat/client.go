@@ -1,0 +1,190 @@
+package chat
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/native"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Host is what the package needs of its node.
+type Host interface {
+	// Change proposes a command and waits. A refusal is in the result.
+	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
+	// Question has [Execute] answer at the leader of the root's shard.
+	Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, question []byte) ([]byte, error)
+	// Query answers a request that one conversation answers.
+	Query(ctx context.Context, asker native.Asker, root string, req *pb.Request) (*pb.Response, error)
+	// Divide sorts conversations or users by their shards.
+	Divide(app wire.AppID, roots []string) [][]string
+	Follow(r tail.Request) (*tail.Subscription, error)
+	// Go runs a task, whose context ends with the node.
+	Go(task func(ctx context.Context))
+	Settings(app wire.AppID) door.ChatSettings
+}
+
+// Client is who asks, at a node.
+type Client struct {
+	Host Host
+	native.Asker
+}
+
+// Work returns what does a request; nil: it is none of this package's.
+func (c Client) Work(req *pb.Request) func(context.Context) (*pb.Response, error) {
+	do, ofApp := c.handler(req)
+	if do == nil {
+		return nil
+	}
+	return func(ctx context.Context) (resp *pb.Response, err error) {
+		if c.User == "" && !ofApp {
+			err = errNoUser
+		} else {
+			resp, err = do(ctx, req)
+		}
+		if err != nil {
+			return nil, named(native.Name(req), err)
+		}
+		resp.Id = req.GetId()
+		return resp, nil
+	}
+}
+
+var errNoUser = wire.Errorf(wire.CodeInvalid, "", "this is for a user: sign in as one, or name one in the header X-Quorate-User")
+
+// handler is the table of the requests, which also says whether the app itself can ask.
+func (c Client) handler(req *pb.Request) (do func(context.Context, *pb.Request) (*pb.Response, error), ofApp bool) {
+	switch req.GetOp().(type) {
+	case *pb.Request_GetConversations:
+		return c.conversations, true
+	case *pb.Request_ListJoinRequests:
+		if req.GetListJoinRequests().GetConversation() == "" {
+			return c.joinRequests, false
+		}
+	case *pb.Request_ListChats:
+		return c.listChats, false
+	case *pb.Request_SetNotify:
+		return c.setNotify, false
+	case *pb.Request_MarkAllRead:
+		return c.markAllRead, false
+	case *pb.Request_ListLabels:
+		return c.listLabels, false
+	case *pb.Request_GetPeople:
+		return c.getPeople, true
+	case *pb.Request_ListContacts:
+		return c.listContacts, false
+	case *pb.Request_OpenPair:
+		return c.openPair, false
+	case *pb.Request_AddFriend:
+		return c.addFriend, false
+	case *pb.Request_DecideFriend:
+		return c.decideFriend, false
+	case *pb.Request_RemoveFriends, *pb.Request_BlockUsers:
+		return c.part, false
+	}
+	return nil, false
+}
+
+// named gives an error the name of the request that it is for.
+func named(op string, err error) error {
+	e, ok := errors.AsType[*wire.Error](err)
+	if !ok {
+		return err
+	}
+	own := *e
+	own.Op = op
+	return &own
+}
+
+// header is that of a command which is harmless when it is repeated.
+func (c Client) header() kernel.Header {
+	return kernel.Header{App: c.App, Actor: c.User, Origin: c.Origin}
+}
+
+// change is [Host.Change], with a refusal as an error.
+func (c Client) change(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
+	result, err := c.Host.Change(ctx, h, command)
+	if err == nil && result.Refusal != kernel.None {
+		err = native.Refused("", result.Refusal, result.Text)
+	}
+	return result, err
+}
+
+// atOnce is how many shards one request asks at the same time.
+const atOnce = 8
+
+// together does work for each of some things, and returns their errors.
+func together[T any](all []T, work func(i int, one T) error) []error {
+	errs := make([]error, len(all))
+	if len(all) == 1 {
+		errs[0] = work(0, all[0])
+		return errs
+	}
+	var running sync.WaitGroup
+	places := make(chan struct{}, atOnce)
+	for i, one := range all {
+		places <- struct{}{}
+		running.Go(func() {
+			errs[i] = work(i, one)
+			<-places
+		})
+	}
+	running.Wait()
+	return errs
+}
+
+// isRefusal tells whether asking again would change nothing.
+func isRefusal(err error) bool {
+	code := wire.CodeOf(err)
+	return !code.Retryable() && code != wire.CodeInternal
+}
+
+// each does work for each of some ids, and returns for which it was refused.
+func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipped, _ error) {
+	for i, err := range together(ids, work) {
+		if err != nil && !isRefusal(err) {
+			return nil, err
+		} else if err != nil {
+			skipped = append(skipped, &pb.Skipped{Subject: string(ids[i]), Error: session.EncodeError(err)})
+		}
+	}
+	return skipped, nil
+}
+
+// byShard does work for parts of some ids, each of which is of one shard and has at most so many.
+func byShard[S ~string](c Client, ids []S, most int, work func(part []S) error) error {
+	roots := make([]string, len(ids))
+	for i, id := range ids {
+		roots[i] = string(id)
+	}
+	var parts [][]S
+	for _, shard := range c.Host.Divide(c.App, roots) {
+		for chunk := range slices.Chunk(shard, most) {
+			part := make([]S, len(chunk))
+			for i, root := range chunk {
+				part[i] = S(root)
+			}
+			parts = append(parts, part)
+		}
+	}
+	return errors.Join(together(parts, func(_ int, part []S) error { return work(part) })...)
+}
+
+func done(skipped []*pb.Skipped, err error) (*pb.Response, error) {
+	return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{Skipped: skipped}}}, err
+}
+
+// limitOf bounds what a client asks for.
+func limitOf(asked uint32, usual int) int {
+	if asked == 0 {
+		return usual
+	}
+	return int(min(asked, native.MaxNamed))
+}

@@ -1,0 +1,12 @@
+// Package chat does the requests of the native protocol that take more than one shard: a
+// user's list of chats, people and friends. And it keeps sessions told of chats and people.
+//
+// It holds no truth. What always holds:
+//
+//   - Whose word counts is asked: a conversation's shard for what a member sees of it, a
+//     user's for who may see their presence.
+//   - A page of chats costs what is on it, and what is warm: see shard/state/chat_listing.go.
+//   - A watch follows first and reads then, so no change falls between the two. Whenever it
+//     may have missed something it reads again, and says "reset" if it cannot tell what.
+//   - A watch has a goroutine only while it has something to do.
+package chat

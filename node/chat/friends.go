@@ -1,0 +1,154 @@
+package chat
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/native"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// How many contacts a user has. They are counted in the user's slot before the pair's decides,
+// so a few may slip past.
+const (
+	maxFriends  = 3000 // with those who were asked
+	maxRequests = 1000 // that wait for the user's decision
+	maxBlocked  = 3000
+)
+
+// room refuses when a user has too many contacts of a relation, beside the other one.
+func room(ctx context.Context, c Client, user, other wire.UserID, is state.Relation) error {
+	most, what := maxFriends, "friends"
+	switch is {
+	case state.RelationReceived:
+		most, what = maxRequests, "requests"
+	case state.RelationBlocked:
+		most, what = maxBlocked, "blocked users"
+	default:
+		is |= state.RelationSent
+	}
+	c.User = user
+	own, err := contacts(ctx, c, &state.ContactQuery{Named: []wire.UserID{other}, Relation: is, Count: true})
+	if err == nil && own.Count >= most && own.Named[0].Relation()&is == 0 {
+		err = wire.Errorf(wire.CodeLimit, "", "%s has %d %s, which is the limit", user, most, what)
+	}
+	return err
+}
+
+// relate changes a bond, and waits until the user's own slot knows: so they read what they have done.
+func relate(ctx context.Context, c Client, req *pb.Request, r *state.Relate) (kernel.Result, error) {
+	r.User = c.User
+	h := native.Elsewhere(c.Asker, req)
+	if h.Token == (kernel.Token{}) {
+		return kernel.Result{}, wire.Errorf(wire.CodeInvalid, "", "a command wants a token: n counts from 1")
+	}
+	result, err := c.change(ctx, h, r)
+	for pause := 2 * time.Millisecond; err == nil && result.Login != 0; pause = min(2*pause, time.Second) {
+		if err = clock.Sleep(ctx, pause); err != nil {
+			return result, &wire.Error{Code: wire.CodeUnavailable, Text: "not answered in time, ask again", Err: err}
+		}
+		var own state.Contacts
+		if own, err = contacts(ctx, c, &state.ContactQuery{Named: []wire.UserID{r.Other}}); err == nil && own.Named[0].Version >= result.Login {
+			break
+		}
+	}
+	return result, err
+}
+
+func (c Client) addFriend(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	r := req.GetAddFriend()
+	named, err := native.IDs[wire.UserID]("user", []string{r.GetUser()})
+	if err != nil {
+		return nil, err
+	}
+	other := named[0]
+	befriend, err := mayAsk(ctx, c, other, r)
+	if err != nil {
+		return nil, err
+	}
+	result, err := relate(ctx, c, req, &state.Relate{Other: other, Deed: state.DeedAsk, OneWay: r.GetOneWay(), Text: r.GetText(), Source: r.GetSource(), Befriend: befriend})
+	if err != nil {
+		return nil, err
+	}
+	var notes []kernel.Command
+	if r.GetRemark() != "" {
+		notes = append(notes, &state.SetFriend{User: c.User, Other: other, Remark: &r.Remark})
+	}
+	if r.GetList() != "" {
+		notes = append(notes, &state.ChangeLabel{User: c.User, Friends: true, Name: r.GetList(), Add: named})
+	}
+	for _, note := range notes {
+		if _, err := c.change(ctx, c.header(), note); err != nil && !isRefusal(err) { // else the other has refused already
+			return nil, err
+		}
+	}
+	return &pb.Response{Result: &pb.Response_Asked{Asked: &pb.Asked{Pending: result.More, Existed: result.Existed}}}, nil
+}
+
+// maxRemark is the state's limit of a remark, in bytes.
+const maxRemark = 256
+
+// mayAsk refuses a request to be friends before anything is changed, or returns the other's setting.
+func mayAsk(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (state.Befriend, error) {
+	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > maxRemark {
+		return 0, wire.Errorf(wire.CodeLimit, "", "want a source of at most 64 bytes, and a remark of 256")
+	}
+	two, err := persons(ctx, c, []wire.UserID{c.User, other})
+	if err != nil {
+		return 0, err
+	}
+	if two[c.User].GetProfile().GetBarred() {
+		return 0, wire.Errorf(wire.CodeForbidden, "", "the app does not let the user ask anybody")
+	}
+	befriend, theirs := state.Befriend(two[other].GetProfile().GetBefriend()-1), state.RelationReceived
+	if befriend == state.BefriendAnyone && !r.GetOneWay() {
+		theirs = state.RelationFriend
+	}
+	if r.GetList() != "" {
+		_, err = contacts(ctx, c, &state.ContactQuery{List: r.GetList()})
+	}
+	return befriend, cmp.Or(err, room(ctx, c, c.User, other, state.RelationFriend), room(ctx, c, other, c.User, theirs))
+}
+
+func (c Client) decideFriend(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	r := req.GetDecideFriend()
+	named, err := native.IDs[wire.UserID]("user", []string{r.GetUser()})
+	deed := state.DeedRefuse
+	if err == nil && r.GetAccept() {
+		if deed = state.DeedAccept; !r.GetOneWay() {
+			err = room(ctx, c, c.User, named[0], state.RelationFriend)
+		}
+	}
+	if err == nil {
+		_, err = relate(ctx, c, req, &state.Relate{Other: named[0], Deed: deed, OneWay: r.GetOneWay()})
+	}
+	return done(nil, err)
+}
+
+// part removes friends, blocks users, or unblocks them.
+func (c Client) part(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	named, deed := req.GetRemoveFriends().GetUsers(), state.DeedPart
+	if r := req.GetBlockUsers(); r != nil {
+		if named, deed = r.GetUsers(), state.DeedBlock; r.GetUnblock() {
+			deed = state.DeedUnblock
+		}
+	}
+	users, err := native.IDs[wire.UserID]("user", named)
+	if err != nil {
+		return nil, err
+	}
+	return done(each(users, func(_ int, other wire.UserID) error {
+		if deed == state.DeedBlock {
+			if err := room(ctx, c, c.User, other, state.RelationBlocked); err != nil {
+				return err
+			}
+		}
+		_, err := relate(ctx, c, req, &state.Relate{Other: other, Deed: deed, OneWay: req.GetRemoveFriends().GetOneWay()})
+		return err
+	}))
+}

@@ -1,0 +1,135 @@
+package chat
+
+import (
+	"context"
+	"sync"
+
+	"github.com/quorate/quorate/node/native"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// persons asks users' shards what the client may see of them.
+func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+	var mu sync.Mutex
+	found := make(map[wire.UserID]*pb.Person, len(users))
+	return found, byShard(c, users, perQuestion, func(part []wire.UserID) error {
+		all, err := ask[[]state.Person](ctx, c, part[0], &question{Persons: part, Widest: c.Host.Settings(c.App).Presence})
+		mu.Lock()
+		defer mu.Unlock()
+		for i := range all {
+			found[all[i].User] = showPerson(&all[i], c.User)
+		}
+		return err
+	})
+}
+
+func showPerson(p *state.Person, reader wire.UserID) *pb.Person {
+	out := &pb.Person{
+		User: string(p.User), Presence: &pb.Presence{Online: pb.Online_ONLINE_SIGNED_OUT, SeenMillis: p.Seen, Status: p.Status},
+		Profile: &pb.Profile{
+			Name: p.Name, Avatar: p.Avatar, Properties: native.Properties(p.Properties), Befriend: pb.Befriend(p.Befriend + 1), Barred: p.Barred, UpdatedMillis: p.Updated,
+		},
+	}
+	if reader == "" || reader == p.User {
+		out.Profile.Presence = pb.Audience(p.Audience + 1)
+	}
+	switch {
+	case p.Private:
+		out.Presence.Online = pb.Online_ONLINE_UNSPECIFIED
+	case p.Online:
+		out.Presence.Online = pb.Online_ONLINE_YES
+	case p.Away:
+		out.Presence.Online = pb.Online_ONLINE_AWAY
+	}
+	return out
+}
+
+func contacts(ctx context.Context, c Client, q *state.ContactQuery) (state.Contacts, error) {
+	return ask[state.Contacts](ctx, c, c.User, &question{Contacts: q})
+}
+
+// showContact translates a contact; nil: the two have nothing to do with each other.
+func showContact(c *state.Contact, all *state.Contacts) *pb.Contact {
+	if c.Relation() == 0 && !c.Reverse {
+		return nil
+	}
+	request := func(r *state.FriendRequest, received bool) *pb.FriendRequest {
+		if r == nil {
+			return nil
+		}
+		return &pb.FriendRequest{Text: r.Text, Source: r.Source, AskedMillis: r.Asked, Unread: received && r.Asked > all.Read}
+	}
+	return &pb.Contact{
+		User: string(c.User), Friend: c.Friend, Reverse: c.Reverse, Blocked: c.Blocks, Sent: request(c.Asks, false), Received: request(c.Asked, true),
+		SinceMillis: c.Since, Source: c.Source, Remark: c.Remark, Lists: all.Labels.Names(c.Labels), Properties: native.Properties(c.Properties),
+	}
+}
+
+// people is persons, with what the client has to do with each.
+func people(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+	found, err := persons(ctx, c, users)
+	if err != nil || c.User == "" {
+		return found, err
+	}
+	own, err := contacts(ctx, c, &state.ContactQuery{Named: users})
+	for i := range own.Named {
+		found[own.Named[i].User].Contact = showContact(&own.Named[i], &own)
+	}
+	return found, err
+}
+
+func (c Client) getPeople(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	users, err := native.IDs[wire.UserID]("user", req.GetGetPeople().GetUsers())
+	if err != nil {
+		return nil, err
+	}
+	found, err := people(ctx, c, users)
+	out := &pb.PeoplePage{}
+	for _, user := range users {
+		out.People = append(out.People, found[user])
+	}
+	return &pb.Response{Result: &pb.Response_People{People: out}}, err
+}
+
+func (c Client) listContacts(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	r := req.GetListContacts()
+	q := &state.ContactQuery{List: r.GetList(), Paging: state.Paging{After: wire.UserID(r.GetAfter()), Limit: limitOf(r.GetLimit(), native.MaxNamed)}}
+	switch r.GetRelation() {
+	case pb.Relation_RELATION_UNSPECIFIED, pb.Relation_RELATION_FRIENDS:
+		q.Relation = state.RelationFriend
+	case pb.Relation_RELATION_BLOCKED:
+		q.Relation = state.RelationBlocked
+	case pb.Relation_RELATION_REQUESTS:
+		q.Relation = state.RelationSent | state.RelationReceived
+	default:
+		return nil, wire.Errorf(wire.CodeInvalid, "", "no such relation: %d", r.GetRelation())
+	}
+	own, err := contacts(ctx, c, q)
+	if err != nil {
+		return nil, err
+	}
+	users := usersOf(own.Page)
+	found, err := persons(ctx, c, users)
+	if err != nil {
+		return nil, err
+	}
+	out := &pb.PeoplePage{}
+	for i, user := range users {
+		found[user].Contact = showContact(&own.Page[i], &own)
+		out.People = append(out.People, found[user])
+	}
+	if own.More {
+		out.Next = string(users[len(users)-1])
+	}
+	return &pb.Response{Result: &pb.Response_People{People: out}}, nil
+}
+
+func usersOf(page []state.Contact) []wire.UserID {
+	users := make([]wire.UserID, len(page))
+	for i := range page {
+		users[i] = page[i].User
+	}
+	return users
+}

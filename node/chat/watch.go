@@ -1,0 +1,199 @@
+package chat
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/native"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+const (
+	// gatherFor is how long a watch rests after it has told something: what changes meanwhile is told once.
+	gatherFor = 200 * time.Millisecond
+	// retryAfter is how long it rests when a shard has not answered, or its client does not read.
+	retryAfter  = time.Second
+	stepTimeout = 30 * time.Second
+)
+
+// Pusher is a session.
+type Pusher interface {
+	// Push queues a frame, or returns false when there is no room and it need not always be taken.
+	Push(frame []byte, always bool) bool
+}
+
+// Watches are those of a node's sessions. The zero value has none.
+type Watches struct {
+	mu     sync.Mutex
+	chats  map[uint64]*chatWatch
+	people map[uint64]*peopleWatch
+}
+
+// Change does a session's request to watch chats or people.
+func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) error {
+	if c.User == "" {
+		return named(native.Name(req), errNoUser)
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.chats == nil {
+		w.chats, w.people = map[uint64]*chatWatch{}, map[uint64]*peopleWatch{}
+	}
+	r := req.GetWatchChats()
+	switch had := w.chats[session]; {
+	case r == nil:
+		if w.people[session] == nil {
+			w.people[session] = newPeopleWatch(c, to)
+		}
+		return named(native.Name(req), w.people[session].change(req.GetWatchPeople()))
+	case r.GetStop() && had != nil:
+		had.end()
+		delete(w.chats, session)
+	case !r.GetStop():
+		if had == nil {
+			w.chats[session] = newChatWatch(c, to)
+		}
+		w.chats[session].restart(limitOf(r.GetLimit(), defaultChats))
+	}
+	return nil
+}
+
+// End ends the watches of a session that asks for nothing any more.
+func (w *Watches) End(session uint64) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if one := w.chats[session]; one != nil {
+		one.end()
+	}
+	if one := w.people[session]; one != nil {
+		one.end()
+	}
+	delete(w.chats, session)
+	delete(w.people, session)
+}
+
+// worker takes the steps of one watch, one after another. Its lock also guards what the watch is told.
+type worker struct {
+	Client
+	to    Pusher
+	step  func(ctx context.Context) error // is taken again if it fails
+	leave func()                          // follows the last one
+
+	mu                    sync.Mutex
+	running, again, ended bool
+}
+
+// tell changes what the watch is told, and has it take a step.
+func (w *worker) tell(change func()) {
+	w.mu.Lock()
+	change()
+	start := !w.running
+	w.running, w.again = true, true
+	w.mu.Unlock()
+	if start {
+		w.Host.Go(w.run)
+	}
+}
+
+func (w *worker) end() { w.tell(func() { w.ended = true }) }
+
+func (w *worker) run(ctx context.Context) {
+	for failed := false; ctx.Err() == nil; {
+		w.mu.Lock()
+		again, ended := w.again || failed, w.ended
+		w.running, w.again = again || ended, false // after its end none starts any more
+		w.mu.Unlock()
+		if ended {
+			w.leave()
+		}
+		if ended || !again {
+			return
+		}
+		one, cancel := context.WithTimeout(ctx, stepTimeout)
+		failed = w.step(one) != nil
+		cancel()
+		pause := gatherFor
+		if failed {
+			pause = retryAfter
+		}
+		_ = clock.Sleep(ctx, pause) // the loop ends with the node
+	}
+}
+
+var errFull = errors.New("chat: the session's queue is full")
+
+func (w *worker) push(e *pb.Events) error {
+	frame, err := native.EncodeEvents(e)
+	if err != nil {
+		return err
+	}
+	w.mu.Lock()
+	ended := w.ended
+	w.mu.Unlock()
+	if !ended && !w.to.Push(frame, false) {
+		return errFull
+	}
+	return nil
+}
+
+// tap follows one log for a watch.
+type tap struct {
+	host  Host
+	set   tail.Set
+	heard func(b *tail.Batch) // nil: something may have changed
+	ended atomic.Bool
+}
+
+// follow begins to follow a log. If granted says so then, something may have changed.
+func (w *worker) follow(r tail.Request, heard func(*tail.Batch), granted func(tail.Started) bool) (*tap, error) {
+	t := &tap{host: w.Host, heard: heard}
+	r.User, r.Sink, r.Set = w.User, t, &t.set
+	r.Done = func(at tail.Started, err error) {
+		if t.ended.Store(err != nil); err != nil || granted(at) {
+			heard(nil)
+		}
+	}
+	if _, err := w.Host.Follow(r); err != nil {
+		return nil, err
+	}
+	return t, nil
+}
+
+func always(tail.Started) bool { return true }
+
+// lives tells whether there is a tap, and it is still told something.
+func (t *tap) lives() bool { return t != nil && !t.ended.Load() }
+
+func (t *tap) close() {
+	if t != nil {
+		t.set.Close()
+	}
+}
+
+// Deliver implements tail.Sink.
+func (t *tap) Deliver(b *tail.Batch) bool {
+	if t.ended.Store(b.Ended); b.Ended || b.Behind {
+		b = nil
+	}
+	t.heard(b)
+	return true
+}
+
+// DeliverCursor implements tail.Sink.
+func (t *tap) DeliverCursor(c tail.Cursor) bool {
+	if c.User == t.set.User() {
+		t.heard(nil)
+	}
+	return true
+}
+
+// DeliverTransient implements tail.Sink.
+func (*tap) DeliverTransient(*tail.Transient) {}
+
+// Late implements tail.Sink.
+func (t *tap) Late() { t.host.Go(func(context.Context) { t.set.CatchUp() }) }

@@ -1,0 +1,247 @@
+package chat
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/node/native"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// chatWatch follows the pulse of a user's list, and the logs of the chats that are warm. A
+// message is added to its chat here, so that one to 10,000 members is not 10,000 questions.
+type chatWatch struct {
+	worker
+
+	// Guarded by the worker's lock.
+	limit int
+	news  map[wire.ConversationID]*news
+	reset bool
+
+	// The steps' own.
+	pulse *tap
+	taps  map[wire.ConversationID]*tap
+	warm  map[wire.ConversationID]*chat
+	desk  state.Desk // without its chats
+}
+
+// news is what has become known of a chat since the last step.
+type news struct {
+	stale    bool // it has to be read
+	messages []*state.Message
+}
+
+// maxNews is how many messages of a chat wait for a step; beyond it the chat is read.
+const maxNews = 256
+
+func newChatWatch(c Client, to Pusher) *chatWatch {
+	w := &chatWatch{taps: map[wire.ConversationID]*tap{}}
+	w.Client, w.to, w.step = c, to, w.takeStep
+	w.leave = func() {
+		w.pulse.close()
+		w.warm = nil
+		w.untap()
+	}
+	return w
+}
+
+func (w *chatWatch) restart(limit int) { w.tell(func() { w.limit, w.reset = limit, true }) }
+
+func (w *chatWatch) newsOf(id wire.ConversationID) *news {
+	if w.news == nil {
+		w.news = map[wire.ConversationID]*news{}
+	}
+	if w.news[id] == nil {
+		w.news[id] = &news{}
+	}
+	return w.news[id]
+}
+
+func (w *chatWatch) pulsed(b *tail.Batch) {
+	w.tell(func() {
+		if w.reset = w.reset || b == nil || len(w.news) > native.MaxNamed; w.reset {
+			return
+		}
+		for _, e := range b.Entries {
+			w.reset, w.newsOf(e.Conversation).stale = w.reset || e.Conversation == "", true
+		}
+	})
+}
+
+// heard takes what a warm chat's log tells.
+func (w *chatWatch) heard(id wire.ConversationID, b *tail.Batch) {
+	if b != nil && !slices.ContainsFunc(b.Entries, shows) {
+		return
+	}
+	w.tell(func() {
+		n := w.newsOf(id)
+		if n.stale = n.stale || b == nil; n.stale {
+			return
+		}
+		for _, e := range b.Entries {
+			if e.Kind == state.EntryMessage && e.Message.Brought == 0 && len(n.messages) < maxNews {
+				n.messages = append(n.messages, e.Message)
+			} else if shows(e) {
+				n.stale = true
+			}
+		}
+	})
+}
+
+// shows tells whether an entry may change what a list shows of a chat. Who comes and goes
+// in a large group is not worth a question of each member.
+func shows(e *state.Entry) bool {
+	switch e.Kind {
+	case state.EntryMessage, state.EntryEdited, state.EntryRecalled, state.EntryUpdated, state.EntryPolicy, state.EntryHidden, state.EntryCleared:
+		return true
+	default:
+		return false
+	}
+}
+
+func (w *chatWatch) takeStep(ctx context.Context) (err error) {
+	if w.pulse == nil { // once it is granted, all is read
+		w.pulse, err = w.follow(tail.Request{Log: state.LogKey{App: w.App, User: w.User, Pulse: state.PulseChats}, FromEnd: true}, w.pulsed, always)
+		return err
+	}
+	return w.catchUp(ctx)
+}
+
+func (w *chatWatch) catchUp(ctx context.Context) (err error) {
+	w.mu.Lock()
+	heard, reset, limit := w.news, w.reset || len(w.news) > native.MaxNamed, w.limit
+	w.news, w.reset = nil, false
+	w.mu.Unlock()
+	if !reset && len(heard) > 0 {
+		reset, err = w.update(ctx, heard)
+	}
+	if reset {
+		err = w.readAll(ctx, limit)
+	}
+	if err == nil {
+		err = w.tap()
+	}
+	if err != nil {
+		w.mu.Lock()
+		w.reset = true
+		w.mu.Unlock()
+	}
+	return err
+}
+
+func (w *chatWatch) readAll(ctx context.Context, limit int) error {
+	l, err := list(ctx, w.Client, &state.DeskQuery{Limit: limit})
+	if err != nil {
+		return err
+	}
+	w.warm, w.desk = make(map[wire.ConversationID]*chat, len(l.warm)), state.Desk{Totals: l.desk.Totals, Labels: l.desk.Labels}
+	for _, one := range l.warm {
+		w.warm[one.Conversation] = one
+	}
+	page := l.shown()
+	return w.push(&pb.Events{Chats: &pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext(), Totals: page.GetTotals()}})
+}
+
+// update tells of the chats that there is news of, or says that they are too many.
+func (w *chatWatch) update(ctx context.Context, heard map[wire.ConversationID]*news) (reset bool, _ error) {
+	var stale []wire.ConversationID
+	var changed []*chat
+	for _, id := range slices.Sorted(maps.Keys(heard)) {
+		if one := w.warm[id]; heard[id].stale || one == nil || !one.full {
+			stale = append(stale, id)
+		} else {
+			changed = append(changed, w.add(one, heard[id].messages))
+		}
+	}
+	if len(stale) > 0 {
+		read, err := w.read(ctx, stale)
+		if err != nil {
+			return false, err
+		}
+		changed = append(changed, read...)
+	}
+	out := &pb.ChatsChanged{Totals: totals(w.desk.Totals, maps.Values(w.warm))}
+	changed = slices.DeleteFunc(changed, func(one *chat) bool {
+		gone := one.gone() || one.Absent
+		if gone {
+			out.Gone = append(out.Gone, string(one.Conversation))
+		}
+		return gone
+	})
+	if out.Chats, reset = showAll(changed, &w.desk.Labels); reset {
+		return true, nil
+	}
+	return false, w.push(&pb.Events{Chats: out})
+}
+
+func (w *chatWatch) add(one *chat, messages []*state.Message) *chat {
+	for _, m := range messages {
+		if m.Offset > one.glance.Offset {
+			one.glance.Add(m, w.User)
+		}
+	}
+	one.stand()
+	return one
+}
+
+// read reads chats anew, and with them which are warm.
+func (w *chatWatch) read(ctx context.Context, ids []wire.ConversationID) ([]*chat, error) {
+	d, err := desk(ctx, w.Client, &state.DeskQuery{Named: ids})
+	if err != nil {
+		return nil, err
+	}
+	read, warm := chatsOf(d.Named), make(map[wire.ConversationID]*chat, len(d.Warm))
+	var came, unnamed []*chat // the pulses of those are on their way, but the totals want them now
+	for _, one := range chatsOf(d.Warm) {
+		had := w.warm[one.Conversation]
+		if i, named := slices.BinarySearch(ids, one.Conversation); named {
+			one = read[i]
+		} else if had != nil {
+			one = had
+		} else {
+			unnamed = append(unnamed, one)
+		}
+		if warm[one.Conversation] = one; had == nil {
+			came = append(came, one)
+		}
+	}
+	if err := cmp.Or(glance(ctx, w.Client, read, true), glance(ctx, w.Client, unnamed, false)); err != nil {
+		return nil, err
+	}
+	enlist(w.Client, came)
+	w.warm, w.desk = warm, state.Desk{Totals: d.Totals, Labels: d.Labels}
+	return read, nil
+}
+
+// tap follows the logs of the warm chats, each from where it was read, and no others.
+func (w *chatWatch) tap() error {
+	w.untap()
+	for _, id := range slices.Sorted(maps.Keys(w.warm)) {
+		one := w.warm[id]
+		if w.taps[id].lives() || one.gone() {
+			continue
+		}
+		read := one.glance.Read
+		t, err := w.follow(tail.Request{Log: state.LogKey{App: w.App, Conversation: id}, After: one.glance.Offset},
+			func(b *tail.Batch) { w.heard(id, b) }, func(at tail.Started) bool { return at.Read > read })
+		if err != nil {
+			return err
+		}
+		w.taps[id] = t
+	}
+	return nil
+}
+
+func (w *chatWatch) untap() {
+	for id, t := range w.taps {
+		if w.warm[id] == nil {
+			t.close()
+			delete(w.taps, id)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package door
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/shard/state"
+)
+
+// ChatSettings are of presence, pairs, and conversations with a preset.
+type ChatSettings struct {
+	Presence     state.Audience // the widest that users can choose; nobody: it is not even written down
+	Pairs        state.PairRules
+	RecallMillis *int64 // for how long senders can recall in new ones; nil: as the preset says
+}
+
+// The names of these settings.
+const (
+	settingPresence = "presence"
+	settingWriters  = "pair.writers"
+	settingBlocked  = "pair.blocked"
+	settingRecall   = "conversation.recall"
+)
+
+// ParseChatSettings reads them without reading all settings.
+func ParseChatSettings(texts map[string]string) (s ChatSettings) {
+	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall]) == 0 {
+		return s
+	}
+	for _, o := range s.all() {
+		if text, ok := texts[o.Name]; ok {
+			_ = o.parse(text) // it sets nothing if it fails
+		}
+	}
+	return s
+}
+
+func (s *ChatSettings) all() []setting {
+	rule := func(bit state.PairRules) func(int) {
+		return func(i int) { s.Pairs = s.Pairs&^bit | bit*state.PairRules(i) }
+	}
+	var window time.Duration
+	recall := duration("", &window, bounds{"2m", 0, 365 * 24 * time.Hour},
+		"for how long senders can recall in pairs and conversations with a preset that are made from now on; 0: always")
+	parse := recall.parse
+	recall.Name, recall.parse = settingRecall, func(text string) error {
+		err := parse(text)
+		if err == nil {
+			s.RecallMillis = new(window.Milliseconds())
+		}
+		return err
+	}
+	return []setting{
+		recall,
+		numbered(settingPresence, func(i int) { s.Presence = state.Audience(i) },
+			"who may see at most whether a user is online, and when they were last; nobody: it is not written down", "everybody", "friends", "nobody"),
+		numbered(settingWriters, rule(state.PairFriendsOnly), "who writes to each other in pairs", "anyone", "friends"),
+		numbered(settingBlocked, rule(state.PairTellBlocked),
+			"what becomes of a message in a pair whose sender is blocked: it seems to be sent, or it is refused", "dropped", "refused"),
+	}
+}
+
+// numbered is a choice that is kept as the number of its value; the first is its default.
+func numbered(name string, choose func(int), help string, values ...string) setting {
+	all := strings.Join(values, ", ")
+	return setting{Setting{name, values[0], all, help}, func(text string) error {
+		i := slices.Index(values, text)
+		if i < 0 {
+			return fmt.Errorf("is %q, want one of %s", text, all)
+		}
+		choose(i)
+		return nil
+	}}
+}

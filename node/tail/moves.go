@@ -1,0 +1,104 @@
+package tail
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/shard/state"
+)
+
+// A leader's hub notes who may have come or gone, so that it can be written down.
+
+// goneAfter is how long nobody must have followed a user's log before they count as gone: who
+// changes nodes, or whose node finds a new leader, stays.
+const goneAfter = 3 * time.Second
+
+func isUserLog(log state.LogKey) bool { return log.User != "" && log.Pulse == 0 }
+
+// Move says whether a user is there.
+type Move struct {
+	User  state.LogKey
+	There bool
+}
+
+// Moves has something whenever [Hub.TakeMoves] may have, and when the replica begins to lead.
+func (h *Hub) Moves() <-chan struct{} { return h.moves }
+
+func (h *Hub) signalMoves() {
+	select {
+	case h.moves <- struct{}{}:
+	default:
+	}
+}
+
+func (h *Hub) movedLocked(user state.LogKey) {
+	if !h.mu.leading {
+		return
+	}
+	if h.mu.moved == nil {
+		h.mu.moved = map[state.LogKey]time.Time{}
+	}
+	h.mu.moved[user] = time.Now()
+	h.signalMoves()
+}
+
+// doubtCardsLocked has users looked at again whose presence may just have been written: a
+// command of an earlier leader can come late, and be wrong by then.
+func (h *Hub) doubtCardsLocked(appended []state.Appended) {
+	for i := range appended {
+		if log := &appended[i].Log; log.Pulse == state.PulseCard {
+			h.doubtLocked(state.LogKey{App: log.App, User: log.User})
+		}
+	}
+}
+
+func (h *Hub) doubtLocked(user state.LogKey) {
+	if _, noted := h.mu.moved[user]; !noted {
+		h.movedLocked(user)
+	}
+}
+
+// Doubt has users told again, and with all also everybody who is there.
+func (h *Hub) Doubt(users []state.LogKey, all bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, user := range users {
+		h.doubtLocked(user)
+	}
+	if !all {
+		return
+	}
+	for log := range h.mu.interests {
+		if isUserLog(log) {
+			h.doubtLocked(log)
+		}
+	}
+}
+
+// Since returns since when the replica leads, or did last.
+func (h *Hub) Since() time.Time {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.mu.since
+}
+
+// TakeMoves returns, in order, who may have come or gone since the last call. Waiting says that
+// others have not been away for long enough yet.
+func (h *Hub) TakeMoves() (moves []Move, waiting bool) {
+	h.mu.Lock()
+	for user, at := range h.mu.moved {
+		if there := h.mu.interests[user] != nil; there || time.Since(at) >= goneAfter {
+			moves = append(moves, Move{user, there})
+			delete(h.mu.moved, user)
+		}
+	}
+	if waiting = len(h.mu.moved) > 0; !waiting {
+		h.mu.moved = nil // a map keeps the room that a crowd has taken
+	}
+	h.mu.Unlock()
+	slices.SortFunc(moves, func(a, b Move) int {
+		return cmp.Or(cmp.Compare(a.User.App, b.User.App), cmp.Compare(a.User.User, b.User.User))
+	})
+	return moves, waiting
+}

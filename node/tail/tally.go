@@ -1,0 +1,50 @@
+package tail
+
+import (
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// TallySink is a sink that wants to know how many have read its user's messages.
+type TallySink interface {
+	// DeliverTally queues what may be dropped.
+	DeliverTally(t state.Tally)
+}
+
+// tellTallyLocked tells the edges that follow the log for the message's sender.
+func (h *Hub) tellTallyLocked(t *state.Tally) {
+	i := h.mu.interests[t.Log]
+	if i == nil || t.From == "" {
+		return
+	}
+	for _, f := range i.feeds {
+		if f.logs[i].users.has(h.markOf(t.From)) {
+			f.add(appendTally(nil, t))
+		}
+	}
+}
+
+func appendTally(b []byte, t *state.Tally) []byte {
+	b = bin.AppendString(bin.AppendString(appendLog(append(b, recordTally), t.Log), t.From), t.ID)
+	return bin.AppendUvarint(bin.AppendUvarint(bin.AppendUvarint(b, uint64(t.Seq)), uint64(t.Read)), uint64(t.Audience))
+}
+
+func readTally(r *bin.Reader) state.Tally {
+	return state.Tally{
+		Log: readLog(r), From: wire.UserID(readID(r)), ID: wire.MessageID(readID(r)), Seq: wire.Seq(r.Uvarint()),
+		Read: uint32(r.Uvarint()), Audience: uint32(r.Uvarint()),
+	}
+}
+
+func (l *lockedTail) tallied(t state.Tally) {
+	f := l.logs[t.Log]
+	if f == nil {
+		return
+	}
+	for _, sub := range f.ofUser(t.From) {
+		if sink, ok := sub.set.sink.(TallySink); ok && sub.set.user == t.From && sub.follows() {
+			sink.DeliverTally(t)
+		}
+	}
+}

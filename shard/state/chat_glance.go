@@ -1,0 +1,185 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Standing is what decides a chat's place in a member's list, and the totals.
+type Standing struct {
+	Active int64  `json:",omitempty"` // milliseconds since 1970: of the last message for them, or their joining
+	Unread uint64 `json:",omitempty"`
+	Quiet  bool   `json:",omitempty"`
+	Absent bool   `json:",omitempty"` // it was deleted, and no message has come since
+}
+
+func (s *Standing) fields(f *form) { f.of(&s.Active, &s.Unread, &s.Quiet, &s.Absent) }
+
+// activeLook is at how many messages for others a member's standing looks. One of theirs that
+// lies deeper is counted and shown, but has not moved the chat up.
+const activeLook = 256
+
+func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
+	more := m.more()
+	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, readOf(r, c, m)), Quiet: m.Quiet, Absent: more.Dismissed}
+	looked := 0
+	listedBack(r, c, m, m.JoinedSeq, func(one *Message) bool {
+		if looked++; one == nil {
+			return looked < activeLook
+		}
+		s.Active, s.Absent = max(s.Active, one.Timestamp), s.Absent && one.Seq <= more.ClearedSeq
+		return false
+	})
+	s.Absent = s.Absent && s.Unread == 0
+	return s
+}
+
+// listedBack calls f with the messages after one, the newest first: with nil for those that
+// cannot be the last one of the member's chat.
+func listedBack(r kernel.Reader, c *conversation, m *Member, after wire.Seq, f func(*Message) bool) {
+	last := c.head.seq
+	if more := m.more(); more.Ignores {
+		last = more.IgnoredSeq
+	}
+	if after >= last {
+		return
+	}
+	r.ScanBack(c.scope.Number(nil, tableMessage, uint64(after)+1), c.scope.Number(nil, tableMessage, uint64(last)+1), func(key, value []byte) bool {
+		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
+		switch {
+		case err != nil:
+			r.Fail(err)
+			return false
+		case !one.visibleTo(m.User) || one.Is(TraitUnlisted):
+			return f(nil)
+		default:
+			return f(one)
+		}
+	})
+}
+
+// Mention is an unread message that mentions a member.
+type Mention struct {
+	Seq        wire.Seq
+	Named, All bool
+}
+
+// maxMentions is how many of them a glance has.
+const maxMentions = 20
+
+// MentionOf returns how a message mentions a user; false: it does not.
+func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
+	one := Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}
+	return one, m.Counted && m.From != user && (one.Named || one.All)
+}
+
+// Glance is a conversation as one member's list shows it.
+type Glance struct {
+	Conversation wire.ConversationID
+	Refusal      kernel.Refusal `json:",omitempty"` // they may not read it: nothing else is said
+	Standing
+	Offset wire.Offset // it knows the log up to here
+	Read   wire.Seq    `json:",omitempty"`
+	Warm   bool        `json:",omitempty"` // else their own slot ought to know its standing
+
+	// Only if it was asked for in full.
+	Preset   Preset      `json:",omitempty"`
+	Template Template    `json:",omitempty"`
+	Name     string      `json:",omitempty"`
+	Avatar   []byte      `json:",omitempty"` // the property, in JSON
+	Peer     wire.UserID `json:",omitempty"`
+	Members  uint32      `json:",omitempty"`
+	Ignored  bool        `json:",omitempty"`
+	Last     *Message    `json:",omitempty"`
+	Mentions []Mention   `json:",omitempty"`
+}
+
+// Add brings a full glance up to the next message for its member, as the state would.
+func (g *Glance) Add(m *Message, user wire.UserID) {
+	g.Offset = m.Offset
+	if g.Ignored {
+		return
+	}
+	if m.Counted && m.From != user {
+		g.Unread, g.Absent = g.Unread+1, false
+	}
+	if one, ok := MentionOf(m, user); ok && len(g.Mentions) < maxMentions {
+		g.Mentions = append(g.Mentions, one)
+	}
+	if !m.Is(TraitUnlisted) {
+		g.Last, g.Active, g.Absent = m, max(g.Active, m.Timestamp), false
+	}
+}
+
+// Glances returns how conversations of the shard stand for a user, in their order.
+func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.ConversationID, full bool) ([]Glance, error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	all := make([]Glance, len(ids))
+	for i, id := range ids {
+		c, m, refused := readable(v, conversationScope(app, id), user)
+		if all[i].Conversation = id; refused != nil {
+			all[i].Refusal = refused.Refusal
+			continue
+		}
+		g := &all[i]
+		g.Standing, g.Offset, g.Read, g.Warm = standingOf(v, c, &m), c.head.offset, readOf(v, c, &m), c.head.flags&headWarm != 0
+		if full {
+			g.fill(v, c, &m)
+		}
+	}
+	return all, v.Close()
+}
+
+// maxAvatarProperty bounds what of that property is an address.
+const maxAvatarProperty = 2 * maxAvatarBytes
+
+func (g *Glance) fill(v *kernel.View, c *conversation, m *Member) {
+	p := &c.info.Policy
+	g.Preset, g.Template, g.Name, g.Members, g.Ignored = p.Preset, p.Chartered().Template, c.info.Name, c.head.members, m.more().Ignores
+	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
+		g.Avatar = c.info.Properties[i].Value
+	}
+	if IsPair(c.id()) {
+		b := loadBond(v, c.scope)
+		_, other := b.sides(m.User)
+		g.Peer = other.User
+	}
+	hidden := loadHidden(v, c.scope, m, 0)
+	listedBack(v, c, m, m.after(p), func(one *Message) bool {
+		if one != nil && !hidden[one.Seq] {
+			g.Last = one
+		}
+		return g.Last == nil
+	})
+	if g.Unread > 0 {
+		g.Mentions = unreadMentions(v, c, m.User, max(g.Read, c.head.floorSeq), hidden)
+	}
+}
+
+// unreadMentions returns the first messages after one that mention a user.
+func unreadMentions(r kernel.Reader, c *conversation, user wire.UserID, after wire.Seq, hidden map[wire.Seq]bool) (found []Mention) {
+	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(nil, tableMention), user), c.scope.Key(nil, tableMentionAll)} {
+		n := 0
+		r.Scan(appendSeq(prefix, after+1), kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+			row, err := decodeMentionRow(value)
+			if seq := wire.Seq(kernel.LastNumber(key)); err == nil && row.From != user && !hidden[seq] {
+				found, n = append(found, Mention{Seq: seq}), n+1
+			}
+			return n < maxMentions
+		})
+	}
+	slices.SortFunc(found, func(a, b Mention) int { return cmp.Compare(a.Seq, b.Seq) })
+	found = found[:min(len(found), maxMentions)]
+	for i := range found {
+		if m := loadMessage(r, c.scope, found[i].Seq); m != nil {
+			found[i], _ = MentionOf(m, user)
+		}
+	}
+	return found
+}

@@ -1,0 +1,182 @@
+package state
+
+import (
+	"bytes"
+	"fmt"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// form writes a durable form or reads it, by one list of its fields: so the two cannot
+// differ. Numbers are varints, and texts and lists have their length before them. What is
+// read shares nothing with the input.
+type form struct {
+	in  *bin.Reader // nil: it writes
+	out []byte
+}
+
+// formed has a durable form: fields names its fields in their order.
+type formed interface{ fields(f *form) }
+
+func appendForm(b []byte, v formed) []byte {
+	f := form{out: b}
+	v.fields(&f)
+	return f.out
+}
+
+func readForm(in *bin.Reader, v formed) { v.fields(&form{in: in}) }
+
+// encodeRow returns | version, 1 | fields |.
+func encodeRow(v formed) []byte { return appendForm([]byte{1}, v) }
+
+func decodeRow(b []byte, v formed) error {
+	in := kernel.OpenRow(b)
+	readForm(in, v)
+	return kernel.CloseRow(in, fmt.Sprintf("%T", v))
+}
+
+// readRow decodes a value, and tells whether that went well.
+func readRow(r kernel.Reader, b []byte, v formed) bool {
+	err := decodeRow(b, v)
+	if err != nil {
+		r.Fail(err)
+	}
+	return err == nil
+}
+
+// loadRow reads a row, and tells whether there is one.
+func loadRow(r kernel.Reader, key []byte, v formed) bool {
+	b := r.Get(key)
+	return b != nil && readRow(r, b, v)
+}
+
+// of reads or writes the fields that are pointed to.
+//
+//nolint:gocyclo // a flat table
+func (f *form) of(fields ...any) {
+	for _, field := range fields {
+		switch v := field.(type) {
+		case *string:
+			either(f, v, bin.AppendString, (*bin.Reader).String)
+		case *[]byte:
+			either(f, v, bin.AppendString, readBytes)
+		case *wire.UserID:
+			short(f, v)
+		case *wire.ConversationID:
+			short(f, v)
+		case *wire.MessageID:
+			short(f, v)
+		case *bool:
+			either(f, v, bin.AppendBool, (*bin.Reader).Bool)
+		case *int64:
+			either(f, v, bin.AppendVarint, (*bin.Reader).Varint)
+		case *uint64:
+			unsigned(f, v)
+		case *uint32:
+			unsigned(f, v)
+		case *wire.Seq:
+			unsigned(f, v)
+		case *wire.Offset:
+			unsigned(f, v)
+		case *[]Property:
+			either(f, v, appendProperties, readProperties)
+		case **string:
+			maybe(f, v)
+		case **int64:
+			maybe(f, v)
+		case formed:
+			v.fields(f)
+		default:
+			panic(fmt.Sprintf("bug: a %T has no durable form", field))
+		}
+	}
+}
+
+func either[T any](f *form, v *T, write func([]byte, T) []byte, read func(*bin.Reader) T) {
+	if f.in == nil {
+		f.out = write(f.out, *v)
+	} else {
+		*v = read(f.in)
+	}
+}
+
+func readBytes(in *bin.Reader) []byte {
+	if b := in.Bytes(); len(b) > 0 {
+		return bytes.Clone(b)
+	}
+	return nil
+}
+
+// short is a text of at most 64 bytes, which may stand in a key.
+func short[S ~string](f *form, v *S) { either(f, v, bin.AppendString, kernel.ReadID) }
+
+// unsigned is any number without a sign.
+func unsigned[T ~uint8 | ~uint32 | ~uint64](f *form, v *T) {
+	if f.in == nil {
+		f.out = bin.AppendUvarint(f.out, uint64(*v))
+		return
+	}
+	n := f.in.Uvarint()
+	if *v = T(n); uint64(*v) != n {
+		f.in.Fail(fmt.Errorf("%w: %d in a %T", bin.ErrRange, n, *v))
+	}
+}
+
+// below is a number of which only those below an end are known.
+func below[T ~uint8 | ~uint32](f *form, v *T, end T) {
+	if unsigned(f, v); f.in != nil && *v >= end {
+		f.in.Fail(fmt.Errorf("%w: %T %d", bin.ErrRange, *v, *v))
+	}
+}
+
+// maybe is | whether it is there, 1 | it |.
+func maybe[T any](f *form, v **T) {
+	there := *v != nil
+	if f.of(&there); !there {
+		return
+	}
+	if f.in != nil {
+		*v = new(T)
+	}
+	f.of(*v)
+}
+
+// several is | count | element ... |, of at most [kernel.MaxListed].
+func several[T any](f *form, v *[]T) {
+	if f.in == nil {
+		f.out = bin.AppendUvarint(f.out, uint64(len(*v)))
+	} else if n := f.in.Count(kernel.MaxListed); n > 0 {
+		*v = make([]T, n)
+	}
+	for i := range *v {
+		f.of(&(*v)[i])
+	}
+}
+
+// scanAfter calls f with what follows a prefix in the keys that have it, and with their
+// values, from behind a name on; empty: from the first.
+func scanAfter[S ~string](r kernel.Reader, prefix []byte, after S, f func(rest S, value []byte) bool) {
+	lo := prefix
+	if after != "" {
+		lo = append(append(bytes.Clone(prefix), after...), 0)
+	}
+	r.Scan(lo, kernel.PrefixEnd(prefix), func(key, value []byte) bool { return f(S(key[len(prefix):]), value) })
+}
+
+// countRows counts the rows with a prefix, up to a limit.
+func countRows(r kernel.Reader, prefix []byte, limit int) (n int) {
+	r.Scan(prefix, kernel.PrefixEnd(prefix), func(_, _ []byte) bool {
+		n++
+		return n < limit
+	})
+	return n
+}
+
+// deleteAll removes the rows with a prefix. Without such rows it writes nothing, as a
+// program that knows of none.
+func deleteAll(t *txn, prefix []byte) { deleteBetween(t, prefix, kernel.PrefixEnd(prefix)) }
+
+// marker is the value of a row whose key says everything.
+func marker() []byte { return []byte{1} }

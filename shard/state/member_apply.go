@@ -1,0 +1,177 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Application is a user's last request to join a conversation.
+type Application struct {
+	User     wire.UserID // in the key
+	Text     string
+	Asked    int64 // milliseconds since 1970
+	Decided  int64 // 0: pending
+	Accepted bool
+	By       wire.UserID
+	Reason   string
+}
+
+func (a *Application) fields(f *form) {
+	f.of(&a.Text, &a.Asked, &a.Decided, &a.Accepted, &a.By, &a.Reason)
+}
+
+const (
+	maxPending     = 1000 // requests to join one conversation
+	maxReasonBytes = 1024
+)
+
+func applicantKey(s kernel.Scope, decided bool, user wire.UserID) []byte {
+	return append(bin.AppendBool(s.Key(nil, tableApplicant), decided), user...)
+}
+
+// applicants is the requests to join a conversation, while a command changes them.
+type applicants roster
+
+// Apply joins a conversation that is open, or that the user is in (Result.Existed). Where
+// approval is wanted it asks, and Result.More says that somebody has to decide.
+type Apply struct {
+	Conversation wire.ConversationID
+	Text         string
+}
+
+func (*Apply) Kind() kernel.Kind         { return kindApply }
+func (c *Apply) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Apply) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Apply) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Apply) fields(f *form)          { f.of(&c.Conversation, &c.Text) }
+
+func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, users := t.conversation(t.Scope), []wire.UserID{h.Actor}
+	if r := checkMembers(conv, t.Stamp, users); r.Refusal != kernel.None {
+		return r
+	}
+	if !conv.info.Policy.Has(FeatureApproval) || t.member(conv.scope, h.Actor).User != "" {
+		return (&AddMembers{Conversation: c.Conversation, Users: users}).apply(t, h)
+	}
+	a, key := applicants{conv, t}, applicantKey(conv.scope, false, h.Actor)
+	again := t.Get(key) != nil
+	switch {
+	case conv.banned(t, h.Actor):
+		return kernel.Refuse(kernel.Banned, "")
+	case len(c.Text) > maxReasonBytes:
+		return kernel.Refuse(kernel.Limit, "the text is too long")
+	case !again && countRows(t, applicantKey(conv.scope, false, ""), maxPending) == maxPending:
+		return kernel.Refuse(kernel.Limit, "too many requests wait for a decision")
+	case outboxFull(t, conv, roster(a).officers()):
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	}
+	t.Delete(applicantKey(conv.scope, true, h.Actor))
+	t.Put(key, encodeRow(&Application{Text: c.Text, Asked: t.Stamp}))
+	if !again { // who asks over and over wakes nobody
+		a.tell(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, roster(a).officers())
+	}
+	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp, More: true}
+}
+
+// Decide accepts or refuses a request to join. One that was decided is a Conflict.
+type Decide struct {
+	Conversation wire.ConversationID
+	User         wire.UserID
+	Accept       bool
+	Reason       string
+}
+
+func (*Decide) Kind() kernel.Kind         { return kindDecide }
+func (c *Decide) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Decide) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Decide) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Decide) fields(f *form)          { f.of(&c.Conversation, &c.User, &c.Accept, &c.Reason) }
+
+func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, users := t.conversation(t.Scope), []wire.UserID{c.User}
+	if r := checkMembers(conv, t.Stamp, users); r.Refusal != kernel.None {
+		return r
+	}
+	switch r := conv.may(t, h.Actor, MayApprove); {
+	case r != kernel.None:
+		return kernel.Refuse(r, "may not decide who joins")
+	case len(c.Reason) > maxReasonBytes:
+		return kernel.Refuse(kernel.Limit, "the reason is too long")
+	case t.Get(applicantKey(conv.scope, true, c.User)) != nil:
+		return kernel.Refuse(kernel.Conflict, "the request was decided already")
+	case t.Get(applicantKey(conv.scope, false, c.User)) == nil:
+		return kernel.Refuse(kernel.NotFound, "the user has not asked to join")
+	case outboxFull(t, conv, users):
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	}
+	members := roster{conv, t}
+	if _, skipped := members.addable(users); c.Accept && len(skipped) > 0 {
+		return kernel.Refuse(skipped[0].Refusal, "the user cannot be added")
+	}
+	applicants(members).decide(c.User, c.Accept, c.Reason)
+	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
+	if c.Accept {
+		result.Timestamp = conv.update(t)
+		result.Offset = members.add(users, func(wire.UserID) Role { return RoleMember })
+	}
+	return result
+}
+
+// decide ends a user's request, if they have one. Who is added or banned otherwise is decided on, too.
+func (c applicants) decide(user wire.UserID, accept bool, reason string) {
+	var a Application
+	key := applicantKey(c.scope, false, user)
+	if c.info.Policy.Charter == nil || !loadRow(c.t, key, &a) {
+		return
+	}
+	a.Decided, a.Accepted, a.By, a.Reason = c.t.Stamp, accept, c.t.Header.Actor, reason
+	c.t.Delete(key)
+	c.t.Put(applicantKey(c.scope, true, user), encodeRow(&a))
+	note(c.t, c.scope, OutboxDecision, kernel.OutboxNote{On: accept, By: a.By, Body: []byte(reason)}, user)
+	c.tell(kernel.OutboxNote{On: c.waiting()}, roster(c).officers())
+}
+
+func (c applicants) waiting() bool { return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0 }
+
+// remind tells officers who may be new to it that requests wait, if some do.
+func (c applicants) remind(users ...wire.UserID) {
+	if c.waiting() {
+		c.tell(kernel.OutboxNote{On: true}, users)
+	}
+}
+
+// tell tells those of some members who may approve that the requests have changed.
+func (c applicants) tell(n kernel.OutboxNote, users []wire.UserID) {
+	for _, user := range users {
+		if c.info.Policy.permits(&c.t.member(c.scope, user).Member, MayApprove) {
+			note(c.t, c.scope, OutboxApplicants, n, user)
+		}
+	}
+}
+
+// takeApplicants takes, for an officer, whether requests wait in a conversation.
+func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
+	if !t.News(&o.OutboxRef) {
+		return false
+	}
+	u := t.user(o.App, o.User)
+	if key := deskKey(u.scope, deskApplied, o.Conversation); o.On {
+		t.Put(key, marker())
+	} else {
+		t.Delete(key)
+	}
+	u.tell(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
+	return true
+}
+
+// takeDecision takes, for who has asked, what was decided.
+func takeDecision(t *txn, o *kernel.OutboxRow) bool {
+	if !t.News(&o.OutboxRef) {
+		return false
+	}
+	t.user(o.App, o.User).tell(t, &Entry{
+		Kind: EntryDecided, Conversation: o.Conversation, Actor: o.By, Users: []wire.UserID{o.User}, Reason: string(o.Body), Until: o.At, Expired: !o.On,
+	})
+	return true
+}

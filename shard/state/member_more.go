@@ -1,0 +1,145 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// MemberMore is what only some members have. It is shared, and never changed: a change
+// makes another.
+type MemberMore struct {
+	Title      string // one of the policy's roles
+	Properties []Property
+
+	ClearedSeq    wire.Seq    // they have deleted the messages up to here for themselves
+	ClearedOffset wire.Offset // with this entry
+	Hidden        uint32      // and so many later ones
+	Dismissed     bool        // the chat is not in their list while it shows no message
+
+	Ignores    bool // the chat stands still for them
+	IgnoredSeq wire.Seq
+}
+
+func (m *MemberMore) fields(f *form) {
+	short(f, &m.Title)
+	f.of(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden, &m.Dismissed, &m.Ignores, &m.IgnoredSeq)
+}
+
+func (m *Member) more() MemberMore {
+	if m.More == nil {
+		return MemberMore{}
+	}
+	return *m.More
+}
+
+// after returns the message after which the member may read.
+func (m *Member) after(p *Policy) wire.Seq {
+	if p.Past {
+		return m.more().ClearedSeq
+	}
+	return max(m.JoinedSeq, m.more().ClearedSeq)
+}
+
+// keeps tells whether a message is of the member's time, and they have not deleted it for themselves.
+func (m *Member) keeps(r kernel.Reader, c *conversation, seq wire.Seq) bool {
+	return seq > m.after(&c.info.Policy) && (m.more().Hidden == 0 || r.Get(appendSeq(hiddenPrefix(c.scope, m.User), seq)) == nil)
+}
+
+// Limits of what is shown of one person, in bytes.
+const (
+	maxPersonName       = 256
+	maxMemberProperties = 2 << 10
+)
+
+// PropertyChange sets some properties, and then unsets some.
+type PropertyChange struct {
+	Set   []Property
+	Unset []string
+}
+
+func (c *PropertyChange) fields(f *form) {
+	f.of(&c.Set)
+	several(f, &c.Unset)
+}
+
+// of returns the changed properties, and whether they fit into so many bytes.
+func (c *PropertyChange) of(old []Property, room int) ([]Property, bool) {
+	changed := changedProperties(old, c.Set, c.Unset)
+	for _, p := range changed {
+		room -= len(p.Name) + len(p.Value)
+	}
+	return changed, room >= 0 && len(changed) <= maxProperties
+}
+
+// setText sets a text if there is a new one, and tells whether it has at most so many bytes.
+func setText(text, to *string, limit int) bool {
+	if to != nil {
+		*text = *to
+	}
+	return len(*text) <= limit
+}
+
+// SetMember changes what a conversation shows of a member. Members change their own
+// nickname and properties, and who may mute those of lower ranks. Who may appoint gives titles.
+type SetMember struct {
+	Conversation    wire.ConversationID
+	User            wire.UserID
+	Nickname, Title *string
+	Properties      PropertyChange
+}
+
+func (*SetMember) Kind() kernel.Kind         { return kindSetMember }
+func (c *SetMember) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *SetMember) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *SetMember) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *SetMember) fields(f *form) {
+	f.of(&c.Conversation, &c.User, &c.Nickname, &c.Title, &c.Properties)
+}
+
+func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
+	conv := t.conversation(t.Scope)
+	if r := checkMembers(conv, t.Stamp, []wire.UserID{c.User}); r.Refusal != kernel.None {
+		return r
+	}
+	if r := c.allowed(t, conv); r != kernel.None {
+		return kernel.Refuse(r, "may not change this member")
+	}
+	if c.Title != nil && *c.Title != "" && conv.info.Policy.role(*c.Title) == nil {
+		return kernel.Refuse(kernel.NotFound, "the policy has no such role")
+	}
+	m := t.member(conv.scope, c.User)
+	more, nickname := m.more(), m.Nickname
+	var fits bool
+	more.Properties, fits = c.Properties.of(more.Properties, maxMemberProperties)
+	if !fits || !setText(&nickname, c.Nickname, maxPersonName) || !setText(&more.Title, c.Title, wire.MaxIDBytes) {
+		return kernel.Refuse(kernel.Limit, "the nickname or the properties are too large")
+	}
+	m.More, m.Nickname = &more, nickname
+	t.writeMember(conv.scope, m)
+	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
+	result.Offset = conv.append(t, &Entry{Kind: EntryMemberChanged, Users: []wire.UserID{c.User}})
+	if c.Title != nil {
+		roster{conv, t}.enrol(m)
+	}
+	return result
+}
+
+func (c *SetMember) allowed(t *txn, conv *conversation) kernel.Refusal {
+	actor := t.Header.Actor
+	if c.Title != nil {
+		if r := conv.may(t, actor, MayAppoint); r != kernel.None {
+			return r
+		}
+	}
+	if actor == c.User && c.Title == nil {
+		return conv.allow(t, actor, WhoMember)
+	}
+	if shown := c.Nickname != nil || len(c.Properties.Set)+len(c.Properties.Unset) > 0; shown || c.Title == nil {
+		if r := conv.may(t, actor, MayMute); r != kernel.None && conv.role(t, actor) != RoleOwner {
+			return r
+		}
+	}
+	return conv.overrules(t, actor, c.User)
+}

@@ -1,0 +1,50 @@
+package state
+
+import "github.com/quorate/quorate/wire"
+
+// Officers are members with a higher rank or a title. A conversation with a charter has a
+// row for each, so that they are found among 100,000 members.
+
+func (m *Member) isOfficer() bool { return m.Role > RoleMember || m.more().Title != "" }
+
+// enrol brings the row up to date after a member's rank or title has changed.
+func (c roster) enrol(m *member) {
+	if c.info.Policy.Charter == nil {
+		return
+	}
+	key := c.scope.Name(nil, tableOfficer, string(m.User))
+	if !m.isOfficer() {
+		c.t.Delete(key)
+		return
+	}
+	c.t.Put(key, marker())
+	applicants(c).remind(m.User)
+}
+
+// findOfficers writes the rows of a conversation that has got its first charter.
+func (c roster) findOfficers() {
+	var found []wire.UserID
+	scanAfter(c.t, c.scope.Key(nil, tableMember), "", func(user wire.UserID, value []byte) bool {
+		m, err := decodeMember(user, value)
+		if err != nil {
+			c.t.Fail(err)
+		} else if m.isOfficer() {
+			found = append(found, user)
+		}
+		return true
+	})
+	for _, user := range found {
+		c.t.Put(c.scope.Name(nil, tableOfficer, string(user)), marker())
+	}
+}
+
+// maxOfficers is how many of them are told of requests to join; all can list them.
+const maxOfficers = 200
+
+func (c roster) officers() (users []wire.UserID) {
+	scanAfter(c.t, c.scope.Key(nil, tableOfficer), "", func(user wire.UserID, _ []byte) bool {
+		users = append(users, user)
+		return len(users) < maxOfficers
+	})
+	return users
+}

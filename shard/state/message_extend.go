@@ -1,0 +1,127 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Extension is a value that a member has attached to a message, or a change of one.
+type Extension struct {
+	Key, Value string
+	Version    uint64 // the offset of the entry that set it, so none comes twice; 0: it is not there
+	Removed    bool
+	Compare    bool // of a change: only if it has that version
+}
+
+func (e *Extension) fields(f *form) { f.of(&e.Key, &e.Value, &e.Version, &e.Removed, &e.Compare) }
+
+type extensionList []Extension
+
+func (l *extensionList) fields(f *form) { several(f, (*[]Extension)(l)) }
+
+// DecodeExtensions reads the Changed of an [EntryExtended], or the Data of the result of [Extend].
+func DecodeExtensions(b []byte) []Extension {
+	var all extensionList
+	_ = decodeRow(b, &all) // apply has written it
+	return all
+}
+
+// Limits of extensions.
+const (
+	maxExtensions       = 300 // of a message
+	maxExtensionChanges = 20  // of a command
+	maxExtensionKey     = 100
+	maxExtensionValue   = 1 << 10
+)
+
+// Extend changes extensions of a message. Result.Data has those that were not changed
+// because they have another version, as they are.
+type Extend struct {
+	Conversation wire.ConversationID
+	ID           wire.MessageID
+	Changes      []Extension
+	Clear        bool // all are removed first
+}
+
+func (*Extend) Kind() kernel.Kind         { return kindExtend }
+func (c *Extend) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Extend) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Extend) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *Extend) fields(f *form) {
+	f.of(&c.Conversation, &c.ID, &c.Clear)
+	several(f, &c.Changes)
+}
+
+func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
+	conv, m, r := touchable(t, c.Conversation, c.ID)
+	if r.Refusal == kernel.None {
+		r = c.check(conv, m)
+	}
+	if r.Refusal != kernel.None {
+		return r
+	}
+	prefix := asideKey(conv.scope, m.Seq, asideExtension)
+	done, lost, count := c.compare(t, prefix)
+	if count > maxExtensions {
+		return kernel.Refuse(kernel.Limit, "the message has as many extensions as it may")
+	}
+	if c.Clear {
+		deleteAll(t, prefix)
+	}
+	for i := range done {
+		e := &done[i]
+		if key := append(asideKey(conv.scope, m.Seq, asideExtension), e.Key...); e.Removed {
+			t.Delete(key)
+		} else {
+			e.Version = uint64(conv.head.offset) + 1
+			t.Put(key, encodeRow(e))
+		}
+	}
+	if len(done) > 0 || c.Clear {
+		r = conv.aside(t, &Entry{Kind: EntryExtended, Target: m.Seq, Message: m, Expired: c.Clear, Changed: encodeRow(&done)})
+	}
+	r.MessageID, r.Seq, r.Data = m.ID, m.Seq, encodeRow(&lost)
+	return r
+}
+
+func (c *Extend) check(conv *conversation, m *Message) kernel.Result {
+	if !m.Is(TraitExtensible) || !conv.info.Policy.Has(FeatureExtensions) {
+		return kernel.Refuse(kernel.Forbidden, "the message was not sent as extensible, or the conversation has no extensions")
+	}
+	named := map[string]bool{}
+	for _, e := range c.Changes {
+		switch {
+		case e.Key == "" || named[e.Key]:
+			return kernel.Refuse(kernel.Invalid, "a key is empty, or there twice")
+		case len(named) == maxExtensionChanges, len(e.Key) > maxExtensionKey, len(e.Value) > maxExtensionValue:
+			return kernel.Refuse(kernel.Limit, "want at most 20 changes, keys of 100 bytes and values of 1 KiB")
+		}
+		named[e.Key] = true
+	}
+	return kernel.Result{}
+}
+
+// compare divides the changes into those to be done and those that lose, and counts the
+// extensions that there will be.
+func (c *Extend) compare(t *txn, prefix []byte) (done, lost extensionList, count int) {
+	if !c.Clear {
+		count = countRows(t, prefix, maxExtensions)
+	}
+	for _, e := range c.Changes {
+		now := Extension{Key: e.Key}
+		there := !c.Clear && loadRow(t, append(prefix[:len(prefix):len(prefix)], e.Key...), &now)
+		switch now.Removed = !there; {
+		case e.Compare && e.Version != now.Version:
+			lost = append(lost, now)
+		case e.Removed && there:
+			done, count = append(done, Extension{Key: e.Key, Removed: true}), count-1
+		case !e.Removed:
+			if done = append(done, Extension{Key: e.Key, Value: e.Value}); !there {
+				count++
+			}
+		}
+	}
+	return done, lost, count
+}

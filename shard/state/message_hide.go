@@ -1,0 +1,143 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// maxHidden is how many messages a member hides one by one; then they have to clear.
+const maxHidden = 10_000
+
+func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
+	return kernel.AppendShort(s.Key(nil, tableHidden), user)
+}
+
+// loadHidden returns the messages after one that a member has deleted for themselves.
+func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[wire.Seq]bool {
+	if m.more().Hidden == 0 {
+		return nil
+	}
+	hidden := map[wire.Seq]bool{}
+	lo := s.NameNumber(nil, tableHidden, string(m.User), uint64(after)+1)
+	r.Scan(lo, kernel.PrefixEnd(hiddenPrefix(s, m.User)), func(key, _ []byte) bool {
+		hidden[wire.Seq(kernel.LastNumber(key))] = true
+		return true
+	})
+	return hidden
+}
+
+type seqList []wire.Seq
+
+func (l *seqList) fields(f *form) { several(f, (*[]wire.Seq)(l)) }
+
+// Hidden returns the messages that an entry of the kind [EntryHidden] is about.
+func (e *Entry) Hidden() []wire.Seq {
+	var seqs seqList
+	_ = decodeRow(e.Changed, &seqs) // apply has written it
+	return seqs
+}
+
+// Hide deletes messages for the actor alone. Those that they cannot read are passed over.
+type Hide struct {
+	Conversation wire.ConversationID
+	IDs          []wire.MessageID
+}
+
+func (*Hide) Kind() kernel.Kind         { return kindHide }
+func (c *Hide) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Hide) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Hide) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *Hide) fields(f *form) {
+	f.of(&c.Conversation)
+	several(f, &c.IDs)
+}
+
+func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, member, r := ownMember(t)
+	if r.Refusal != kernel.None {
+		return r
+	}
+	more := member.more()
+	if int(more.Hidden)+len(c.IDs) > maxHidden {
+		return kernel.Refuse(kernel.Limit, "too many messages are hidden: clear the history")
+	}
+	var seqs seqList
+	for _, message := range distinct(c.IDs) {
+		if _, m, r := changeable(t, h, c.Conversation, message); r == kernel.None {
+			t.Put(conv.scope.NameNumber(nil, tableHidden, string(h.Actor), uint64(m.Seq)), marker())
+			seqs = append(seqs, m.Seq)
+		}
+	}
+	if len(seqs) == 0 {
+		return kernel.Result{Existed: true}
+	}
+	more.Hidden += uint32(len(seqs))
+	return changeView(t, conv, member, more, &Entry{Kind: EntryHidden, Changed: encodeRow(&seqs)})
+}
+
+// Clear deletes all messages so far for the actor alone.
+type Clear struct {
+	Conversation wire.ConversationID
+	Dismiss      bool // the chat leaves their list, until the next message
+}
+
+func (*Clear) Kind() kernel.Kind         { return kindClear }
+func (c *Clear) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Clear) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Clear) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Clear) fields(f *form)          { f.of(&c.Conversation, &c.Dismiss) }
+
+func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, member, r := ownMember(t)
+	if r.Refusal != kernel.None {
+		return r
+	}
+	deleteAll(t, hiddenPrefix(conv.scope, h.Actor))
+	more := member.more()
+	more.ClearedSeq, more.ClearedOffset, more.Hidden, more.Dismissed = conv.head.seq, conv.head.offset+1, 0, c.Dismiss
+	return changeView(t, conv, member, more, &Entry{Kind: EntryCleared})
+}
+
+// changeView writes what a member sees from now on, with an entry for their other devices.
+func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
+	m.More, e.Users = &more, []wire.UserID{m.User}
+	t.writeMember(conv.scope, m)
+	result := conv.aside(t, e)
+	listing{conv, t}.tell(m.User)
+	return result
+}
+
+// Notify says how the actor wants to hear of a conversation. What came while they ignored
+// it counts as read.
+type Notify struct {
+	Conversation wire.ConversationID
+	Quiet        bool // no push notifications
+	Ignore       bool // and the chat stands still
+}
+
+func (*Notify) Kind() kernel.Kind         { return kindNotify }
+func (c *Notify) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Notify) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Notify) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Notify) fields(f *form)          { f.of(&c.Conversation, &c.Quiet, &c.Ignore) }
+
+func (c *Notify) apply(t *txn, _ *kernel.Header) kernel.Result {
+	conv, m, r := ownMember(t)
+	if r.Refusal != kernel.None {
+		return r
+	}
+	roster{conv, t}.notify(m, c.Quiet || c.Ignore, c.Ignore)
+	return kernel.Result{Timestamp: conv.update(t)}
+}
+
+func (c roster) notify(m *member, quiet, ignores bool) {
+	if more := m.more(); more.Ignores != ignores {
+		more.Ignores, more.IgnoredSeq = ignores, c.head.seq
+		m.More = &more
+	}
+	m.Quiet = quiet
+	c.t.writeMember(c.scope, m)
+	listing(c).tell(m.User)
+}

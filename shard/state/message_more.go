@@ -1,0 +1,237 @@
+package state
+
+import (
+	"strings"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Trait is a set of things that hold of a message. Its bits are durable.
+type Trait uint32
+
+// The traits. The sender chooses those up to TraitForwarded.
+const (
+	TraitTallied   Trait = 1 << iota // its audience may send receipts
+	TraitUncounted                   // it is nobody's unread
+	TraitUnlisted                    // it is no chat's last message
+	TraitExtensible
+	TraitForwarded
+	TraitDropped // the other of the pair blocks its sender, who is not to know: it is for the sender alone
+	TraitPinned
+	traitEnd
+)
+
+// Face is what is shown of a user beside their messages.
+type Face struct{ Name, Avatar string }
+
+// Carried is what a sender gives a message beside its content.
+type Carried struct {
+	Traits   Trait
+	ClientID string
+	Custom   []byte
+	ReplyTo  wire.MessageID
+	Quote    string // a part of that message's text
+	Platform string
+	Face     Face // as the sender's node knew it
+}
+
+func (c *Carried) fields(f *form) {
+	below(f, &c.Traits, traitEnd)
+	short(f, &c.ClientID)
+	short(f, &c.Platform)
+	f.of(&c.Custom, &c.ReplyTo, &c.Quote, &c.Face.Name, &c.Face.Avatar)
+}
+
+// MessageMore is what only some messages have. It is shared, and never changed: a change
+// makes another.
+type MessageMore struct {
+	Carried
+	ReplySeq  wire.Seq
+	Nickname  string // of the sender then
+	Role      Role
+	Audience  uint32      // with TraitTallied: for how many it was, without its sender
+	Editor    wire.UserID // who has edited it last, if another user than its sender
+	Reactions []Reaction  // in the order in which they came
+}
+
+func (m *MessageMore) fields(f *form) {
+	f.of(&m.Carried, &m.ReplySeq, &m.Nickname, &m.Audience, &m.Editor)
+	below(f, &m.Role, RoleOwner+1)
+	several(f, &m.Reactions)
+}
+
+// size is about what it adds to a frame.
+func (m *MessageMore) size() int {
+	return sizeBeside + len(m.Custom) + len(m.Quote) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.Nickname) + len(m.Reactions)*2*wire.MaxIDBytes
+}
+
+// Is tells whether the message has a trait.
+func (m *Message) Is(t Trait) bool { return m.More != nil && m.More.Traits&t != 0 }
+
+// changeMore gives the message a More of its own, and returns it to be changed.
+func (m *Message) changeMore() *MessageMore {
+	var more MessageMore
+	if m.More != nil {
+		more = *m.More
+	}
+	m.More = &more
+	return &more
+}
+
+// Limits of what a message carries, in bytes.
+const (
+	maxCustomBytes = 2 << 10
+	maxQuoteBytes  = 512
+	maxAvatarBytes = 512
+)
+
+// check refuses what a message cannot carry in a conversation.
+func (c *Carried) check(p *Policy) kernel.Result {
+	switch {
+	case len(c.Custom) > maxCustomBytes, len(c.Quote) > maxQuoteBytes, len(c.Face.Name) > maxPersonName, len(c.Face.Avatar) > maxAvatarBytes:
+		return kernel.Refuse(kernel.Limit, "the custom data or the quote are too large")
+	case c.Traits >= TraitDropped, c.Quote != "" && c.ReplyTo == "":
+		return kernel.Refuse(kernel.Invalid, "a quote is of the message that is replied to")
+	case c.Traits&TraitTallied != 0 && (!p.Members || !p.Has(FeatureReceipts)):
+		return kernel.Refuse(kernel.Forbidden, "this conversation has no receipts")
+	case c.Traits&TraitExtensible != 0 && !p.Has(FeatureExtensions):
+		return kernel.Refuse(kernel.Forbidden, "this conversation has no extensions")
+	default:
+		return kernel.Result{}
+	}
+}
+
+// carried returns what a new message has beside its content, or refuses. Nil is nothing: so
+// are messages that use nothing new, in conversations that do not.
+func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID) (*MessageMore, kernel.Result) {
+	p := &conv.info.Policy
+	var sender Member
+	if from != "" && p.Members {
+		sender = t.member(conv.scope, from).Member
+	}
+	if c.More == nil && p.Charter == nil && sender.Nickname == "" {
+		return nil, kernel.Result{}
+	}
+	more, rules := &MessageMore{Nickname: sender.Nickname, Role: sender.Role}, PairRules(0)
+	if c.More != nil {
+		more.Carried, rules = c.More.Carried, c.More.Rules
+	}
+	if r := c.checkCharter(t, conv); r.Refusal != kernel.None {
+		return nil, r
+	}
+	if r := more.check(p); r.Refusal != kernel.None {
+		return nil, r
+	}
+	if r, silent := estranged(t, conv.scope, t.Header.Actor, rules); silent {
+		more.Traits |= TraitDropped
+	} else if r != kernel.None {
+		return nil, refuseEstranged(r)
+	}
+	return more, more.reply(t, conv)
+}
+
+func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
+	switch {
+	case len(c.Targets) > 0 && !conv.info.Policy.Has(FeatureTargets):
+		return kernel.Refuse(kernel.Forbidden, "this conversation has no messages for some members")
+	case c.MentionAll && conv.info.Policy.Charter != nil && conv.may(t, t.Header.Actor, MayMentionAll) != kernel.None:
+		return kernel.Refuse(kernel.Forbidden, "may not mention all")
+	default:
+		return kernel.Result{}
+	}
+}
+
+// reply finds the message that is replied to.
+func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
+	if m.ReplyTo == "" {
+		return kernel.Result{}
+	}
+	_, to, r := changeable(t, t.Header, conv.id(), m.ReplyTo)
+	if r != kernel.None {
+		return kernel.Refuse(r, "the message that is replied to is not there")
+	}
+	// So nobody puts words into another's mouth, and a quote has passed the app's gates.
+	if text, _ := wire.TextOf(shownType(to.ContentType), to.Body); !strings.Contains(text, m.Quote) {
+		return kernel.Refuse(kernel.Invalid, "the quote is no part of the text that is replied to")
+	}
+	m.ReplySeq = to.Seq
+	return kernel.Result{}
+}
+
+func shownType(stored string) string {
+	if stored == PlainContent {
+		return ""
+	}
+	return stored
+}
+
+// audience counts for whom a new message is, without its sender.
+func audience(c *conversation, m *Message) uint32 {
+	n := c.head.members
+	if len(m.Targets) > 0 && !m.Is(TraitDropped) {
+		n = 0
+		for _, user := range m.Targets {
+			if user != m.From {
+				n++
+			}
+		}
+	} else if m.More.Role != RoleNone {
+		n--
+	}
+	return n
+}
+
+// What lies beside a message, in tableAside.
+const (
+	asideExtension byte = 1 // | key |
+	asideReaction  byte = 2 // | n, 1 | emoji, n | user |
+	asideTally     byte = 3 // -
+	asideReceipt   byte = 4 // | user |
+)
+
+func asideKey(s kernel.Scope, seq wire.Seq, what byte) []byte {
+	return append(s.Number(nil, tableAside, uint64(seq)), what)
+}
+
+// strip takes from a message that is recalled or taken away what came with its content.
+func strip(t *txn, s kernel.Scope, m *Message) {
+	if m.More == nil {
+		return
+	}
+	if m.Is(TraitPinned) {
+		t.Delete(s.Number(nil, tablePinned, uint64(m.Seq)))
+	}
+	deleteBetween(t, asideKey(s, m.Seq, asideExtension), asideKey(s, m.Seq, asideTally))
+	more := m.changeMore()
+	more.Traits &^= TraitPinned
+	more.Custom, more.ReplyTo, more.ReplySeq, more.Quote, more.Reactions = nil, "", 0, "", nil
+}
+
+// touchable finds a message to which the actor may add something, or refuses. Who may only
+// listen may, but not who is muted.
+func touchable(t *txn, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Result) {
+	conv, m, r := changeable(t, t.Header, id, message)
+	if r != kernel.None {
+		return nil, nil, kernel.Refuse(r, "")
+	}
+	if m.Recalled {
+		return nil, nil, kernel.Refuse(kernel.Gone, "the message was recalled")
+	}
+	actor := t.Header.Actor
+	if r := conv.speechOf(t, actor); r != kernel.None && (r != kernel.Forbidden || t.member(conv.scope, actor).mutedAt(t.Stamp)) {
+		return nil, nil, kernel.Refuse(r, "may not speak here")
+	}
+	if r, _ := estranged(t, conv.scope, actor, 0); r != kernel.None {
+		return nil, nil, kernel.Refuse(r, "")
+	}
+	return conv, m, kernel.Result{}
+}
+
+// aside appends an entry that changes neither the conversation nor the content of a message.
+func (c *conversation) aside(t *txn, e *Entry) kernel.Result {
+	c.info.Patched = c.info.next(t.Stamp)
+	c.writeInfo(t)
+	e.Stamp = c.info.Patched
+	return kernel.Result{Offset: c.append(t, e), Timestamp: e.Stamp}
+}

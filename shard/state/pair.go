@@ -1,0 +1,169 @@
+package state
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"strings"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// pairChars is how much of a pair's id is made of its users.
+const pairChars = 40
+
+// PairOf returns the id of the chat of two users:
+//
+//	| ~ | beginning of the SHA-256 of | lower id | 0 | higher id | in hex, 40 |
+func PairOf(a, b wire.UserID) wire.ConversationID {
+	sum := sha256.Sum256([]byte(min(a, b) + "\x00" + max(a, b)))
+	return wire.ConversationID(reservedMark + hex.EncodeToString(sum[:pairChars/2]))
+}
+
+// IsPair tells whether an id is that of a pair.
+func IsPair(id wire.ConversationID) bool {
+	return len(id) == len(reservedMark)+pairChars && strings.HasPrefix(string(id), reservedMark)
+}
+
+// PairRules are what an app wants of all its pairs. Its nodes put them into commands. The bits are durable.
+type PairRules uint8
+
+// The rules.
+const (
+	PairFriendsOnly PairRules = 1 << iota // only friends of both ways write to each other
+	PairTellBlocked                       // who is blocked is refused; else their messages are for themselves alone
+	pairRulesEnd
+)
+
+// estranged refuses an actor who may not write to the other one of a pair. Silent says
+// that they are not to know.
+func estranged(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRules) (_ kernel.Refusal, silent bool) {
+	if actor == "" || !IsPair(wire.ConversationID(s.Root)) {
+		return kernel.None, false
+	}
+	b := loadBond(r, s)
+	switch own, other := b.sides(actor); {
+	case own.Blocks:
+		return kernel.Blocked, false
+	case rules&PairFriendsOnly != 0 && (!own.Friend || !other.Friend):
+		return kernel.Forbidden, false
+	case other.Blocks:
+		return kernel.Blocked, rules&PairTellBlocked == 0
+	default:
+		return kernel.None, false
+	}
+}
+
+// refuseEstranged is the answer to who is.
+func refuseEstranged(r kernel.Refusal) kernel.Result {
+	if r == kernel.Blocked {
+		return kernel.Refuse(r, "one of the two blocks the other")
+	}
+	return kernel.Refuse(r, "only friends write to each other")
+}
+
+// Estranged tells whether a member may not tell a conversation anything because it is a pair
+// that does not get along. Silent says that they are not to know.
+func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
+	if !IsPair(r.Conversation) {
+		return false, nil
+	}
+	err = s.read(r, func(c reading, _ *Access) (refusal kernel.Refusal) {
+		refusal, silent = estranged(c.v, c.scope, r.User, rules)
+		return refusal
+	})
+	return silent, err
+}
+
+// OpenPair makes the chat of two users, unless it is there (Result.Existed). One that the app
+// has destroyed begins anew, and goes on counting.
+type OpenPair struct {
+	User, Other  wire.UserID
+	Rules        PairRules
+	RecallMillis *int64 // instead of the template's
+}
+
+func (*OpenPair) Kind() kernel.Kind         { return kindOpenPair }
+func (c *OpenPair) Subject() kernel.Subject { return ofConversation(PairOf(c.User, c.Other)) }
+func (c *OpenPair) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *OpenPair) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *OpenPair) fields(f *form) {
+	f.of(&c.User, &c.Other, &c.RecallMillis)
+	below(f, &c.Rules, pairRulesEnd)
+}
+
+// checkTwo refuses a command about two users that is not the first one's.
+func checkTwo(h *kernel.Header, user, other wire.UserID) kernel.Result {
+	switch {
+	case user == "" || other == "" || user == other:
+		return kernel.Refuse(kernel.Invalid, "it takes two users")
+	case h.Actor != "" && h.Actor != user:
+		return kernel.Refuse(kernel.Forbidden, "")
+	default:
+		return kernel.Result{}
+	}
+}
+
+func (c *OpenPair) apply(t *txn, h *kernel.Header) kernel.Result {
+	if r := checkTwo(h, c.User, c.Other); r.Refusal != kernel.None {
+		return r
+	}
+	conv := t.conversation(t.Scope)
+	existed := conv.live(t.Stamp) == kernel.None
+	if !existed || conv.head.members < 2 { // one of them was erased
+		var r kernel.Result
+		if conv, r = c.make(t, conv); r.Refusal != kernel.None {
+			return r
+		}
+	}
+	return kernel.Result{Conversation: conv.id(), Existed: existed, Offset: conv.head.offset, Seq: conv.head.seq, Timestamp: conv.info.Created}
+}
+
+func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Result) {
+	users := []wire.UserID{c.User, c.Other}
+	if r, silent := estranged(t, t.Scope, t.Header.Actor, c.Rules); r != kernel.None && !silent {
+		return nil, refuseEstranged(r)
+	}
+	if outboxFull(t, &conversation{scope: t.Scope}, users) {
+		return nil, kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	}
+	if conv.live(t.Stamp) == kernel.None {
+		conv.update(t)
+	} else {
+		conv = c.found(t, conv)
+	}
+	b := loadBond(t, t.Scope)
+	b.name(c.User, c.Other)
+	t.Put(t.Scope.Key(nil, tableBond), encodeRow(&b))
+	var added []wire.UserID
+	for _, user := range users {
+		if t.member(conv.scope, user).User == "" {
+			added = append(added, user)
+		}
+	}
+	roster{conv, t}.add(added, func(wire.UserID) Role { return RoleMember })
+	return conv, kernel.Result{}
+}
+
+// found writes the conversation without its members, in place of a tombstone or of nothing.
+func (c *OpenPair) found(t *txn, conv *conversation) *conversation {
+	if conv == nil {
+		conv = &conversation{scope: t.Scope}
+		t.begin(conv)
+	}
+	h := &conv.head
+	h.flags, h.gone, h.floorCount, h.bans, h.mutes, h.managers = 0, 0, h.count, 0, 0, 0
+	for _, user := range [...]wire.UserID{c.User, c.Other} {
+		t.member(conv.scope, user).exceptions = exceptions{} // their rows went with the messages
+	}
+	conv.info = Info{Policy: TemplatePair.policy(), Created: t.Stamp, Updated: t.Stamp}
+	if c.RecallMillis != nil {
+		conv.info.Policy.Charter.RecallMillis = *c.RecallMillis
+	}
+	conv.writeInfo(t)
+	conv.append(t, &Entry{Kind: EntryCreated})
+	listing{conv, t}.begin(t.Stamp + coolMillis)
+	return conv
+}

@@ -1,0 +1,197 @@
+package state
+
+import (
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// bond is what two users have to do with each other. It lies under the slot of their pair,
+// whether that is there or not: so one command decides for both, and a block holds from the next
+// message on. Their own slots are told.
+type bond struct{ Sides [2]side }
+
+// side is what one of the two has done.
+type side struct {
+	User wire.UserID
+	Tie
+}
+
+// Tie is how a user stands to another.
+type Tie struct {
+	Friend bool           `json:",omitempty"` // the other is in their list
+	Since  int64          `json:",omitempty"` // milliseconds since 1970
+	Source string         `json:",omitempty"`
+	Blocks bool           `json:",omitempty"`
+	Asks   *FriendRequest `json:",omitempty"`
+}
+
+// FriendRequest waits for a decision.
+type FriendRequest struct {
+	Text, Source string
+	Asked        int64 // milliseconds since 1970
+	OneWay       bool
+}
+
+func (r *FriendRequest) fields(f *form) { f.of(&r.Text, &r.Source, &r.Asked, &r.OneWay) }
+
+func (t *Tie) fields(f *form) {
+	f.of(&t.Friend, &t.Since, &t.Source, &t.Blocks)
+	maybe(f, &t.Asks)
+}
+
+func (b *bond) fields(f *form) {
+	f.of(&b.Sides[0].User, &b.Sides[0].Tie, &b.Sides[1].User, &b.Sides[1].Tie)
+}
+
+func loadBond(r kernel.Reader, s kernel.Scope) (b bond) {
+	loadRow(r, s.Key(nil, tableBond), &b)
+	return b
+}
+
+func (b *bond) name(one, other wire.UserID) {
+	b.Sides[0].User, b.Sides[1].User = min(one, other), max(one, other)
+}
+
+func (b *bond) sides(user wire.UserID) (own, other *side) {
+	if b.Sides[1].User == user {
+		return &b.Sides[1], &b.Sides[0]
+	}
+	return &b.Sides[0], &b.Sides[1]
+}
+
+func (t *Tie) befriend(stamp int64, source string) {
+	if t.Asks = nil; !t.Friend {
+		t.Friend, t.Since, t.Source = true, stamp, source
+	}
+}
+
+// Deed is what a user does about another. Its numbers are durable.
+type Deed uint8
+
+// The deeds.
+const (
+	DeedAsk Deed = iota
+	DeedAccept
+	DeedRefuse
+	DeedPart // also takes a request back
+	DeedBlock
+	DeedUnblock
+	deedEnd
+)
+
+// Relate changes what a user has to do with another. Result.More says that the other has to
+// decide, Existed that nothing has changed, and Login which version their slots are told.
+type Relate struct {
+	User, Other  wire.UserID
+	Deed         Deed
+	OneWay       bool
+	Text, Source string
+	Befriend     Befriend // of DeedAsk: the other's setting, as the node has read it
+}
+
+func (*Relate) Kind() kernel.Kind         { return kindRelate }
+func (c *Relate) Subject() kernel.Subject { return ofConversation(PairOf(c.User, c.Other)) }
+func (c *Relate) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Relate) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *Relate) fields(f *form) {
+	f.of(&c.User, &c.Other, &c.OneWay, &c.Text)
+	short(f, &c.Source)
+	below(f, &c.Deed, deedEnd)
+	below(f, &c.Befriend, befriendEnd)
+}
+
+func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
+	if r := checkTwo(h, c.User, c.Other); r.Refusal != kernel.None {
+		return r
+	}
+	if outboxFull(t, &conversation{scope: t.Scope}, []wire.UserID{c.User, c.Other}) {
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
+	}
+	b := loadBond(t, t.Scope)
+	b.name(c.User, c.Other)
+	was := b
+	own, other := b.sides(c.User)
+	if r := c.do(&own.Tie, &other.Tie, t.Stamp); r.Refusal != kernel.None {
+		return r
+	}
+	result := kernel.Result{More: own.Asks != nil, Existed: b == was}
+	if result.Existed {
+		return result
+	}
+	t.Put(t.Scope.Key(nil, tableBond), encodeRow(&b))
+	result.Login = nextNote(t, t.Scope)
+	tellBond(t, result.Login, own, other)
+	if c.Deed != DeedPart || !mutant.On(mutant.OneSidedParting) { // a planted bug, see package mutant
+		tellBond(t, result.Login, other, own)
+	}
+	return result
+}
+
+func (c *Relate) do(own, other *Tie, stamp int64) kernel.Result {
+	switch c.Deed {
+	case DeedAsk:
+		return c.ask(own, other, stamp)
+	case DeedAccept, DeedRefuse:
+		asked := other.Asks
+		if asked == nil {
+			return kernel.Refuse(kernel.NotFound, "the user has not asked to be friends")
+		}
+		if other.Asks = nil; c.Deed == DeedAccept {
+			other.befriend(stamp, asked.Source)
+			if !c.OneWay && !asked.OneWay {
+				own.befriend(stamp, asked.Source)
+			}
+		}
+	case DeedPart:
+		return c.part(own, other)
+	case DeedBlock:
+		*own, *other = Tie{Blocks: true}, Tie{Blocks: other.Blocks}
+	default:
+		own.Blocks = false
+	}
+	return kernel.Result{}
+}
+
+func (c *Relate) ask(own, other *Tie, stamp int64) kernel.Result {
+	switch {
+	case len(c.Text) > maxPersonName:
+		return kernel.Refuse(kernel.Limit, "the text is too long")
+	case own.Blocks:
+		return kernel.Refuse(kernel.Blocked, "unblock the user first")
+	case other.Asks != nil:
+		other.befriend(stamp, other.Asks.Source)
+		own.befriend(stamp, c.Source)
+	case own.Friend && (c.OneWay || other.Friend):
+	case other.Blocks, c.Befriend == BefriendNobody: // in the same words, so that a block does not show
+		return kernel.Refuse(kernel.Forbidden, "the user takes no requests")
+	case c.Befriend == BefriendAnyone:
+		if own.befriend(stamp, c.Source); !c.OneWay {
+			other.befriend(stamp, c.Source)
+		}
+	default:
+		own.Asks = &FriendRequest{Text: c.Text, Source: c.Source, Asked: stamp, OneWay: c.OneWay}
+	}
+	return kernel.Result{}
+}
+
+func (c *Relate) part(own, other *Tie) kernel.Result {
+	if !own.Friend && own.Asks == nil && (c.OneWay || !other.Friend) {
+		return kernel.Refuse(kernel.NotFound, "the user is no friend")
+	}
+	if *own = (Tie{Blocks: own.Blocks}); !c.OneWay {
+		*other = Tie{Blocks: other.Blocks, Asks: other.Asks}
+	}
+	return kernel.Result{}
+}
+
+// tellBond tells one of the two what they may know.
+func tellBond(t *txn, version uint64, to, about *side) {
+	n := Bond{Tie: to.Tie, Reverse: about.Friend, Asked: about.Asks}
+	t.Note(&kernel.OutboxRow{
+		OutboxRef:  kernel.OutboxRef{Kind: OutboxBond, App: t.Scope.App, Conversation: wire.ConversationID(t.Scope.Root), User: to.User, Version: version},
+		OutboxNote: kernel.OutboxNote{By: about.User, Body: encodeRow(&n)},
+	})
+}

@@ -1,0 +1,230 @@
+package state
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Joining says how strangers become members. Its numbers are durable, and are those of
+// the protocol.
+type Joining uint8
+
+// The ways to join.
+const (
+	JoinAnyone Joining = iota + 1
+	JoinInvited
+	JoinApproval
+	JoinNobody
+	joiningEnd
+)
+
+// Joining says how strangers become members under the policy.
+func (p *Policy) Joining() Joining {
+	switch {
+	case p.Join == WhoAnyone:
+		return JoinAnyone
+	case p.Has(FeatureApproval):
+		return JoinApproval
+	case p.Invite != WhoApp:
+		return JoinInvited
+	default:
+		return JoinNobody
+	}
+}
+
+// PolicyChange is what is to be otherwise in a policy. Its zero value changes nothing.
+type PolicyChange struct {
+	Join            Joining
+	Rights          []Right
+	On, Off         Feature
+	MemberLimit     uint32
+	RecallMillis    *int64
+	RetentionMillis *int64      // only the app may
+	Roles           []NamedRole // one that grants nothing is removed
+}
+
+// Right says who has a permission.
+type Right struct {
+	May Permission
+	Who Who
+}
+
+func (r *Right) fields(f *form) {
+	below(f, &r.May, permissionEnd)
+	below(f, &r.Who, WhoAnyone)
+}
+
+func (c *PolicyChange) fields(f *form) {
+	below(f, &c.Join, joiningEnd)
+	several(f, &c.Rights)
+	below(f, &c.On, featureEnd)
+	below(f, &c.Off, featureEnd)
+	f.of(&c.MemberLimit, &c.RecallMillis, &c.RetentionMillis)
+	several(f, &c.Roles)
+}
+
+const (
+	maxRoles = 50
+	// maxUserLimit is up to where users raise the limit of members; the app goes on.
+	maxUserLimit = 10_000
+)
+
+// onlyJoin tells whether nothing changes but who may join.
+func (c *PolicyChange) onlyJoin() bool {
+	return len(c.Rights)+len(c.Roles) == 0 && c.On|c.Off == 0 && c.MemberLimit == 0 && c.RecallMillis == nil && c.RetentionMillis == nil
+}
+
+// check refuses what an actor cannot make of a policy.
+func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
+	outside := func(millis *int64) bool { return millis != nil && (*millis < 0 || *millis > MaxRetentionMillis) }
+	switch {
+	case c.RetentionMillis != nil && actor != "":
+		return kernel.Refuse(kernel.Forbidden, "only the app says for how long messages are kept")
+	case outside(c.RetentionMillis), outside(c.RecallMillis):
+		return kernel.Refuse(kernel.Invalid, "a time is longer than a hundred years")
+	case c.MemberLimit > maxMemberLimit, actor != "" && c.MemberLimit > max(maxUserLimit, p.MemberLimit):
+		return kernel.Refuse(kernel.Limit, "the limit of members is too high")
+	case !p.Members && c.wantsMembers():
+		return kernel.Refuse(kernel.Invalid, "a chat room is open to everybody, and stores no members")
+	case slices.ContainsFunc(c.Rights, func(r Right) bool { return r.May == 0 }):
+		return kernel.Refuse(kernel.Invalid, "no such permission")
+	default:
+		return kernel.Result{}
+	}
+}
+
+func (c *PolicyChange) wantsMembers() bool {
+	return c.Join > JoinAnyone || c.MemberLimit != 0 || len(c.Roles) > 0 || c.Off&FeaturePast != 0 || c.On&(FeatureUnread|FeatureReceipts|FeatureTargets) != 0
+}
+
+// of returns a policy with the change, or refuses.
+func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
+	if r := c.check(&p, actor); r.Refusal != kernel.None {
+		return p, r
+	}
+	charter := p.Chartered()
+	p.Charter = &charter
+	charter.Features = (charter.Features | c.On) &^ (c.Off | FeaturePast | FeatureUnread)
+	p.Past = (p.Past || c.On&FeaturePast != 0) && c.Off&FeaturePast == 0
+	p.Unread = (p.Unread || c.On&FeatureUnread != 0) && c.Off&FeatureUnread == 0
+	c.join(&p)
+	for _, r := range c.Rights {
+		if r.May < MayEdit {
+			*p.first(r.May) = r.Who
+		} else {
+			*charter.who(r.May) = r.Who
+		}
+	}
+	c.numbers(&p)
+	if charter.Roles = changedRoles(charter.Roles, c.Roles); len(charter.Roles) > maxRoles {
+		return p, kernel.Refuse(kernel.Limit, "too many roles")
+	}
+	return p, kernel.Result{}
+}
+
+func (c *PolicyChange) join(p *Policy) {
+	if c.Join == 0 {
+		return
+	}
+	p.Join = WhoApp
+	p.Charter.Features &^= FeatureApproval
+	switch c.Join {
+	case JoinAnyone:
+		p.Join = WhoAnyone
+	case JoinApproval:
+		p.Charter.Features |= FeatureApproval
+	case JoinNobody:
+		p.Invite = WhoApp
+	default:
+		if p.Invite == WhoApp {
+			p.Invite = WhoMember
+		}
+	}
+}
+
+func (c *PolicyChange) numbers(p *Policy) {
+	if c.MemberLimit != 0 {
+		p.MemberLimit = c.MemberLimit
+	}
+	if c.RecallMillis != nil {
+		p.Charter.RecallMillis = *c.RecallMillis
+	}
+	if c.RetentionMillis != nil {
+		p.RetentionMillis = *c.RetentionMillis
+	}
+}
+
+func changedRoles(old, changes []NamedRole) []NamedRole {
+	roles := slices.Clone(old)
+	for _, role := range changes {
+		roles = slices.DeleteFunc(roles, func(r NamedRole) bool { return r.Name == role.Name })
+		if role.Grants &= 1<<MayDestroy - 2; role.Grants != 0 && role.Name != "" {
+			roles = append(roles, role)
+		}
+	}
+	slices.SortFunc(roles, func(a, b NamedRole) int { return strings.Compare(a.Name, b.Name) })
+	return roles
+}
+
+// SetPolicy changes a conversation's policy. Who may approve can change who may join.
+type SetPolicy struct {
+	Conversation wire.ConversationID
+	Change       PolicyChange
+}
+
+func (*SetPolicy) Kind() kernel.Kind         { return kindSetPolicy }
+func (c *SetPolicy) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *SetPolicy) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *SetPolicy) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetPolicy) fields(f *form)          { f.of(&c.Conversation, &c.Change) }
+
+func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv := t.conversation(t.Scope)
+	if r := c.allowed(t, conv); r.Refusal != kernel.None {
+		return r
+	}
+	old := conv.info.Policy
+	policy, r := c.Change.of(old, h.Actor)
+	if r.Refusal != kernel.None {
+		return r
+	}
+	conv.info.Policy = policy
+	if old.Charter == nil {
+		roster{conv, t}.findOfficers()
+	}
+	if c.Change.RetentionMillis != nil {
+		conv.head.flags |= headRetains
+		retainFromNow(t, conv)
+	}
+	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
+	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy})
+	if len(c.Change.Rights)+len(c.Change.Roles) > 0 {
+		applicants{conv, t}.remind(roster{conv, t}.officers()...)
+	}
+	return result
+}
+
+func (c *SetPolicy) allowed(t *txn, conv *conversation) kernel.Result {
+	if r := conv.live(t.Stamp); r != kernel.None {
+		return kernel.Refuse(r, "")
+	}
+	actor, p := t.Header.Actor, &conv.info.Policy
+	r := conv.may(t, actor, MayConfigure)
+	if r == kernel.Forbidden && c.Change.onlyJoin() && p.Who(MayConfigure) != WhoApp {
+		r = conv.may(t, actor, MayApprove)
+	}
+	switch {
+	case r != kernel.None:
+		return kernel.Refuse(r, "may not change the policy")
+	case isReserved(conv.id()) && !IsPair(conv.id()):
+		return kernel.Refuse(kernel.Invalid, "this conversation has no policy to change")
+	case (conv.info.Unique || IsPair(conv.id())) && c.Change.Join != 0:
+		return kernel.Refuse(kernel.Invalid, "who is in this conversation is what it is: nobody joins")
+	default:
+		return kernel.Result{}
+	}
+}

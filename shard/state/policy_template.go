@@ -1,0 +1,59 @@
+package state
+
+// Template names the policy that a conversation began with. To all that knows only
+// presets, such a conversation is a basic one or a chat room. The numbers are durable,
+// and are those of the protocol.
+type Template uint8
+
+// The templates.
+const (
+	TemplateWork Template = iota + 1
+	TemplatePublic
+	TemplateMeeting
+	TemplateCommunity
+	TemplateLive
+	TemplatePair
+	templateEnd
+)
+
+// defaultRecallMillis is how long templates let senders recall.
+const defaultRecallMillis = 2 * 60 * 1000
+
+// Preset returns the preset that the template stands on.
+func (t Template) Preset() Preset {
+	if t == TemplateLive {
+		return PresetRoom
+	}
+	return PresetBasic
+}
+
+// policy returns the template's policy.
+func (t Template) policy() Policy {
+	p, _ := NewPolicy(t.Preset())
+	c := p.Chartered()
+	c.Template, c.RecallMillis, p.Charter = t, defaultRecallMillis, &c
+	c.Features = c.Features&^FeatureOwnerLeaves | FeatureFindable
+	p.Invite, p.Change, *c.who(MayPin) = WhoApp, WhoManager, WhoManager
+	switch t {
+	case TemplateWork:
+		p.Join, p.Invite, p.Change, p.Past, p.MemberLimit = WhoApp, WhoMember, WhoMember, false, 200
+		p.Remove, p.Block, p.Recall, p.Manage = WhoOwner, WhoOwner, WhoOwner, WhoApp
+		*c.who(MayPin), *c.who(MayDestroy) = WhoMember, WhoApp
+		c.Features = c.Features&^(FeatureManagers|FeatureFindable) | FeatureOwnerLeaves
+	case TemplatePublic:
+		p.Join, p.Past, p.MemberLimit = WhoApp, false, 2000
+		c.Features |= FeatureApproval
+	case TemplateMeeting:
+		p.Unread, p.MemberLimit = false, 10_000
+	case TemplateCommunity:
+		p.Invite, p.MemberLimit, *c.who(MayMentionAll) = WhoMember, 100_000, WhoApp
+		c.Features &^= FeatureTargets | FeatureExtensions
+	case TemplateLive:
+		p.RetentionMillis, c.Features = dayMillis, FeatureFindable
+	default:
+		p.Join, p.Remove, p.Change, p.Manage, p.Block, p.Recall = WhoApp, WhoApp, WhoApp, WhoApp, WhoApp, WhoApp
+		p.MemberLimit, c.Features, c.Who = 2, FeatureReceipts|FeatureExtensions, [len(c.Who)]Who{}
+		*c.who(MayPin), *c.who(MayMentionAll) = WhoMember, WhoMember
+	}
+	return p
+}

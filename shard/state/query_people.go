@@ -1,0 +1,108 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// People are the queries about users, and what they have to do with each other.
+type People struct{ *source }
+
+// Person is a user as one reader may see them.
+type Person struct {
+	User wire.UserID
+	Card
+	Private bool `json:",omitempty"` // their presence is not for the reader
+	Online  bool `json:",omitempty"`
+}
+
+// Persons returns users of the shard as a reader may see them; the empty one is the app. The widest
+// audience of their presence is the app's choice.
+func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID, widest Audience) ([]Person, error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	all := make([]Person, len(users))
+	for i, user := range users {
+		sc := userScope(app, user)
+		p := Person{User: user, Card: loadCard(v, sc), Online: v.Get(sc.Key(nil, tableOnline)) != nil}
+		if reader != "" && reader != user {
+			c, audience := loadContact(v, sc, reader), max(widest, p.Audience)
+			p.Private = c.Blocks || audience == AudienceNobody || audience == AudienceFriends && !c.Friend
+			p.Audience, p.Barred = 0, false
+		}
+		if p.Private = p.Private || widest == AudienceNobody; p.Private {
+			p.Online, p.Seen, p.Away = false, 0, false
+		}
+		if !p.Online {
+			p.Status = ""
+		}
+		all[i] = p
+	}
+	return all, v.Close()
+}
+
+// Card returns a user's own card.
+func (s People) Card(app wire.AppID, user wire.UserID) (Card, error) {
+	v, err := s.View()
+	if err != nil {
+		return Card{}, err
+	}
+	return loadCard(v, userScope(app, user)), v.Close()
+}
+
+// ContactQuery asks for a user's contacts: those that are named, and a page of those with a relation.
+type ContactQuery struct {
+	Named    []wire.UserID `json:",omitempty"`
+	Relation Relation      `json:",omitempty"` // one of these
+	List     string        `json:",omitempty"`
+	Paging
+	Count bool `json:",omitempty"` // only count those with the relation
+	Brief bool `json:",omitempty"` // only their ids
+}
+
+// Contacts answers it.
+type Contacts struct {
+	Named  []Contact `json:",omitempty"`
+	Page   []Contact `json:",omitempty"`
+	More   bool      `json:",omitempty"`
+	Count  int       `json:",omitempty"`
+	Labels Labels
+	Read   int64 `json:",omitempty"` // milliseconds since 1970: requests were seen until then
+}
+
+// Contacts reads a user's contacts.
+func (s People) Contacts(app wire.AppID, user wire.UserID, q *ContactQuery) (Contacts, error) {
+	v, err := s.View()
+	if err != nil {
+		return Contacts{}, err
+	}
+	sc := userScope(app, user)
+	out := Contacts{Labels: loadLabels(v, sc), Read: loadRequestsRead(v, sc).Friend}
+	if q.List != "" && out.Labels.find(true, q.List) < 0 {
+		return out, closeRefused(v, &kernel.RefusedError{Refusal: kernel.NotFound, Text: "there is no such list"})
+	}
+	for _, other := range q.Named {
+		out.Named = append(out.Named, loadContact(v, sc, other))
+	}
+	if q.Relation != 0 {
+		scanAfter(v, deskKey(sc, deskContact, ""), q.After, func(other wire.UserID, value []byte) bool {
+			c := Contact{User: other}
+			return readRow(v, value, &c) && out.add(q, c)
+		})
+	}
+	return out, v.Close()
+}
+
+func (out *Contacts) add(q *ContactQuery, c Contact) bool {
+	if c.Relation()&q.Relation == 0 || q.List != "" && !slices.Contains(out.Labels.Names(c.Labels), q.List) {
+		return true
+	}
+	if out.Count++; q.Brief {
+		c = Contact{User: c.User}
+	}
+	return q.Count || paged(&out.Page, &out.More, q.Paging, c)
+}

@@ -1,0 +1,111 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Befriend says what becomes of requests to be a user's friend. Its numbers are durable, and one
+// less than those of the protocol.
+type Befriend uint8
+
+// What may become of them.
+const (
+	BefriendApproval Befriend = iota
+	BefriendAnyone
+	BefriendNobody
+	befriendEnd
+)
+
+// Audience says who sees a user's presence. Its numbers are durable, and one less than those of
+// the protocol.
+type Audience uint8
+
+// The audiences, from the widest on.
+const (
+	AudienceEverybody Audience = iota
+	AudienceFriends
+	AudienceNobody
+	audienceEnd
+)
+
+// Card is what others can know of a user.
+type Card struct {
+	Pulse uint64
+	Face
+	Properties []Property `json:",omitempty"`
+	Befriend   Befriend   `json:",omitempty"`
+	Audience   Audience   `json:",omitempty"`
+	Barred     bool       `json:",omitempty"` // may not ask anybody to be friends
+	Updated    int64      `json:",omitempty"` // milliseconds since 1970, of the profile; 0: there is none
+
+	Seen    int64  `json:",omitempty"` // when they came, or went
+	Away    bool   `json:",omitempty"` // they went without signing out
+	Goodbye int64  `json:"-"`          // when they signed out of a session last
+	Status  string `json:",omitempty"`
+}
+
+func (c *Card) fields(f *form) {
+	f.of(&c.Pulse, &c.Name, &c.Avatar, &c.Properties, &c.Barred, &c.Updated, &c.Seen, &c.Away, &c.Goodbye, &c.Status)
+	below(f, &c.Befriend, befriendEnd)
+	below(f, &c.Audience, audienceEnd)
+}
+
+func loadCard(r kernel.Reader, s kernel.Scope) (c Card) {
+	loadRow(r, s.Key(nil, tableCard), &c)
+	return c
+}
+
+// changeCard changes a user's card, and tells those who watch it.
+func changeCard(t *txn, s kernel.Scope, how func(*Card)) {
+	c := loadCard(t, s)
+	how(&c)
+	pulse(t, s, PulseCard, &c.Pulse, "")
+	t.Put(s.Key(nil, tableCard), encodeRow(&c))
+}
+
+const maxProfileProperties = 4 << 10
+
+// SetProfile changes a user's profile.
+type SetProfile struct {
+	User         wire.UserID
+	Name, Avatar *string
+	Properties   PropertyChange
+	Befriend     Befriend // one more than it is to be; 0: as it is
+	Audience     Audience // the same
+	Barred       Switch   // only the app may
+}
+
+func (*SetProfile) Kind() kernel.Kind         { return kindSetProfile }
+func (c *SetProfile) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *SetProfile) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *SetProfile) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *SetProfile) fields(f *form) {
+	f.of(&c.User, &c.Name, &c.Avatar, &c.Properties)
+	below(f, &c.Befriend, befriendEnd+1)
+	below(f, &c.Audience, audienceEnd+1)
+	below(f, &c.Barred, SwitchOff+1)
+}
+
+func (c *SetProfile) apply(t *txn, h *kernel.Header) kernel.Result {
+	if c.Barred != SwitchKeep && h.Actor != "" {
+		return kernel.Refuse(kernel.Forbidden, "only the app bars users")
+	}
+	card := loadCard(t, t.Scope)
+	var fits bool
+	card.Properties, fits = c.Properties.of(card.Properties, maxProfileProperties)
+	if !fits || !setText(&card.Name, c.Name, maxPersonName) || !setText(&card.Avatar, c.Avatar, maxAvatarBytes) {
+		return kernel.Refuse(kernel.Limit, "want a name of at most 256 bytes, an avatar of 512, and properties of 4 KiB")
+	}
+	if c.Befriend != 0 {
+		card.Befriend = c.Befriend - 1
+	}
+	if c.Audience != 0 {
+		card.Audience = c.Audience - 1
+	}
+	card.Barred, card.Updated = c.Barred.of(card.Barred), max(t.Stamp, card.Updated+1)
+	changeCard(t, t.Scope, func(to *Card) { *to = card })
+	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntryProfile, Actor: h.Actor}), Timestamp: card.Updated}
+}

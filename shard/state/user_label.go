@@ -1,0 +1,193 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Label is a folder of chats, or a list of friends. What is in it has its number, which is
+// never given again: so renaming and removing touch nothing else.
+type Label struct {
+	Number  uint32
+	Friends bool
+	Name    string
+}
+
+func (l *Label) fields(f *form) {
+	f.of(&l.Number, &l.Friends)
+	short(f, &l.Name)
+}
+
+// Labels are a user's.
+type Labels struct {
+	Last uint32  // the last number that was given
+	All  []Label // the oldest first
+}
+
+func (l *Labels) fields(f *form) {
+	f.of(&l.Last)
+	several(f, &l.All)
+}
+
+func loadLabels(r kernel.Reader, s kernel.Scope) (l Labels) {
+	loadRow(r, deskKey(s, deskLabels, ""), &l)
+	return l
+}
+
+// find returns where a label is; -1: there is none.
+func (l *Labels) find(friends bool, name string) int {
+	return slices.IndexFunc(l.All, func(one Label) bool { return one.Friends == friends && one.Name == name })
+}
+
+// Names returns the names of those of the numbers that are still labels.
+func (l *Labels) Names(numbers []uint32) (names []string) {
+	for _, one := range l.All {
+		if slices.Contains(numbers, one.Number) {
+			names = append(names, one.Name)
+		}
+	}
+	return names
+}
+
+// with returns the numbers with or without one, and without those of labels that are gone.
+func (l *Labels) with(numbers []uint32, number uint32, in bool) (kept []uint32) {
+	for _, one := range l.All {
+		if one.Number == number && in || one.Number != number && slices.Contains(numbers, one.Number) {
+			kept = append(kept, one.Number)
+		}
+	}
+	return kept
+}
+
+// maxLabels is how many folders a user has, and how many lists of friends.
+const maxLabels = 100
+
+// ChangeLabel makes, renames, fills or removes a label. What cannot be added is in Result.Users.
+type ChangeLabel struct {
+	User            wire.UserID
+	Friends         bool
+	Name, Rename    string
+	Create, Destroy bool
+	Add, Remove     []wire.UserID // or conversations
+}
+
+func (*ChangeLabel) Kind() kernel.Kind         { return kindChangeLabel }
+func (c *ChangeLabel) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *ChangeLabel) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *ChangeLabel) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *ChangeLabel) fields(f *form) {
+	f.of(&c.User, &c.Friends, &c.Create, &c.Destroy)
+	short(f, &c.Name)
+	short(f, &c.Rename)
+	several(f, &c.Add)
+	several(f, &c.Remove)
+}
+
+func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
+	labels := loadLabels(t, t.Scope)
+	number, result := c.name(&labels)
+	if result.Refusal != kernel.None {
+		return result
+	}
+	t.Put(deskKey(t.Scope, deskLabels, ""), encodeRow(&labels))
+	for i, subjects := range [...][]wire.UserID{c.Add, c.Remove} {
+		for _, subject := range subjects {
+			result.Users = append(result.Users, c.file(t, subject, func(numbers []uint32) []uint32 { return labels.with(numbers, number, i == 0) })...)
+		}
+	}
+	what := OwnFriendLists
+	if !c.Friends {
+		if what = OwnFolders; c.Destroy || c.Rename != "" {
+			openDesk(t, t.Scope).close(t, "")
+		}
+	} else {
+		changeCard(t, t.Scope, func(*Card) {})
+	}
+	result.Offset = t.user(h.App, c.User).tell(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: what})
+	return result
+}
+
+// name changes the labels themselves, and returns the number of the one that is meant.
+func (c *ChangeLabel) name(l *Labels) (uint32, kernel.Result) {
+	i := l.find(c.Friends, c.Name)
+	others := len(slices.DeleteFunc(slices.Clone(l.All), func(one Label) bool { return one.Friends != c.Friends }))
+	switch {
+	case c.Name == "":
+		return 0, kernel.Refuse(kernel.Invalid, "the name is empty")
+	case c.Create && i >= 0, c.Rename != "" && l.find(c.Friends, c.Rename) >= 0:
+		return 0, kernel.Refuse(kernel.Exists, "there is one with this name")
+	case c.Create && others >= maxLabels:
+		return 0, kernel.Refuse(kernel.Limit, "the user has as many as one may")
+	case c.Create:
+		l.Last++
+		i, l.All = len(l.All), append(l.All, Label{l.Last, c.Friends, c.Name})
+	case i < 0:
+		return 0, kernel.Refuse(kernel.NotFound, "there is none with this name")
+	}
+	number := l.All[i].Number
+	if c.Destroy {
+		l.All = slices.Delete(l.All, i, i+1)
+	} else if c.Rename != "" {
+		l.All[i].Name = c.Rename
+	}
+	return number, kernel.Result{}
+}
+
+// file changes the labels of one chat or friend, or says why not.
+func (c *ChangeLabel) file(t *txn, subject wire.UserID, change func([]uint32) []uint32) []kernel.UserResult {
+	if !c.Friends {
+		return changeChats(t, []wire.ConversationID{wire.ConversationID(subject)}, func(row *ChatRow) { row.Labels = change(row.Labels) }).Users
+	}
+	contact := loadContact(t, t.Scope, subject)
+	if !contact.wanted() {
+		return []kernel.UserResult{{User: subject, Refusal: kernel.NotFound}}
+	}
+	contact.Labels = change(contact.Labels)
+	t.Put(deskKey(t.Scope, deskContact, subject), encodeRow(&contact))
+	return nil
+}
+
+// What an entry of the kind [EntrySettingsChanged] has as its Tag.
+const (
+	OwnFolders      = "folders"
+	OwnFriendLists  = "lists"
+	OwnRequestsRead = "requests"
+)
+
+// requestsRead is until when a user has seen requests, in milliseconds since 1970.
+type requestsRead struct{ Join, Friend int64 }
+
+func (r *requestsRead) fields(f *form) { f.of(&r.Join, &r.Friend) }
+
+func loadRequestsRead(r kernel.Reader, s kernel.Scope) (read requestsRead) {
+	loadRow(r, deskKey(s, deskRead, ""), &read)
+	return read
+}
+
+// ReadRequests says that a user has seen the requests so far.
+type ReadRequests struct {
+	User         wire.UserID
+	Join, Friend bool
+}
+
+func (*ReadRequests) Kind() kernel.Kind         { return kindReadRequests }
+func (c *ReadRequests) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *ReadRequests) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *ReadRequests) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *ReadRequests) fields(f *form)          { f.of(&c.User, &c.Join, &c.Friend) }
+
+func (c *ReadRequests) apply(t *txn, h *kernel.Header) kernel.Result {
+	read := loadRequestsRead(t, t.Scope)
+	if c.Join {
+		read.Join = t.Stamp
+	}
+	if c.Friend {
+		read.Friend = t.Stamp
+	}
+	t.Put(deskKey(t.Scope, deskRead, ""), encodeRow(&read))
+	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: OwnRequestsRead})}
+}

@@ -1,0 +1,135 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// The leader of a user's shard knows whether they have a session, and writes down when that
+// changes: so others can watch it, and it outlives the leader. Who is online has a row.
+
+// Move is what a user has done. Its numbers are durable.
+type Move uint8
+
+// The moves.
+const (
+	MoveCame    Move = iota
+	MoveWent         // no session is left
+	MoveGoodbye      // they have signed out of one
+	moveEnd
+)
+
+// PresenceMove is one user's part of [MovePresence].
+type PresenceMove struct {
+	User wire.UserID
+	Move Move
+}
+
+func (m *PresenceMove) fields(f *form) {
+	f.of(&m.User)
+	below(f, &m.Move, moveEnd)
+}
+
+// goodbyeMillis is how close to each other a user signs out and is gone, if one is the reason of the other.
+const goodbyeMillis = 15_000
+
+// MovePresence notes who of an app's users in one shard has come or gone.
+type MovePresence struct{ Moves []PresenceMove }
+
+func (*MovePresence) Kind() kernel.Kind        { return kindMovePresence }
+func (c *MovePresence) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *MovePresence) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *MovePresence) fields(f *form)         { several(f, &c.Moves) }
+
+func (c *MovePresence) Subject() kernel.Subject {
+	if len(c.Moves) == 0 {
+		return kernel.Subject{Slots: true}
+	}
+	return ofUser(c.Moves[0].User)
+}
+
+func (c *MovePresence) apply(t *txn, h *kernel.Header) (result kernel.Result) {
+	for _, m := range c.Moves {
+		if m.User == "" || h.Actor != "" {
+			return kernel.Refuse(kernel.Forbidden, "the cluster says who is there")
+		}
+		if !t.Owns(wire.SlotOf(h.App, string(m.User))) {
+			return kernel.Refuse(kernel.Moved, "a user's slot is another shard's")
+		}
+	}
+	for _, m := range c.Moves {
+		m.Move.apply(t, userScope(h.App, m.User))
+	}
+	return result
+}
+
+func (m Move) apply(t *txn, s kernel.Scope) {
+	key := s.Key(nil, tableOnline)
+	switch online := t.Get(key) != nil; {
+	case m == MoveCame && !online:
+		t.Put(key, marker())
+		changeCard(t, s, func(c *Card) { c.Seen, c.Away, c.Goodbye, c.Status = t.Stamp, true, 0, "" })
+	case m == MoveWent && online:
+		t.Delete(key)
+		changeCard(t, s, func(c *Card) { c.Seen, c.Away, c.Status = t.Stamp, t.Stamp-c.Goodbye > goodbyeMillis, "" })
+	case m == MoveGoodbye && (online || t.Stamp-loadCard(t, s).Seen <= goodbyeMillis):
+		changeCard(t, s, func(c *Card) { c.Goodbye, c.Away = t.Stamp, online })
+	}
+}
+
+// SetStatus says what a user is doing, until they are gone.
+type SetStatus struct {
+	User   wire.UserID
+	Status string
+}
+
+func (*SetStatus) Kind() kernel.Kind         { return kindSetStatus }
+func (c *SetStatus) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *SetStatus) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *SetStatus) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetStatus) fields(f *form)          { f.of(&c.User, &c.Status) }
+
+func (c *SetStatus) apply(t *txn, _ *kernel.Header) kernel.Result {
+	if len(c.Status) > maxPersonName {
+		return kernel.Refuse(kernel.Limit, "the status is too long")
+	}
+	MoveCame.apply(t, t.Scope) // the leader may not have said it yet, and takes it back if it is wrong
+	changeCard(t, t.Scope, func(card *Card) { card.Status = c.Status })
+	return kernel.Result{Timestamp: t.Stamp}
+}
+
+// AllOnline returns the logs of the shard's users who are written down as online.
+func (s People) AllOnline() (users []LogKey, err error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	for key, _ := v.From(kernel.AppendTable(nil, s.Slots().First, tableOnline)); key != nil; {
+		slot, table := kernel.KeySlot(key), kernel.KeyTable(key)
+		next := kernel.AppendTable(nil, slot, tableOnline)
+		if sc, _, err := kernel.SplitKey(key); table == tableOnline && err == nil {
+			users, next = append(users, LogKey{App: sc.App, User: wire.UserID(sc.Root)}), append(sc.Key(nil, tableOnline), 0)
+		} else if table >= tableOnline {
+			if slot == s.Slots().Last {
+				break
+			}
+			next = kernel.AppendTable(nil, slot+1, tableOnline)
+		}
+		key, _ = v.From(next)
+	}
+	return users, v.Close()
+}
+
+// AreOnline tells of users, by their logs, whether they are written down as online.
+func (s People) AreOnline(users []LogKey) ([]bool, error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	online := make([]bool, len(users))
+	for i, user := range users {
+		online[i] = v.Get(user.scope().Key(nil, tableOnline)) != nil
+	}
+	return online, v.Close()
+}
