@@ -7,7 +7,7 @@ import (
 )
 
 // The kinds of commands, beside those of the kernel, 12, 50 to 52 and 55, and those of
-// package document, 64 to 67. The zero Kind is none.
+// package document, 64 to 67, and outlet, 72 and 73. The zero Kind is none.
 const (
 	// Of conversations.
 	kindCreateConversation  kernel.Kind = 1
@@ -55,28 +55,28 @@ const (
 	kindErase       kernel.Kind = 57
 
 	// Of format level 8: groups, what messages carry, chats and people.
-	kindSetPolicy    kernel.Kind = 70
-	kindApply        kernel.Kind = 71
-	kindDecide       kernel.Kind = 72
-	kindSetMember    kernel.Kind = 73
-	kindReact        kernel.Kind = 74
-	kindPin          kernel.Kind = 75
-	kindExtend       kernel.Kind = 76
-	kindAcknowledge  kernel.Kind = 77
-	kindHide         kernel.Kind = 78
-	kindClear        kernel.Kind = 79
-	kindNotify       kernel.Kind = 80
-	kindEnlist       kernel.Kind = 81
-	kindOpenPair     kernel.Kind = 82
-	kindRelate       kernel.Kind = 83
-	kindOpenChats    kernel.Kind = 84
-	kindSetChats     kernel.Kind = 85
-	kindChangeLabel  kernel.Kind = 86
-	kindReadRequests kernel.Kind = 87
-	kindSetProfile   kernel.Kind = 88
-	kindSetStatus    kernel.Kind = 89
-	kindMovePresence kernel.Kind = 90
-	kindSetFriend    kernel.Kind = 91
+	kindSetPolicy    kernel.Kind = 76
+	kindApply        kernel.Kind = 77
+	kindDecide       kernel.Kind = 78
+	kindSetMember    kernel.Kind = 79
+	kindReact        kernel.Kind = 80
+	kindPin          kernel.Kind = 81
+	kindExtend       kernel.Kind = 82
+	kindAcknowledge  kernel.Kind = 83
+	kindHide         kernel.Kind = 84
+	kindClear        kernel.Kind = 85
+	kindNotify       kernel.Kind = 86
+	kindEnlist       kernel.Kind = 87
+	kindOpenPair     kernel.Kind = 88
+	kindRelate       kernel.Kind = 89
+	kindOpenChats    kernel.Kind = 90
+	kindSetChats     kernel.Kind = 91
+	kindChangeLabel  kernel.Kind = 92
+	kindReadRequests kernel.Kind = 93
+	kindSetProfile   kernel.Kind = 94
+	kindSetStatus    kernel.Kind = 95
+	kindMovePresence kernel.Kind = 96
+	kindSetFriend    kernel.Kind = 97
 )
 
 // newCommand returns an empty command to decode into, or nil for a kind that
