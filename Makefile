@@ -17,7 +17,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint unit race e2e life upgrade leanmessage leanmessage-kill leanmessage-java move sim mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint unit race e2e life chat-costs upgrade leanmessage leanmessage-kill leanmessage-java move sim mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -73,6 +73,10 @@ e2e: build
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build
 	$(GO) test -vet=off -count=1 -tags=e2e -v -run TestLife ./e2e
+
+# What a list of 10,000 chats costs beside one of 10, and receipts in a group of 10,000.
+chat-costs: build
+	QUORATE_COSTS=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestChatCosts ./e2e
 
 # A rolling upgrade under load, from the program of an earlier commit.
 FROM ?= 88eceed

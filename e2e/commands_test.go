@@ -41,6 +41,19 @@ func TestCommands(t *testing.T) {
 		t.Errorf("since message 29 tail begins with %v", first)
 	}
 
+	club, _ := line("conversation", "create", "--as", "tom", "--members", "jerry", "--preset", "public", "--name", "club", "--json")["id"].(string)
+	if p := line("conversation", "policy", club, "speak=manager", "past=true", "--json"); p["speak"] != "WHO_MANAGER" || p["past"] != true || p["join"] != "JOIN_APPROVAL" {
+		t.Errorf("the policy is %v", p)
+	}
+	refused("nobody", "conversation", "policy", club, "nobody=1")
+	c.await("jerry has both chats", func() bool {
+		out := c.Run(nil, "user", "chats", "jerry")
+		return strings.Contains(out, club+"  club   0 ") && strings.Contains(out, tea+"  tea    30 ")
+	})
+	if out := c.Run(nil, "user", "show", "mary") + c.Run(nil, "user", "contacts", "mary"); !strings.Contains(out, "signed out") || !strings.HasSuffix(out, "REMARK\n") {
+		t.Errorf("mary is\n%s", out)
+	}
+
 	old := line("app", "key", "list", "--json")
 	made := line("app", "key", "new", "--use", "--json")
 	refused("say --yes", "app", "key", "withdraw", old["id"].(string))

@@ -21,7 +21,12 @@ import (
 // Check compares a text with a golden file, and returns what the file holds.
 func Check(t testing.TB, name, got string) string {
 	t.Helper()
-	path := filepath.Join("testdata", name+".golden")
+	return File(t, filepath.Join("testdata", name+".golden"), got)
+}
+
+// File is Check for a file anywhere, such as a page of the documents that a test writes.
+func File(t testing.TB, path, got string) string {
+	t.Helper()
 	if flag.Lookup("rewrite").Value.String() == "true" {
 		if err := os.WriteFile(path, []byte(got), 0o600); err != nil {
 			t.Fatal(err)

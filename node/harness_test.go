@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -50,7 +51,7 @@ func bubbleOf(t *testing.T, nodes int, test func(t *testing.T, c *testCluster)) 
 			t.Skip("a whole cluster")
 		}
 		t.Parallel()
-		child := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v")
+		child := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v", "-rewrite="+flag.Lookup("rewrite").Value.String())
 		child.Env = append(os.Environ(), "NODE_BUBBLE="+t.Name())
 		if out, err := child.CombinedOutput(); err != nil {
 			t.Fatalf("in a process of its own: %v\n%s", err, out)

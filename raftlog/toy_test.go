@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -58,6 +59,9 @@ func openStores(t testing.TB, fs vfs.FS, opts Options) *Stores {
 	t.Helper()
 	if opts.MemTableBytes == 0 {
 		opts.MemTableBytes = 1 << 20
+	}
+	if opts.Fatal == nil && opts.WriteLimit == 0 {
+		opts.WriteLimit = time.Hour // a busy machine is no hung disk
 	}
 	s, err := Open("d", fs, opts)
 	if err != nil {

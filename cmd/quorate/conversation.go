@@ -19,6 +19,7 @@ type conversationCmd struct {
 	Add     conversationAddCmd     `cmd:"" help:"Add members."`
 	Remove  conversationRemoveCmd  `cmd:"" help:"Remove members."`
 	Delete  conversationDeleteCmd  `cmd:"" help:"End a conversation for everybody, and delete its messages."`
+	Policy  conversationPolicyCmd  `cmd:"" help:"Show who may do what in a conversation, or change it."`
 	Retain  conversationRetainCmd  `cmd:"" help:"Say for how long a conversation keeps its messages."`
 	Erase   conversationEraseCmd   `cmd:"" help:"Delete a conversation, and erase it from all disks."`
 }
@@ -27,6 +28,11 @@ type conversationCmd struct {
 //
 //nolint:gochecknoglobals // a lookup table
 var kinds = map[string]client.Kind{"basic": client.Basic, "room": client.Room, "system": client.System, "temporary": client.Temporary}
+
+// presets are the policies to begin with, by the names of the command line.
+//
+//nolint:gochecknoglobals // a lookup table
+var presets = map[string]client.Preset{"work": client.Work, "public": client.Public, "meeting": client.Meeting, "community": client.Community, "live": client.Live}
 
 // joins says who may join, by the names of the command line.
 //
@@ -39,6 +45,7 @@ type conversationCreateCmd struct {
 	Members []string `help:"Who else is in it, separated by commas." placeholder:"USER"`
 	Name    string   `help:"Its name."`
 	Kind    string   `help:"basic, room, system or temporary." enum:"basic,room,system,temporary" default:"basic"`
+	Preset  string   `help:"Instead of a kind, the policy to begin with: work, public, meeting, community or live." enum:",work,public,meeting,community,live" default:""`
 	Unique  bool     `help:"Find the conversation of exactly these members, or create it."`
 	Join    string   `help:"Who may come in by themselves: anyone who knows the id, or nobody (invited: a member adds them). Without it, a basic conversation is as the app's setting conversation.join says." enum:",anyone,invited" default:""`
 	JSON    bool     `name:"json" help:"Print JSON."`
@@ -61,6 +68,9 @@ func (c *conversationCreateCmd) Run(ctx context.Context, e *env) error {
 	ctx, cancel := c.within(ctx, e)
 	defer cancel()
 	n := client.NewConversation{Kind: kinds[c.Kind], Name: c.Name, Unique: c.Unique, Join: joins[c.Join]}
+	if n.Preset = presets[c.Preset]; n.Preset != 0 && n.Kind == client.Basic {
+		n.Kind = 0
+	}
 	for _, m := range trimmed(c.Members) {
 		n.Members = append(n.Members, wire.UserID(m))
 	}

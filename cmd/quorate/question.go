@@ -34,8 +34,9 @@ func (p profile) admin(ctx context.Context, method, path string, into any) error
 // question is what an operator asks a node for.
 type question struct {
 	method, path string
-	body         any  // sent as JSON, which a json.RawMessage is; nil: nothing is
-	once         bool // doing it twice would be wrong
+	body         any    // sent as JSON, which a json.RawMessage is; nil: nothing is
+	user         string // as whom the app asks the server API
+	once         bool   // doing it twice would be wrong
 }
 
 func (p profile) client() (*http.Client, error) {
@@ -142,6 +143,9 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q quest
 	}
 	req.Header.Set("X-Quorate-App", p.App)
 	req.Header.Set("Authorization", "Bearer "+p.MasterKey)
+	if q.user != "" {
+		req.Header.Set("X-Quorate-User", q.user)
+	}
 	if strings.HasPrefix(q.path, "/1.") { // the REST API has headers of its own
 		req.Header.Set("X-LC-Id", p.App)
 		req.Header.Set("X-LC-Key", p.MasterKey+",master")

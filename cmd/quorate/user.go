@@ -12,11 +12,14 @@ import (
 )
 
 type userCmd struct {
-	Ban    userBanCmd    `cmd:"" help:"Keep a user from signing in, and end their sessions."`
-	Unban  userUnbanCmd  `cmd:"" help:"Let a user sign in again."`
-	Kick   userKickCmd   `cmd:"" help:"End the sessions of a user, who may sign in again."`
-	Online userOnlineCmd `cmd:"" help:"Say which of some users are online."`
-	Erase  userEraseCmd  `cmd:"" help:"Erase a user and their messages from all disks."`
+	Show     userShowCmd     `cmd:"" help:"Show a user's profile and presence."`
+	Chats    userChatsCmd    `cmd:"" help:"List a user's chats as they see them, with what is unread."`
+	Contacts userContactsCmd `cmd:"" help:"List a user's friends, requests and blocks."`
+	Ban      userBanCmd      `cmd:"" help:"Keep a user from signing in, and end their sessions."`
+	Unban    userUnbanCmd    `cmd:"" help:"Let a user sign in again."`
+	Kick     userKickCmd     `cmd:"" help:"End the sessions of a user, who may sign in again."`
+	Online   userOnlineCmd   `cmd:"" help:"Say which of some users are online."`
+	Erase    userEraseCmd    `cmd:"" help:"Erase a user and their messages from all disks."`
 }
 
 // userFlags name a user of the app.

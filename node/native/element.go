@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"unicode/utf8"
 
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -104,7 +105,7 @@ func typedMedia(kind int64, m *pb.Media) typed {
 
 // elementsOf returns what a body says; nil: it is not made of elements.
 func elementsOf(contentType string, body []byte) (all []*pb.Element) {
-	if !wire.MayBeTyped(body) || !wire.IsPlain(contentType) {
+	if !wire.MayBeTyped(body) || !wire.IsPlain(contentType) || !utf8.Valid(body) {
 		return nil
 	}
 	var t typed

@@ -14,7 +14,7 @@ import (
 // its memory again, and the check say what DecodeCommand says.
 func TestDecodersAgree(t *testing.T) {
 	d := kernel.NewDecoder(new(subjects).New)
-	for _, c := range append(conversationCommands(), userCommands()...) {
+	for _, c := range slices.Concat(conversationCommands(), userCommands(), chatCommands()) {
 		for _, h := range goldenHeaders() {
 			whole := kernel.EncodeCommand(nil, h, c)
 			for n := range len(whole) + 2 {

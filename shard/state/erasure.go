@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -95,6 +96,17 @@ func (e *Erasure) without(o *RowOwner, value []byte) []byte {
 	return encode()
 }
 
+// unsaid takes from an entry the words of who is erased, if it has some.
+func unsaid(e *Entry) *Entry {
+	switch {
+	case e.Kind == EntryContact && slices.Contains(e.Users, Erased), e.Actor == Erased && (e.Kind == EntryApplied || e.Kind == EntryDecided):
+		e.Reason = ""
+	case e.Kind == EntryExtended && e.Actor == Erased:
+		e.Changed = encodeRow(&extensionList{})
+	}
+	return e
+}
+
 // usersIn decodes a value, and returns where it names users and how it is written again.
 //
 //nolint:gocyclo // a flat table
@@ -109,7 +121,7 @@ func usersIn(o *RowOwner, value []byte) (one []*wire.UserID, lists [][]wire.User
 		}
 	case tableEntry, tableUserEntry:
 		if e, err := decodeEntryRow(0, value); err == nil {
-			return append(one, &e.Actor), append(lists, e.Users), func() []byte { return appendEntryRow(nil, e) }
+			return append(one, &e.Actor), append(lists, e.Users), func() []byte { return appendEntryRow(nil, unsaid(e)) }
 		}
 	case tableInfo:
 		if info, err := decodeInfo(value); err == nil {

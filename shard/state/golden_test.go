@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -328,7 +329,7 @@ func FuzzForms(f *testing.F) {
 
 // FuzzDecodeCommand decodes arbitrary bytes as a whole command.
 func FuzzDecodeCommand(f *testing.F) {
-	for _, c := range append(conversationCommands(), userCommands()...) {
+	for _, c := range slices.Concat(conversationCommands(), userCommands(), chatCommands()) {
 		for _, h := range goldenHeaders() {
 			f.Add(kernel.EncodeCommand(nil, h, c))
 		}

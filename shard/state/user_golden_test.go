@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -141,7 +142,7 @@ func TestUserRowsRoundTrip(t *testing.T) {
 func TestUserCommandsRoundTrip(t *testing.T) {
 	seen := map[kernel.Kind]bool{}
 	h := kernel.Header{App: "app", Actor: "ann"}
-	for _, c := range append(userCommands(), conversationCommands()...) {
+	for _, c := range slices.Concat(userCommands(), conversationCommands(), chatCommands()) {
 		seen[c.Kind()] = true
 		b := kernel.EncodeCommand(nil, h, c)
 		_, got, err := DecodeCommand(b)

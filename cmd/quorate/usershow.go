@@ -1,0 +1,152 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// personJSON is what these commands show of a person of the server API.
+type personJSON struct {
+	User    string
+	Profile struct {
+		Name, Avatar, Befriend, Presence string
+		Properties                       map[string]json.RawMessage
+	}
+	Presence struct {
+		Online, Status string
+		Seen           apiTime `json:"seen_millis"`
+	}
+	Contact struct {
+		Remark         string
+		Blocked        bool
+		Sent, Received *struct{}
+	}
+}
+
+// word is the value of an enum for people: "signed out" for ONLINE_SIGNED_OUT.
+func word(value string) string {
+	_, rest, _ := strings.Cut(value, "_")
+	return strings.ReplaceAll(strings.ToLower(rest), "_", " ")
+}
+
+// pages asks for all pages of a list. With --json it prints each item of it as the server API has it; else it shows them.
+func pages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, list pagedList[T]) error {
+	if err := wire.ValidID(f.User); err != nil {
+		return misused("the user's id %v", err)
+	}
+	for {
+		var page map[string]json.RawMessage
+		var items []json.RawMessage
+		if err := f.call(ctx, e, op, list.request, &page); err != nil {
+			return err
+		}
+		_ = json.Unmarshal(page[list.field], &items) // an empty list is left out
+		for _, item := range items {
+			var one T
+			err := json.Unmarshal(item, &one)
+			if f.JSON {
+				err = e.printJSON(item)
+			} else if err == nil {
+				list.show(&one)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		if list.request["after"] = page["next"]; page["next"] == nil {
+			return nil
+		}
+	}
+}
+
+type pagedList[T any] struct {
+	request map[string]any
+	field   string // of the answer
+	show    func(*T)
+}
+
+func table(e *env, asJSON bool, head string) *tabwriter.Writer {
+	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
+	if !asJSON {
+		fmt.Fprint(w, head)
+	}
+	return w
+}
+
+type userShowCmd struct{ userFlags }
+
+// Help is what --help adds.
+func (userShowCmd) Help() string { return "Example: quorate user show ann" }
+
+// Run shows the user.
+func (c *userShowCmd) Run(ctx context.Context, e *env) error {
+	w := table(e, c.JSON, "")
+	err := pages(ctx, e, &c.userFlags, apiOperation{name: "get_people"}, pagedList[personJSON]{map[string]any{"users": []string{c.User}}, "people", func(p *personJSON) {
+		fmt.Fprintf(w, "%s\nname\t%s\navatar\t%s\nonline\t%s\nseen\t%s\nstatus\t%s\nshown to\t%s\nfriends by\t%s\n",
+			oneLine(p.User), oneLine(p.Profile.Name), oneLine(p.Profile.Avatar), cmp.Or(word(p.Presence.Online), "not known: see the app's setting presence"),
+			p.Presence.Seen, oneLine(p.Presence.Status), word(p.Profile.Presence), word(p.Profile.Befriend))
+		for _, name := range slices.Sorted(maps.Keys(p.Profile.Properties)) {
+			fmt.Fprintf(w, "%s\t%s\n", oneLine(name), oneLine(string(p.Profile.Properties[name])))
+		}
+	}})
+	return cmp.Or(err, w.Flush())
+}
+
+type userChatsCmd struct{ userFlags }
+
+// Help is what --help adds.
+func (userChatsCmd) Help() string { return "Example: quorate user chats ann" }
+
+type chatJSON struct {
+	Conversation, Title, Unread, Notify string
+	Pinned                              bool
+	Active                              apiTime `json:"active_millis"`
+}
+
+// Run lists the chats.
+func (c *userChatsCmd) Run(ctx context.Context, e *env) error {
+	w := table(e, c.JSON, "ID\tTITLE\tUNREAD\tACTIVE\tNOTIFY\tPINNED\n")
+	err := pages(ctx, e, &c.userFlags, apiOperation{"list_chats", c.User}, pagedList[chatJSON]{map[string]any{"limit": 100}, "chats", func(c *chatJSON) {
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%t\n", oneLine(c.Conversation), oneLine(c.Title), cmp.Or(c.Unread, "0"), c.Active, word(c.Notify), c.Pinned)
+	}})
+	if err != nil {
+		return err
+	}
+	return w.Flush()
+}
+
+type userContactsCmd struct{ userFlags }
+
+// Help is what --help adds.
+func (userContactsCmd) Help() string { return "Example: quorate user contacts ann" }
+
+// Run lists the contacts.
+func (c *userContactsCmd) Run(ctx context.Context, e *env) error {
+	w := table(e, c.JSON, "USER\tNAME\tIS\tREMARK\n")
+	for _, relation := range []string{"RELATION_FRIENDS", "RELATION_REQUESTS", "RELATION_BLOCKED"} {
+		err := pages(ctx, e, &c.userFlags, apiOperation{"list_contacts", c.User}, pagedList[personJSON]{map[string]any{"relation": relation}, "people", func(p *personJSON) {
+			is := "was asked"
+			switch {
+			case relation == "RELATION_FRIENDS":
+				is = "friend"
+			case p.Contact.Blocked:
+				is = "blocked"
+			case p.Contact.Received != nil:
+				is = "has asked"
+			}
+			fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", oneLine(p.User), oneLine(p.Profile.Name), is, oneLine(p.Contact.Remark))
+		}})
+		if err != nil {
+			return err
+		}
+	}
+	return w.Flush()
+}

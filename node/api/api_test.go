@@ -1,0 +1,50 @@
+package api
+
+import (
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+func operation(name string) Operation {
+	for _, o := range Operations() {
+		if o.Name == name {
+			return o
+		}
+	}
+	panic(name)
+}
+
+func TestDocument(t *testing.T) { golden.File(t, "../../docs/openapi.json", string(Document())) }
+
+func TestDecode(t *testing.T) {
+	want := &pb.Request{Op: &pb.Request_SetProfile{SetProfile: &pb.SetProfile{Name: new("Ann"), Set: map[string][]byte{"n": []byte("1e400"), "none": []byte("null")}}}}
+	const body = `{"name":"Ann","set":{"n":1e400,"none":null}}`
+	for _, text := range []string{body, "\xef\xbb\xbf" + body + "\r\n"} {
+		if got, err := operation("set_profile").Decode([]byte(text)); err != nil || !proto.Equal(got, want) {
+			t.Errorf("%q is %v, %v", text, got, err)
+		}
+	}
+	for _, text := range []string{`[]`, `{"name":1}`, `{"set":[]}`, `{"nmae":"x"}`, `{} {}`, "{\"name\":\"\xe9\"}", strings.Repeat("[", 20_000)} {
+		if _, err := operation("set_profile").Decode([]byte(text)); wire.CodeOf(err) != wire.CodeInvalid {
+			t.Errorf("%.20q: %v", text, err)
+		}
+	}
+}
+
+func FuzzDecode(f *testing.F) {
+	all := Operations()
+	f.Add(uint8(0), []byte(`{"properties":{"a":[1]},"policy":{"roles":{"r":{"permissions":[1]}}}}`))
+	f.Add(uint8(9), []byte(`{"elements":[{"text":"hi"},null]}`))
+	f.Fuzz(func(t *testing.T, which uint8, body []byte) {
+		req, err := all[int(which)%len(all)].Decode(body)
+		if (err == nil) != (req.GetOp() != nil) {
+			t.Errorf("%v and %v", req, err)
+		}
+	})
+}

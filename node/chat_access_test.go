@@ -1,0 +1,141 @@
+package node
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/node/api"
+	"github.com/quorate/quorate/wire"
+)
+
+// call asks the server API as a user, and returns "ok" or the code, with the answer.
+func (s *stage) call(app AppInfo, user, op, body string, headers ...string) (outcome, answer string) {
+	r := httptest.NewRequest(http.MethodPost, "/v1/"+op, strings.NewReader(body))
+	headers = append(headers, "X-Quorate-App", string(cmp.Or(app.ID, testApp)), "Authorization", "Bearer "+cmp.Or(app.MasterKey, testMaster), "X-Quorate-User", user)
+	for i := 0; i < len(headers); i += 2 {
+		r.Header.Set(headers[i], headers[i+1])
+	}
+	rw := httptest.NewRecorder()
+	s.api.ServeHTTP(rw, r)
+	var got struct {
+		Code    string
+		Skipped []struct{ Error struct{ Code wire.Code } }
+	}
+	if err := json.Unmarshal(rw.Body.Bytes(), &got); err != nil {
+		s.t.Fatalf("%s: %d %s", op, rw.Code, rw.Body)
+	}
+	if len(got.Skipped) > 0 {
+		got.Code = got.Skipped[0].Error.Code.String()
+	}
+	return cmp.Or(got.Code, "ok"), rw.Body.String()
+}
+
+// accessRows are the requests that came with format level 8. G is a public group, M a message
+// of its member ann. Ann blocks one user, and the group bans another.
+var accessRows = [][2]string{
+	{"get_conversations", `{"conversations":["G"]}`},
+	{"set_policy", `{"conversation":"G","policy":{"join":"JOIN_ANYONE"}}`},
+	{"set_policy", `{"conversation":"G","policy":{"past":true}}`},
+	{"request_join", `{"conversation":"G"}`},
+	{"decide_join", `{"conversation":"G","user":"applicant","accept":true}`},
+	{"list_join_requests", `{"conversation":"G"}`},
+	{"mark_requests_read", `{"join":true}`},
+	{"ban", `{"conversation":"G","users":["ann"]}`},
+	{"list_bans", `{"conversation":"G"}`},
+	{"set_member", `{"conversation":"G","user":"ann","nickname":"x"}`},
+	{"set_member", `{"conversation":"G","user":"ann","title":""}`},
+	{"get_members", `{"conversation":"G","users":["ann"]}`},
+	{"get_messages", `{"conversation":"G","ids":["M"]}`},
+	{"react", `{"conversation":"G","id":"M","emoji":"x"}`},
+	{"list_reactors", `{"conversation":"G","id":"M","emoji":"x"}`},
+	{"set_extensions", `{"conversation":"G","id":"M","changes":[{"key":"k"}]}`},
+	{"get_extensions", `{"conversation":"G","id":"M"}`},
+	{"send_receipts", `{"conversation":"G","ids":["M"]}`},
+	{"get_receipts", `{"conversation":"G","ids":["M"]}`},
+	{"list_readers", `{"conversation":"G","id":"M"}`},
+	{"pin_message", `{"conversation":"G","id":"M"}`},
+	{"list_pinned", `{"conversation":"G"}`},
+	{"list_chats", `{"conversations":["G"]}`},
+	{"set_chats", `{"conversations":["G"],"pinned":true}`},
+	{"set_notify", `{"conversations":["G"],"notify":"NOTIFY_QUIET"}`},
+	{"hide_messages", `{"conversation":"G","ids":["M"]}`},
+	{"clear_history", `{"conversation":"G"}`},
+	{"mark_all_read", `{}`},
+	{"change_label", `{"shelf":"SHELF_FOLDERS","name":"G","create":true}`},
+	{"list_labels", `{}`},
+	{"set_profile", `{"user":"ann","name":"x"}`},
+	{"get_people", `{"users":["ann"]}`},
+	{"open_pair", `{"user":"ann"}`},
+	{"add_friend", `{"user":"ann"}`},
+	{"decide_friend", `{"user":"ann","accept":true}`},
+	{"remove_friends", `{"users":["ann"]}`},
+	{"block_users", `{"users":["joe"]}`},
+	{"set_friend", `{"user":"ann","remark":"x"}`},
+	{"list_contacts", `{}`},
+	{"kick_user", `{"user":"ann"}`},
+	{"send_message", `{"conversation":"G","reply_to":"M"}`},
+	{"edit_message", `{"conversation":"G","id":"M","if_edited_millis":"0"}`},
+}
+
+// TestChatAccess writes docs/access.md. The answers say what of ann's is in them.
+func TestChatAccess(t *testing.T) {
+	play(t, func(s *stage) {
+		var other AppInfo
+		s.ok(json.Unmarshal(s.web(s.nodes[0], http.MethodPost, "/v1/apps", `{"name":"other"}`, testMaster).Body.Bytes(), &other))
+		owner, ann := s.user("owner"), s.user("ann")
+		s.all(ann.People().Block(s.ctx, "blocked"))
+		s.ok(ann.People().SetStatus(s.ctx, "SECRET"))
+		var out strings.Builder
+		out.WriteString(accessHead)
+		asked := map[string]bool{}
+		for i, row := range accessRows {
+			fmt.Fprintf(&out, "| `%s` `%s` |", row[0], row[1])
+			for _, who := range []string{"member", "manager", "owner", "stranger", "blocked", "banned", "other"} {
+				id := sure(owner.Create(s.ctx, client.NewConversation{
+					ID: wire.ConversationID(fmt.Sprint(who, i)), Preset: client.Public, Managers: []wire.UserID{"manager"}, Members: []wire.UserID{"ann", "member", "banned"},
+				})).ID
+				s.all(owner.Conversation(id).Group().Ban(s.ctx, 0, "", "banned"))
+				s.call(AppInfo{}, "applicant", "request_join", fmt.Sprintf(`{"conversation":%q}`, id))
+				sent := ann.send(id, client.Draft{Elements: []client.Element{{Text: "SECRET"}}, Traits: client.AskReceipts | client.Extensible})
+				app := AppInfo{}
+				if who == "other" {
+					app, who = other, "owner"
+				}
+				outcome, answer := s.call(app, who, row[0], strings.NewReplacer(`"G"`, fmt.Sprintf("%q", id), `"M"`, fmt.Sprintf("%q", sent.ID)).Replace(row[1]))
+				if strings.Contains(answer, "SECRET") || strings.Contains(answer, `"audience"`) {
+					outcome = "reads"
+				}
+				fmt.Fprintf(&out, " %s |", outcome)
+			}
+			out.WriteString("\n")
+			asked[row[0]] = true
+		}
+		isNew := false
+		for _, op := range api.Operations() {
+			if isNew = isNew || op.Name == accessRows[0][0]; isNew && !asked[op.Name] {
+				t.Errorf("%s is in no row", op.Name)
+			}
+		}
+		golden.File(t, "../docs/access.md", out.String())
+	})
+}
+
+const accessHead = `# Who may do what
+
+` + "`go test ./node -run TestChatAccess -rewrite`" + ` writes this page from what a cluster answers.
+
+G is a group of the preset "public". M is a message of its member ann, who has a status. Ann blocks "blocked", who is no
+member. The group bans "banned". The user of the other app has the owner's id. "reads" is "ok" with ann's
+message, receipts or status in the answer. Watching and setting a status concern only who asks:
+a watch shows what ` + "`list_chats` and `get_people`" + ` show.
+
+| Request | member | manager | owner | stranger | blocked | banned | other app |
+|---|---|---|---|---|---|---|---|
+`

@@ -1,0 +1,125 @@
+package state
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+// inKeys are the fields that are not stored in values.
+var inKeys = []string{"Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "desk.scope"}
+
+// full gives each field of a value something of its own: one that its form leaves out shows.
+func full[T any](v *T) *T {
+	n := 0
+	var fill func(v reflect.Value)
+	fill = func(v reflect.Value) {
+		switch n++; v.Kind() {
+		case reflect.String:
+			v.SetString(fmt.Sprint("t", n))
+		case reflect.Bool:
+			v.SetBool(true)
+		case reflect.Int64:
+			v.SetInt(int64(n))
+		case reflect.Uint8:
+			v.SetUint(1)
+		case reflect.Uint32, reflect.Uint64:
+			v.SetUint(uint64(n))
+		case reflect.Pointer:
+			v.Set(reflect.New(v.Type().Elem()))
+			fill(v.Elem())
+		case reflect.Slice:
+			v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+			fill(v.Index(0))
+		case reflect.Array:
+			for i := range v.Len() {
+				fill(v.Index(i))
+			}
+		default:
+			for i := range v.NumField() {
+				if !slices.Contains(inKeys, v.Type().Name()+"."+v.Type().Field(i).Name) {
+					fill(v.Field(i))
+				}
+			}
+		}
+	}
+	fill(reflect.ValueOf(v).Elem())
+	return v
+}
+
+// chatCommands has one full example of each command that format level 8 has brought or changed.
+func chatCommands() []kernel.Command {
+	return []kernel.Command{
+		full(&SetPolicy{}), full(&Apply{}), full(&Decide{}), full(&SetMember{}), full(&React{}), full(&Pin{}), full(&Extend{}), full(&Acknowledge{}),
+		full(&Hide{}), full(&Clear{}), full(&Notify{}), full(&Enlist{}), full(&OpenPair{}), full(&Relate{}), full(&OpenChats{}), full(&SetChats{}),
+		full(&ChangeLabel{}), full(&ReadRequests{}), full(&SetProfile{}), full(&SetStatus{}), full(&MovePresence{}), full(&SetFriend{}),
+		full(&CreateConversation{}), full(&SendMessage{}), full(&EditMessage{}), full(&BlockMembers{}),
+	}
+}
+
+func chatRows() []formed {
+	return []formed{
+		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
+		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&desk{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
+		full(&Contact{}), full(&noteVersion{}),
+	}
+}
+
+func emptyLike(row formed) formed {
+	return reflect.New(reflect.TypeOf(row).Elem()).Interface().(formed)
+}
+
+func TestChatForms(t *testing.T) {
+	var all strings.Builder
+	for _, c := range chatCommands() {
+		fmt.Fprintf(&all, "%T: %x\n", c, kernel.EncodeCommand(nil, kernel.Header{App: "app"}, c))
+	}
+	for _, row := range chatRows() {
+		b, got := encodeRow(row), emptyLike(row)
+		fmt.Fprintf(&all, "%T: %x\n", row, b)
+		if err := decodeRow(b, got); err != nil || !reflect.DeepEqual(row, got) {
+			t.Errorf("%+v decodes to %+v, %v", row, got, err)
+		}
+		for n := range b {
+			if decodeRow(b[:n], emptyLike(row)) == nil {
+				t.Errorf("a %T cut to %d bytes of %d decodes", row, n, len(b))
+			}
+		}
+	}
+	info, member, banned := full(&Info{}), full(&Member{}), full(&bannedRow{})
+	message := full(&Message{})
+	fmt.Fprintf(&all, "info: %x\nmember: %x\nmessage: %x\nban: %x\npair: %s\n",
+		appendInfo(nil, info), appendMember(nil, member), appendMessage(nil, message), banned.encode(nil), PairOf("tom", "ann"))
+	gotInfo, _ := decodeInfo(appendInfo(nil, info))
+	gotMember, _ := decodeMember(member.User, appendMember(nil, member))
+	gotMessage, _ := decodeMessage("tea", message.Seq, appendMessage(nil, message))
+	gotBan, _ := decodeBannedRow(banned.encode(nil))
+	if diff := cmp.Diff([]any{info, member, message, banned}, []any{&gotInfo, &gotMember, gotMessage, &gotBan}); diff != "" {
+		t.Errorf("-encoded +decoded:\n%s", diff)
+	}
+	golden.Check(t, "chat_forms", all.String())
+}
+
+// FuzzChatRows gives the decoders arbitrary bytes: what they take must stay the same when it is written again.
+func FuzzChatRows(f *testing.F) {
+	rows := chatRows()
+	for i, row := range rows {
+		f.Add(uint8(i), encodeRow(row))
+	}
+	f.Fuzz(func(t *testing.T, which uint8, b []byte) {
+		first := emptyLike(rows[int(which)%len(rows)])
+		if decodeRow(b, first) != nil {
+			return
+		}
+		if again := emptyLike(first); decodeRow(encodeRow(first), again) != nil || !reflect.DeepEqual(first, again) {
+			t.Errorf("%+v becomes %+v", first, again)
+		}
+	})
+}
