@@ -8,7 +8,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -64,7 +63,7 @@ func Dial(ctx context.Context, opts Options) (*Client, error) {
 	c.node.Store(first.node())
 	life, stop := context.WithCancel(context.WithoutCancel(ctx))
 	c.stop = stop
-	c.running.Go(func() { c.run(life, conn, first) })
+	c.running.Go(func() { keeper{c, conn}.run(life, first) })
 	return c, nil
 }
 
@@ -97,109 +96,6 @@ func (c *Client) Node() wire.NodeID { return c.node.Load().(wire.NodeID) }
 
 // Flush waits until no call is without an answer.
 func (c *Client) Flush(ctx context.Context) error { return c.link.flush(ctx) }
-
-// run keeps a session open until ctx is done or the cluster refuses the user.
-// Every goroutine of the client is started here, or is this one.
-func (c *Client) run(ctx context.Context, conn *connector, s *session) {
-	var err error
-	for err == nil {
-		s, err = c.attend(ctx, conn, s)
-	}
-	c.link.end(err)
-}
-
-// attend looks after one session. It returns the one after it, or why there is
-// none.
-func (c *Client) attend(ctx context.Context, conn *connector, s *session) (*session, error) {
-	c.link.begin(s)
-	c.running.Go(s.read)
-	c.running.Go(s.write)
-	c.node.Store(s.node())
-	c.link.opts.Logger.Info("session began", "node", s.node(), "session", s.welcome.GetSession())
-	if connected := c.link.opts.Handlers.Connected; connected != nil {
-		connected(s.node())
-	}
-	var move <-chan time.Time
-	for tries := 1; ; {
-		select {
-		case <-ctx.Done():
-			c.goodbye(s)
-			s.end(transport.CloseNormal, ErrClosed)
-			return nil, ErrClosed
-		case <-s.ended:
-			return c.succeed(ctx, conn, s)
-		case after := <-s.moves:
-			if move == nil {
-				move = time.After(after)
-			}
-		case <-move:
-			next, err := conn.elsewhere(ctx, s)
-			if err == nil {
-				c.handOver(conn, s)
-				return next, nil
-			}
-			move = time.After(backoff(tries)) // this node serves us until then
-			tries++
-		}
-	}
-}
-
-// succeed finds the next session after one has ended.
-func (c *Client) succeed(ctx context.Context, conn *connector, s *session) (*session, error) {
-	conn.over(s)
-	c.tell(s, s.cause)
-	cause := closeReason(s.cause)
-	if final(cause) && wire.CodeOf(cause) != wire.CodeUnauthenticated { // of that, another token may be the cure
-		return nil, cause
-	}
-	next, err := conn.connect(ctx, s.server)
-	if ctx.Err() != nil {
-		if next != nil {
-			_ = next.conn.Close(transport.CloseNormal, "")
-		}
-		return nil, ErrClosed
-	}
-	return next, err
-}
-
-// handOver leaves a session that still works for another. What it owes is
-// asked again; nothing waits for the old connection to be closed.
-func (c *Client) handOver(conn *connector, s *session) {
-	conn.over(s)
-	c.link.lose(s)
-	cause := wire.Errorf(wire.CodeClosed, opSignIn, "the client has moved to another node")
-	c.running.Go(func() { s.end(transport.CloseNormal, cause) })
-	c.tell(s, cause)
-}
-
-func (c *Client) tell(s *session, cause error) {
-	c.link.opts.Logger.Info("session ended", "node", s.node(), "session", s.welcome.GetSession(), "err", cause)
-	if told := c.link.opts.Handlers.Disconnected; told != nil {
-		told(cause)
-	}
-}
-
-// goodbye signs out, so that the tag and the room are given back and no will is
-// sent.
-func (c *Client) goodbye(s *session) {
-	payload, err := encode("session.close", &pb.Request{Op: &pb.Request_CloseSession{CloseSession: &pb.CloseSession{}}})
-	if err != nil {
-		return
-	}
-	answered := make(chan struct{})
-	c.link.mu.Lock()
-	if c.link.mu.session == s {
-		c.link.boundLocked(payload, func(*pb.Response, error) { close(answered) })
-	}
-	c.link.mu.Unlock()
-	timer := time.NewTimer(goodbyeTimeout)
-	defer timer.Stop()
-	select {
-	case <-answered:
-	case <-s.ended:
-	case <-timer.C:
-	}
-}
 
 // ask sends a request that changes nothing and returns its answer.
 func (l *link) ask(ctx context.Context, op string, req *pb.Request) (*pb.Response, error) {

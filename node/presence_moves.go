@@ -22,20 +22,21 @@ const gatherMoves = 250 * time.Millisecond
 // that is written with what its hub knows, and so does any from time to time.
 func (c *chores) runPresence(ctx context.Context) {
 	var compared time.Time
-	c.loop(ctx, c.h.hub.Moves(), lookAnyway, func(ctx context.Context) (bool, error) {
+	movers := c.h.hub.Movers()
+	c.loop(ctx, movers.Signal(), lookAnyway, func(ctx context.Context) (bool, error) {
 		if err := clock.Sleep(ctx, gatherMoves); err != nil {
 			return false, err
 		}
-		if compared.Before(c.h.hub.Since()) || time.Since(compared) >= lookAnyway {
+		if compared.Before(movers.Since()) || time.Since(compared) >= lookAnyway {
 			online, err := c.h.state.People.AllOnline()
 			if err != nil {
 				return false, err
 			}
 			if compared = time.Now(); !mutant.On(mutant.OnlineForEver) { // a planted bug, see package mutant
-				c.h.hub.Doubt(online, true)
+				movers.Doubt(online, true)
 			}
 		}
-		moves, waiting := c.h.hub.TakeMoves()
+		moves, waiting := movers.Take()
 		if len(moves) == 0 || !cluster.KnowsChats(c.table()) {
 			return waiting, nil
 		}
@@ -45,7 +46,7 @@ func (c *chores) runPresence(ctx context.Context) {
 		}
 		err := c.writeMoves(ctx, users, moves)
 		if err != nil {
-			c.h.hub.Doubt(users, false)
+			movers.Doubt(users, false)
 		}
 		return waiting, err
 	})

@@ -41,7 +41,8 @@ func TestSettingsList(t *testing.T) {
 	}
 	seen := map[Settings]string{}
 	for _, s := range list {
-		if s.Help == "" || s.Values == "" || !strings.HasPrefix(s.Name, settingPrefix) && !strings.HasPrefix(s.Name, usersPrefix) && !strings.HasPrefix(s.Name, filesPrefix) && !strings.HasPrefix(s.Name, eventsPrefix) && !strings.HasPrefix(s.Name, "push.") && s.Name != settingJoin && s.Name != SettingRetention && s.Name != settingUpstream && !strings.HasPrefix(s.Name, hooksPrefix) && !strings.HasPrefix(s.Name, SettingWords) {
+		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, "pair."}
+		if s.Help == "" || s.Values == "" || !slices.ContainsFunc(known, func(p string) bool { return strings.HasPrefix(s.Name, p) }) {
 			t.Errorf("%+v lacks something", s)
 		}
 		if err := CheckSettings(map[string]string{s.Name: s.Default}); err != nil {

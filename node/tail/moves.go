@@ -22,81 +22,87 @@ type Move struct {
 	There bool
 }
 
-// Moves has something whenever [Hub.TakeMoves] may have, and when the replica begins to lead.
-func (h *Hub) Moves() <-chan struct{} { return h.moves }
+// Movers is the side of a hub that knows who may have come or gone.
+type Movers struct{ hub *Hub }
 
-func (h *Hub) signalMoves() {
+// Movers returns it.
+func (h *Hub) Movers() Movers { return Movers{h} }
+
+// Signal has something whenever [Movers.Take] may have, and when the replica begins to lead.
+func (m Movers) Signal() <-chan struct{} { return m.hub.moves }
+
+func (m Movers) signal() {
 	select {
-	case h.moves <- struct{}{}:
+	case m.hub.moves <- struct{}{}:
 	default:
 	}
 }
 
-func (h *Hub) movedLocked(user state.LogKey) {
-	if !h.mu.leading {
+func (m Movers) movedLocked(user state.LogKey) {
+	if !m.hub.mu.leading {
 		return
 	}
-	if h.mu.moved == nil {
-		h.mu.moved = map[state.LogKey]time.Time{}
+	if m.hub.mu.moved == nil {
+		m.hub.mu.moved = map[state.LogKey]time.Time{}
 	}
-	h.mu.moved[user] = time.Now()
-	h.signalMoves()
+	m.hub.mu.moved[user] = time.Now()
+	m.signal()
 }
 
 // doubtCardsLocked has users looked at again whose presence may just have been written: a
 // command of an earlier leader can come late, and be wrong by then.
-func (h *Hub) doubtCardsLocked(appended []state.Appended) {
+func (m Movers) doubtCardsLocked(appended []state.Appended) {
 	for i := range appended {
 		if log := &appended[i].Log; log.Pulse == state.PulseCard {
-			h.doubtLocked(state.LogKey{App: log.App, User: log.User})
+			m.doubtLocked(state.LogKey{App: log.App, User: log.User})
 		}
 	}
 }
 
-func (h *Hub) doubtLocked(user state.LogKey) {
-	if _, noted := h.mu.moved[user]; !noted {
-		h.movedLocked(user)
+func (m Movers) doubtLocked(user state.LogKey) {
+	if _, noted := m.hub.mu.moved[user]; !noted {
+		m.movedLocked(user)
 	}
 }
 
 // Doubt has users told again, and with all also everybody who is there.
-func (h *Hub) Doubt(users []state.LogKey, all bool) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
+func (m Movers) Doubt(users []state.LogKey, all bool) {
+	m.hub.mu.Lock()
+	defer m.hub.mu.Unlock()
 	for _, user := range users {
-		h.doubtLocked(user)
+		m.doubtLocked(user)
 	}
 	if !all {
 		return
 	}
-	for log := range h.mu.interests {
+	for log := range m.hub.mu.interests {
 		if isUserLog(log) {
-			h.doubtLocked(log)
+			m.doubtLocked(log)
 		}
 	}
 }
 
 // Since returns since when the replica leads, or did last.
-func (h *Hub) Since() time.Time {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.mu.since
+func (m Movers) Since() time.Time {
+	m.hub.mu.Lock()
+	defer m.hub.mu.Unlock()
+	return m.hub.mu.since
 }
 
-// TakeMoves returns, in order, who may have come or gone since the last call. Waiting says that
+// Take returns, in order, who may have come or gone since the last call. Waiting says that
 // others have not been away for long enough yet.
-func (h *Hub) TakeMoves() (moves []Move, waiting bool) {
-	h.mu.Lock()
-	for user, at := range h.mu.moved {
-		if there := h.mu.interests[user] != nil; there || time.Since(at) >= goneAfter {
+func (m Movers) Take() (moves []Move, waiting bool) {
+	m.hub.mu.Lock()
+	for user, at := range m.hub.mu.moved {
+		if there := m.hub.mu.interests[user] != nil; there || time.Since(at) >= goneAfter {
 			moves = append(moves, Move{user, there})
-			delete(h.mu.moved, user)
+			delete(m.hub.mu.moved, user)
 		}
 	}
-	if waiting = len(h.mu.moved) > 0; !waiting {
-		h.mu.moved = nil // a map keeps the room that a crowd has taken
+	if waiting = len(m.hub.mu.moved) > 0; !waiting {
+		m.hub.mu.moved = nil // a map keeps the room that a crowd has taken
 	}
-	h.mu.Unlock()
+	m.hub.mu.Unlock()
 	slices.SortFunc(moves, func(a, b Move) int {
 		return cmp.Or(cmp.Compare(a.User.App, b.User.App), cmp.Compare(a.User.User, b.User.User))
 	})

@@ -28,7 +28,7 @@ const (
 // listing is what a conversation tells its members' lists, while a command changes it.
 type listing roster
 
-func (c *conversation) isCold() bool { return c.head.flags&(headListed|headWarm) == headListed }
+func (h *head) isCold() bool { return h.flags&(headListed|headWarm) == headListed }
 
 func (c listing) quietMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
 
@@ -41,7 +41,7 @@ func (c listing) begin(coolsAt int64) {
 
 // stir warms a cold conversation.
 func (c listing) stir() {
-	if c.isCold() {
+	if c.head.isCold() {
 		c.head.flags |= headStirring
 		c.begin(atOnce)
 	}
@@ -56,12 +56,12 @@ func (c listing) tell(users ...wire.UserID) {
 	for _, user := range users {
 		m := c.t.member(c.scope, user)
 		n := chatNote{Joined: m.JoinedOffset}
-		if c.isCold() {
+		if c.head.isCold() {
 			n.Standing = standingOf(c.t, c.conversation, &m.Member)
 		}
 		c.t.Note(&kernel.OutboxRow{
 			OutboxRef:  kernel.OutboxRef{Kind: OutboxChat, App: c.scope.App, Conversation: c.id(), User: user, Version: version},
-			OutboxNote: kernel.OutboxNote{On: c.isCold(), Body: encodeRow(&n)},
+			OutboxNote: kernel.OutboxNote{On: c.head.isCold(), Body: encodeRow(&n)},
 		})
 	}
 }
@@ -70,7 +70,7 @@ func (c listing) tell(users ...wire.UserID) {
 func (c listing) added(users []wire.UserID) {
 	if c.head.members > maxColdMembers {
 		c.stir()
-	} else if c.isCold() {
+	} else if c.head.isCold() {
 		c.tell(users...)
 	}
 }
@@ -143,7 +143,7 @@ func (c *Enlist) apply(t *txn, h *kernel.Header) (result kernel.Result) {
 		case conv.live(t.Stamp) != kernel.None || t.member(s, h.Actor).User == "":
 		case conv.head.flags&headListed == 0:
 			conv.begin(atOnce)
-		case conv.isCold():
+		case conv.head.isCold():
 			conv.tell(h.Actor)
 		}
 	}

@@ -111,7 +111,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	if now.Read/pruneEvery != old.Read/pruneEvery {
 		pruneRead(t, c.scope, m.User, now.Read)
 	}
-	if now.Read != old.Read && c.isCold() {
+	if now.Read != old.Read && c.head.isCold() {
 		listing{c, t}.tell(m.User)
 	}
 	if t.told != nil {

@@ -104,7 +104,7 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)
-	result := conv.aside(t, e)
+	result := appendAside(t, conv, e)
 	listing{conv, t}.tell(m.User)
 	return result
 }

@@ -228,8 +228,8 @@ func touchable(t *txn, id wire.ConversationID, message wire.MessageID) (*convers
 	return conv, m, kernel.Result{}
 }
 
-// aside appends an entry that changes neither the conversation nor the content of a message.
-func (c *conversation) aside(t *txn, e *Entry) kernel.Result {
+// appendAside appends an entry that changes neither the conversation nor the content of a message.
+func appendAside(t *txn, c *conversation, e *Entry) kernel.Result {
 	c.info.Patched = c.info.next(t.Stamp)
 	c.writeInfo(t)
 	e.Stamp = c.info.Patched

@@ -75,7 +75,7 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	e := &Entry{Kind: EntryReacted, Target: m.Seq, Message: m, Expired: c.Remove, Changed: encodeRow(&more.Reactions[i])}
 	more.Reactions = slices.DeleteFunc(more.Reactions, func(r Reaction) bool { return r.Count == 0 })
 	conv.writeMessage(t, m)
-	return conv.aside(t, e)
+	return appendAside(t, conv, e)
 }
 
 // Reaction returns what an entry of the kind [EntryReacted] has made of it.
@@ -120,5 +120,5 @@ func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	m.changeMore().Traits ^= TraitPinned
 	conv.writeMessage(t, m)
-	return conv.aside(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: c.Unpin})
+	return appendAside(t, conv, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: c.Unpin})
 }

@@ -116,7 +116,7 @@ func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if from == "" {
 		from = c.From
 	}
-	if r := conv.maySpeak(t, h.Actor); r != kernel.None {
+	if r := maySend(t, conv, h.Actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
 	if r := checkContent(c.Body, c.ContentType, c.Mentions); r.Refusal != kernel.None {
@@ -188,8 +188,8 @@ func (c *SendMessage) targets(t *txn, conv *conversation) ([]wire.UserID, kernel
 	return targets, result
 }
 
-// maySpeak refuses an actor who may not send into the conversation now.
-func (c *conversation) maySpeak(t *txn, actor wire.UserID) kernel.Refusal {
+// maySend refuses an actor who may not send into the conversation now.
+func maySend(t *txn, c *conversation, actor wire.UserID) kernel.Refusal {
 	if !c.info.Policy.Store {
 		return kernel.Invalid
 	}
@@ -265,7 +265,7 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 		mention(t, c.scope, m)
 	}
 	if m.Seq == 1 || before/dayMillis != m.Timestamp/dayMillis {
-		t.Put(c.dayKey(nil, m.Timestamp), appendDay(nil, m.Seq))
+		t.Put(dayKey(nil, c.scope, m.Timestamp), appendDay(nil, m.Seq))
 	}
 	if policy.RetentionMillis > 0 && m.Seq == h.floorSeq+1 {
 		t.SetTimer(m.Timestamp+policy.RetentionMillis, timerRetention, c.scope.Key(nil, tableHead))
