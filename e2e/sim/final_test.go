@@ -116,6 +116,7 @@ func (w *world) sample(ctx context.Context) {
 // readAll reads what each replica holds, from its own state, into the history.
 func (w *world) readAll() {
 	conversations, users := w.known()
+	chats := w.knownChats()
 	for _, m := range w.nodes {
 		up := m.running()
 		if up == nil {
@@ -126,6 +127,9 @@ func (w *world) readAll() {
 			if err != nil {
 				w.problem("read the replica of shard %d on %s: %v", r.Shard(), m.id, err)
 				continue
+			}
+			if one.Transcripts, err = readTranscripts(r, chats); err != nil {
+				w.problem("read the chats of shard %d on %s: %v", r.Shard(), m.id, err)
 			}
 			one.Node = m.id
 			w.rec.Replica(one)

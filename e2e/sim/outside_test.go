@@ -115,6 +115,7 @@ func (w *world) awaitTold() {
 // untold says what is in a log and was not told, or "".
 func (w *world) untold() string {
 	conversations, _ := w.known()
+	conversations = append(conversations, w.knownChats()...)
 	for _, m := range w.nodes {
 		up := m.running()
 		if up == nil {

@@ -77,6 +77,7 @@ func drawPlan(seed uint64) plan {
 	if seed > operatorSeeds {
 		p.shards = min(p.shards, 3)
 		p.load.Users, p.load.Pause, p.load.Keeping, p.load.Filing = 4, 500*time.Millisecond, 2*time.Second, 4*time.Second
+		p.load.Chatting = 2 * time.Second
 	}
 	return p
 }

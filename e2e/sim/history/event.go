@@ -87,6 +87,7 @@ type Event struct {
 	State        *State              `json:"state,omitempty"`
 	Raft         *Raft               `json:"raft,omitempty"`
 	Objects      *Objects            `json:"objects,omitempty"`
+	Chat         *Chat               `json:"chat,omitempty"`
 }
 
 // Message is a message as it was sent, read or pushed.
@@ -201,6 +202,7 @@ type Replica struct {
 	Conversations []Log         `json:"conversations,omitempty"`
 	Checkpoints   []Checkpoint  `json:"checkpoints,omitempty"`
 	Users         []UserReplica `json:"users,omitempty"`
+	Transcripts   []Transcript  `json:"transcripts,omitempty"`
 }
 
 // Checkpoint is a replica's chain at an index of its log.

@@ -24,6 +24,7 @@ type Crew struct {
 	devices []*device
 	keepers []*keeper
 	clerks  []*clerk
+	circle  *circle
 	done    atomic.Int64 // operations
 }
 
@@ -33,6 +34,7 @@ type Crew struct {
 func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew, error) {
 	o = o.withDefaults()
 	c := &Crew{world: w, opts: o, rec: rec, board: newBoard()}
+	c.circle = newCircle(c)
 	rng := rand.New(rand.NewPCG(o.Seed, 1))
 	mix := drawMix(rng)
 	for u := range o.Users {
@@ -60,6 +62,7 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	for _, k := range c.clerks {
 		all.Go(func() { k.work(ctx) })
 	}
+	all.Go(func() { c.circle.work(ctx) })
 	all.Wait()
 	c.devices = append(c.devices, watchers...)
 	return c, nil
@@ -99,7 +102,10 @@ func (c *Crew) mayGoOn() bool { return c.done.Add(1) <= int64(c.opts.Operations)
 func (c *Crew) Operations() int { return int(min(c.done.Load(), int64(c.opts.Operations))) }
 
 // Close closes all clients and waits for what reads their subscriptions.
-func (c *Crew) Close() { c.each((*device).signOut) }
+func (c *Crew) Close() {
+	c.each((*device).signOut)
+	c.circle.close()
+}
 
 // quiet is how long nothing is called before what is derived must be exact: the
 // promise says 5 s.
@@ -110,7 +116,8 @@ const quiet = 6 * time.Second
 // each user says a last word. Then, after a quiet time, every user reads every
 // conversation from the start with strong reads, the open subscriptions must
 // reach the ends of their logs, and cursors, unread counts, members and lists of
-// conversations are read. Last, the objects are deleted, each of their names is claimed,
+// conversations are read. Chatters look at their lists and at each other. Last,
+// the objects are deleted, each of their names is claimed,
 // and every node is asked for each file. It does not close the clients.
 func (c *Crew) Finish(ctx context.Context) error {
 	c.rec.Phase(history.PhaseFinal)
@@ -121,9 +128,11 @@ func (c *Crew) Finish(ctx context.Context) error {
 	for _, k := range c.clerks {
 		k.settle(ctx)
 	}
+	c.circle.settle(ctx)
 	if err := clock.Sleep(ctx, quiet); err != nil {
 		return fmt.Errorf("wait for quiet: %w", err)
 	}
+	c.circle.finish(ctx)
 	c.each(func(d *device) {
 		converge(ctx, d)
 		if d.number == 0 {
@@ -140,9 +149,9 @@ func (c *Crew) Finish(ctx context.Context) error {
 
 // outcome judges what a call returned. A client that has ended says so in each
 // call's error, whatever became of the call.
-func (d *device) outcome(err error) (history.Outcome, string) {
+func (c *Crew) outcome(q *client.Client, err error) (history.Outcome, string) {
 	if err == nil {
-		if !d.crew.world.Alive(d.q.Node()) {
+		if !c.world.Alive(q.Node()) {
 			return history.Unknown, "the node is dead"
 		}
 		return history.OK, ""
@@ -151,13 +160,13 @@ func (d *device) outcome(err error) (history.Outcome, string) {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		return history.Unknown, "time-out"
-	case d.q.Err() != nil:
+	case q.Err() != nil:
 		return history.Unknown, "closed"
 	case errors.Is(err, client.ErrUnheard):
 		return history.Unknown, "unheard"
 	case code.Retryable(), code == wire.CodeTooOld, code == wire.CodeInternal:
 		return history.Unknown, code.String()
-	case !d.crew.world.Alive(d.q.Node()):
+	case !c.world.Alive(q.Node()):
 		return history.Unknown, "the node is dead"
 	default:
 		return history.Refused, code.String()

@@ -169,7 +169,7 @@ func (d *device) call(ctx context.Context, op history.Op, in wire.ConversationID
 
 // end completes an event with what the call returned, and records it.
 func (d *device) end(e history.Event, err error) bool {
-	e.Outcome, e.Error = d.outcome(err)
+	e.Outcome, e.Error = d.crew.outcome(d.q, err)
 	e.Node = d.q.Node()
 	d.crew.rec.Add(e)
 	switch {

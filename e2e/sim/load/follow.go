@@ -100,7 +100,7 @@ func (d *device) subscribe(ctx context.Context, f *follow) bool {
 	if err != nil {
 		f.sub, f.done = nil, nil
 	}
-	e.Outcome, e.Error = d.outcome(err)
+	e.Outcome, e.Error = d.crew.outcome(d.q, err)
 	if err == nil {
 		e.Outcome = history.OK // what a dead node has agreed to goes on at another
 	}

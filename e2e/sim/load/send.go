@@ -66,7 +66,7 @@ func (d *device) posted(e history.Event, sent client.Sent, err error) history.Ou
 	if err == nil {
 		e.Message.ID, e.Message.Seq, e.Message.Offset, e.Message.Time = sent.ID, sent.Seq, sent.Offset, sent.Time.UnixMilli()
 	}
-	e.Outcome, e.Error = d.outcome(err)
+	e.Outcome, e.Error = d.crew.outcome(d.q, err)
 	e.Node = d.q.Node()
 	d.crew.rec.Add(e)
 	if e.Outcome == history.OK {

@@ -68,6 +68,9 @@ var proofs = []proof{
 	{mutant: mutant.OpenGate, pkg: "raftnet", test: "TestGateIsOpenOnlyInsideAWrite"},
 	{mutant: mutant.UnseenBundle, pkg: "shard/state", test: "TestSweepSeesBundledAnswers"},
 	{mutant: mutant.BundleAtFirst, pkg: "shard/state", test: "TestBundlesChangeNoAnswer"},
+	{mutant: mutant.UnstirredChat, seeds: true},
+	{mutant: mutant.OneSidedParting, seeds: true},
+	{mutant: mutant.OnlineForEver, seeds: true},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

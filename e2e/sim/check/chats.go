@@ -1,0 +1,230 @@
+package check
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/wire"
+)
+
+// circle is what a history says of the chatters.
+type circle struct {
+	*index
+	calls       map[history.Op][]int // in the order in which they ended
+	sets        map[setting][]int
+	transcripts []*transcript
+	views       map[wire.UserID]int // one of each user's last looks
+}
+
+// setting is something of which the last write holds. What it does not depend on is left out.
+type setting struct {
+	key  string
+	user wire.UserID
+	in   wire.ConversationID
+	seq  wire.Seq
+}
+
+// chats checks what chatters were told, A18 to A21, and for their conversations A1, A3, A8, A12 and A14.
+func chats(x *index) {
+	c := &circle{index: x, calls: map[history.Op][]int{}, sets: map[setting][]int{}, views: map[wire.UserID]int{}}
+	for i := range x.h.Events {
+		if e := &x.h.Events[i]; e.Chat != nil {
+			c.add(i, e)
+		}
+	}
+	for i := range x.h.Replicas {
+		r := &x.h.Replicas[i]
+		for j := range r.Transcripts {
+			t := &r.Transcripts[j]
+			if had := c.transcript(t.Conversation); had == nil {
+				c.transcripts = append(c.transcripts, &transcript{t})
+			} else if !reflect.DeepEqual(had.Transcript, t) {
+				x.report("A12", nil, "%s has conversation %s otherwise than another replica", r.Node, t.Conversation)
+			}
+		}
+	}
+	friends(c)
+	presence(c)
+	watchedLists(c)
+	if len(x.h.Replicas) == 0 {
+		return
+	}
+	for _, checker := range []func(*circle){posts, browsing, receipts, reactions, swaps, lists} {
+		checker(c)
+	}
+}
+
+func (c *circle) add(i int, e *history.Event) {
+	c.calls[e.Op] = append(c.calls[e.Op], i)
+	switch {
+	case e.Outcome == history.Unknown && i > c.final && e.At >= c.h.Events[c.final].At:
+		c.report("A14", []int{i}, "%s has no answer to %s though all faults are over (%s)", e.Client, e.Op, e.Error)
+	case e.Op == history.OpLook && e.Outcome == history.Refused:
+		c.report("A14", []int{i}, "%s may not look at their chats (%s)", e.Client, e.Error)
+	case e.Op == history.OpLook && e.Outcome == history.OK && e.Strong:
+		c.views[e.Chat.User] = i
+	}
+	if e.Op == history.OpSet && e.Outcome != history.Refused {
+		s := setting{e.Chat.Key, e.Chat.User, e.Chat.Conversation, e.Chat.Seq}
+		if s.key == history.KeyPin {
+			s.user = ""
+		}
+		c.sets[s] = append(c.sets[s], i)
+	}
+}
+
+// acknowledged calls f with each call of a kind that was answered with success.
+func (c *circle) acknowledged(op history.Op, f func(int, *history.Event)) {
+	for _, i := range c.calls[op] {
+		if e := &c.h.Events[i]; e.Outcome == history.OK {
+			f(i, e)
+		}
+	}
+}
+
+// holds reports a setting whose value at the end is not that of a write which can have been the last.
+// Where it may have been wiped, the empty value is right too.
+func (c *circle) holds(id string, s setting, value string, wiped bool) {
+	writes := c.sets[s]
+	overwritten := func(e *history.Event) bool {
+		return slices.ContainsFunc(writes, func(i int) bool {
+			later := &c.h.Events[i]
+			return later.Outcome == history.OK && (e == nil || e.Outcome == history.OK && e.Until < later.At)
+		})
+	}
+	if value == "" && (wiped || !overwritten(nil)) {
+		return
+	}
+	for _, i := range writes {
+		if e := &c.h.Events[i]; e.Chat.Value == value && !overwritten(e) {
+			return
+		}
+	}
+	c.report(id, slices.Clone(writes), "%+v is %q at the end, which no last write has made it", s, value)
+}
+
+// transcript is a conversation of chatters at the end.
+type transcript struct{ *history.Transcript }
+
+// transcript returns nil for a conversation that no replica has.
+func (c *circle) transcript(id wire.ConversationID) *transcript {
+	for _, t := range c.transcripts {
+		if t.Conversation == id {
+			return t
+		}
+	}
+	return nil
+}
+
+// post returns the message that a call is about; nil: there is none, which posts reports.
+func (c *circle) post(call *history.Chat) (*transcript, *history.Post) {
+	t := c.transcript(call.Conversation)
+	if t == nil || call.Seq == 0 || int(call.Seq) > len(t.Posts) {
+		return nil, nil
+	}
+	return t, &t.Posts[call.Seq-1]
+}
+
+// theEnd is past all offsets.
+const theEnd = ^wire.Offset(0)
+
+// outlook is what the log says of a user at one of its places. A new membership begins a new one.
+type outlook struct {
+	user        wire.UserID
+	member      bool
+	memberships int
+	joined      wire.Seq // the last message before they came
+	after       wire.Seq // they see only later ones
+	cleared     wire.Seq
+	hidden      []wire.Seq
+}
+
+func (t *transcript) outlook(user wire.UserID, at wire.Offset) outlook {
+	s := outlook{user: user}
+	for _, turn := range t.Turns {
+		if turn.User != user || turn.Offset > at {
+			continue
+		}
+		switch turn.Kind {
+		case history.EntryAdded:
+			s = outlook{user: user, member: true, memberships: s.memberships + 1, joined: t.lastAt(turn.Offset)}
+		case history.EntryRemoved:
+			s.member = false
+		case history.EntryCleared:
+			s.cleared = t.lastAt(turn.Offset)
+		default:
+			s.hidden = append(s.hidden, turn.Hidden...)
+		}
+	}
+	if s.after = s.cleared; !t.Past {
+		s.after = max(s.cleared, s.joined)
+	}
+	return s
+}
+
+// lastAt returns the last message up to an offset.
+func (t *transcript) lastAt(at wire.Offset) (last wire.Seq) {
+	for int(last) < len(t.Posts) && t.Posts[last].Offset <= at {
+		last++
+	}
+	return last
+}
+
+func (s *outlook) sees(p *history.Post) bool {
+	return s.member && p.Seq > s.after && messageFor(&p.Message, s.user) && !slices.Contains(s.hidden, p.Seq)
+}
+
+// posts checks that an acknowledged message is where its answer said, and that a client's id is there once.
+func posts(c *circle) {
+	c.acknowledged(history.OpPost, func(i int, e *history.Event) {
+		_, p := c.post(e.Chat)
+		if p == nil || p.ClientID != e.Chat.Value || p.Edited == 0 && !p.Recalled && p.Body != e.Chat.Value {
+			c.report("A1", []int{i}, "%q is acknowledged as message %d of %s, where %+v is", e.Chat.Value, e.Chat.Seq, e.Chat.Conversation, p)
+		}
+	})
+	for _, t := range c.transcripts {
+		seen := map[string]bool{}
+		for i := range t.Posts {
+			id := t.Posts[i].ClientID
+			if seen[id] {
+				c.report("A3", nil, "%s has two messages with the client's id %q", t.Conversation, id)
+			}
+			seen[id] = true
+		}
+	}
+}
+
+// browsing checks that a page has exactly what its reader saw at its place in the log: nothing from before
+// their time, and nothing that they have hidden or cleared.
+func browsing(c *circle) {
+	c.acknowledged(history.OpBrowse, func(i int, e *history.Event) {
+		t := c.transcript(e.Chat.Conversation)
+		if t == nil {
+			c.report("A1", []int{i}, "conversation %s was read, and no replica has it", e.Chat.Conversation)
+			return
+		}
+		s := t.outlook(e.Chat.User, e.Page.Last)
+		var got, want []wire.Seq
+		for j := range e.Page.Messages {
+			got = append(got, e.Page.Messages[j].Seq)
+		}
+		for seq := t.lastAt(e.Page.Last); seq > 0 && len(want) < e.Page.Limit; seq-- {
+			if s.sees(&t.Posts[seq-1]) {
+				want = append(want, seq)
+			}
+		}
+		if !s.member || !slices.Equal(got, want) {
+			c.report("A8", []int{i}, "%s reads %v of %s, want %v (a member: %t)", e.Client, got, t.Conversation, want, s.member)
+		}
+	})
+	c.acknowledged(history.OpHide, func(i int, e *history.Event) {
+		t, p := c.post(e.Chat)
+		if p == nil {
+			return
+		}
+		if s := t.outlook(e.Chat.User, theEnd); s.memberships == 1 && s.sees(p) {
+			c.report("A8", []int{i}, "%s has hidden message %d of %s, and still sees it", s.user, p.Seq, t.Conversation)
+		}
+	})
+}

@@ -1,0 +1,272 @@
+package load
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/wire"
+)
+
+// chatter is a device of a circle's user. One goroutine uses it at a time, but for what its
+// watches are told.
+type chatter struct {
+	circle      *circle
+	user        wire.UserID
+	name        string
+	rng         *rand.Rand
+	friendsOnly bool // it watches its user's friends; others watch everybody
+
+	q        *client.Client // nil: not signed in
+	watching bool
+	patient  bool // gives every call its time
+	texts    int
+	last     struct { // what it has sent last, to be sent again
+		in    wire.ConversationID
+		draft client.Draft
+	}
+
+	list *client.ChatList
+	mu   sync.Mutex
+	told map[wire.UserID]client.Person
+}
+
+func (h *chatter) work(ctx context.Context) {
+	acts, usual := chatterActs(), h.circle.crew.opts.Chatting
+	for clock.Sleep(ctx, min(time.Duration(h.rng.ExpFloat64()*float64(usual)), 4*usual)) == nil {
+		if h.ready(ctx) {
+			oneOf(h.rng, acts...)(h, ctx)
+		}
+	}
+}
+
+// visit is all that a guest does: they come, and go for good unless they stay.
+func (h *chatter) visit(ctx context.Context, stays bool) {
+	pause := func(most time.Duration) bool {
+		return clock.Sleep(ctx, time.Duration(h.rng.Int64N(int64(most)))) == nil
+	}
+	if pause(10*time.Second) && h.signIn(ctx) && !stays && pause(35*time.Second) {
+		h.signOut()
+	}
+}
+
+// ready tells whether the chatter is signed in and watches, and sees to it.
+func (h *chatter) ready(ctx context.Context) bool {
+	if h.signIn(ctx) && !h.watching {
+		h.watching = h.try(ctx, "watch", func(ctx context.Context) error {
+			if err := h.q.Chats().Watch(ctx, oneOf(h.rng, 2, 20)); err != nil {
+				return err
+			}
+			if h.friendsOnly {
+				return h.q.People().WatchFriends(ctx, true)
+			}
+			return h.q.People().Watch(ctx, h.circle.everybody()...)
+		})
+	}
+	return h.watching
+}
+
+// signIn tells whether the chatter is signed in, and signs in if it is not.
+func (h *chatter) signIn(ctx context.Context) bool {
+	if h.q != nil && h.q.Err() == nil {
+		return true
+	}
+	h.signOut()
+	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
+	defer cancel()
+	h.list, h.told = &client.ChatList{}, map[wire.UserID]client.Person{}
+	crew := h.circle.crew
+	e := history.Event{Op: history.OpChatter, At: crew.rec.Now(), Client: h.name, Outcome: history.Unknown, Chat: &history.Chat{User: h.user, Key: "sign-in"}}
+	q, err := crew.world.Dial(ctx, h.rng.IntN(crew.world.Nodes()), func(o *client.Options) {
+		o.User, o.Device, o.Handlers.Chats = h.user, h.name, h.list.Apply
+		o.Handlers.Person = func(p client.Person) {
+			h.mu.Lock()
+			defer h.mu.Unlock()
+			h.told[p.User] = p
+		}
+	})
+	if err == nil {
+		h.q, e.Node, e.Outcome = q, q.Node(), history.OK
+	}
+	crew.rec.Add(e)
+	return err == nil
+}
+
+func (h *chatter) signOut() {
+	if h.q == nil {
+		return
+	}
+	_ = h.q.Close() // of a connection that may be broken
+	h.q, h.watching = nil, false
+	h.circle.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, Chat: &history.Chat{User: h.user, Key: "sign-out"}})
+}
+
+// call makes a call, which may add its answer to the event, and records it.
+func (h *chatter) call(ctx context.Context, op history.Op, c history.Chat, do func(context.Context, *history.Event) error) bool {
+	crew := h.circle.crew
+	timeout := crew.opts.Timeout
+	if !h.patient && h.rng.IntN(4) == 0 {
+		timeout = time.Duration(h.rng.Int64N(int64(time.Second))) + 50*time.Millisecond
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	c.User = h.user
+	e := history.Event{Op: op, At: crew.rec.Now(), Client: h.name, Chat: &c}
+	err := do(ctx, &e)
+	e.Outcome, e.Error = crew.outcome(h.q, err)
+	e.Node = h.q.Node()
+	crew.rec.Add(e)
+	return e.Outcome == history.OK
+}
+
+// change makes a call of whose answer only the outcome counts.
+func (h *chatter) change(ctx context.Context, op history.Op, c history.Chat, do func(context.Context) error) bool {
+	return h.call(ctx, op, c, func(ctx context.Context, _ *history.Event) error { return do(ctx) })
+}
+
+// try makes a call that no checker looks at.
+func (h *chatter) try(ctx context.Context, what string, do func(context.Context) error) bool {
+	return h.change(ctx, history.OpChatter, history.Chat{Key: what}, do)
+}
+
+// refused makes an error of the answer to a request about one user or conversation.
+func refused(all []client.Refusal, err error) error {
+	if err == nil && len(all) > 0 {
+		return all[0].Err
+	}
+	return err
+}
+
+func errorOf[T any](_ T, err error) error { return err }
+
+func (h *chatter) text() string {
+	h.texts++
+	return fmt.Sprintf("%s.%d", h.name, h.texts)
+}
+
+// other returns another user of the circle.
+func (h *chatter) other() wire.UserID {
+	return oneOf(h.rng, slices.DeleteFunc(slices.Clone(h.circle.users), func(u wire.UserID) bool { return u == h.user })...)
+}
+
+// chat returns one of the user's chats, as far as the device knows them, or the first group.
+func (h *chatter) chat(awake bool) wire.ConversationID {
+	rows, _ := h.list.All()
+	c := h.circle
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var ids []wire.ConversationID
+	for i, id := range c.talks {
+		listed := slices.ContainsFunc(rows, func(row client.Chat) bool { return row.ID == id })
+		if i == groupWork || (listed || h.rng.IntN(3) == 0) && (!awake || c.awakeLocked(id)) {
+			ids = append(ids, id)
+		}
+	}
+	return oneOf(h.rng, ids...)
+}
+
+// post returns one of the last few messages that fit, so that chatters meet at them. The circle's lock is
+// held for fits.
+func (h *chatter) post(fits func(post) bool) (post, bool) {
+	c := h.circle
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var found []post
+	for i := len(c.posts) - 1; i >= 0 && len(found) < 3; i-- {
+		if fits(c.posts[i]) {
+			found = append(found, c.posts[i])
+		}
+	}
+	if len(found) == 0 {
+		return post{}, false
+	}
+	return oneOf(h.rng, found...), true
+}
+
+// look records what the watches were told, and what is read anew.
+func (h *chatter) look(ctx context.Context, last bool) {
+	h.call(ctx, history.OpLook, history.Chat{}, func(ctx context.Context, e *history.Event) (err error) {
+		for more := true; more && err == nil; {
+			more, err = h.list.More(ctx, h.q.Chats())
+		}
+		v := &history.View{Watched: listOf(h.list.All()), FriendsOnly: h.friendsOnly}
+		e.Chat.View, e.Strong = v, last
+		read, failed := h.readList(ctx)
+		if v.Read, err = read, errors.Join(err, failed); err != nil || !last {
+			return err
+		}
+		people, err := h.q.People().Get(ctx, h.circle.everybody()...)
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		for i := range people {
+			v.People = append(v.People, personOf(&people[i]))
+			if told, ok := h.told[people[i].User]; ok {
+				v.Told = append(v.Told, personOf(&told))
+			}
+		}
+		return err
+	})
+}
+
+// readList reads the user's chats in small pages.
+func (h *chatter) readList(ctx context.Context) (history.List, error) {
+	var all []client.Chat
+	for q := (client.ChatQuery{Paging: client.Paging{Limit: 3}}); ; {
+		page, err := h.q.Chats().List(ctx, q)
+		if all, q.After = append(all, page.Items...), page.Next; err != nil || page.Next == "" {
+			return listOf(all, page.Totals), err
+		}
+	}
+}
+
+func onOff(on bool) string {
+	if on {
+		return history.On
+	}
+	return ""
+}
+
+func notifyOf(n client.Notify) string {
+	return map[client.Notify]string{client.NotifyQuiet: history.Quiet, client.NotifyNothing: history.Ignored}[n]
+}
+
+func audienceOf(a client.Audience) string {
+	return map[client.Audience]string{client.ToFriends: history.Friends, client.ToNobody: history.Nobody}[a]
+}
+
+func listOf(chats []client.Chat, totals client.Totals) history.List {
+	l := history.List{Unread: totals.Unread, Loud: totals.Loud}
+	for i := range chats {
+		c := &chats[i]
+		row := history.Row{
+			Conversation: c.ID, Active: millisOf(c.Active), Drafted: millisOf(c.Drafted), Draft: c.Draft,
+			Pinned: onOff(c.Pinned), Star: onOff(c.Marks&client.MarkStar != 0), Folder: onOff(len(c.Folders) > 0),
+			Shown: history.Shown{Read: c.Read, Unread: c.Unread, Mentions: len(c.Mentions), Notify: notifyOf(c.Notify)},
+		}
+		if c.Peer == "" {
+			row.Name = c.Title
+		}
+		if c.Last != nil {
+			row.Last = c.Last.Seq
+			row.Text, _ = c.Last.Text()
+		}
+		l.Rows = append(l.Rows, row)
+	}
+	return l
+}
+
+func personOf(p *client.Person) history.Person {
+	c := &p.Contact
+	return history.Person{
+		User: p.User, Name: p.Profile.Name, Audience: audienceOf(p.Profile.Presence), Status: p.Presence.Status,
+		Private: p.Presence.State == client.Private, Online: p.Presence.State == client.Online, Seen: millisOf(p.Presence.Seen),
+		Contact: history.Contact{Friend: c.Friend, Reverse: c.Reverse, Blocked: c.Blocked, Sent: c.Sent != nil, Received: c.Received != nil},
+	}
+}

@@ -1,0 +1,362 @@
+package load
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/wire"
+)
+
+// chatterActs has each thing that chatters do as often as its weight says.
+func chatterActs() (acts []func(*chatter, context.Context)) {
+	for _, a := range []struct {
+		weight int
+		do     func(*chatter, context.Context)
+	}{
+		{18, (*chatter).say},
+		{2, (*chatter).sayAgain},
+		{3, (*chatter).replace},
+		{1, (*chatter).recall},
+		{4, (*chatter).extend},
+		{4, (*chatter).react},
+		{1, (*chatter).pin},
+		{9, (*chatter).acknowledge},
+		{2, (*chatter).count},
+		{3, (*chatter).hide},
+		{3, (*chatter).browse},
+		{5, (*chatter).markRead},
+		{8, (*chatter).arrange},
+		{9, (*chatter).comeOrGo},
+		{3, (*chatter).govern},
+		{12, (*chatter).relate},
+		{2, (*chatter).pair},
+		{3, (*chatter).present},
+		{1, func(h *chatter, _ context.Context) { h.signOut() }},
+	} {
+		for range a.weight {
+			acts = append(acts, a.do)
+		}
+	}
+	return acts
+}
+
+func (h *chatter) ref(p post) client.MessageRef { return h.q.Conversation(p.in).Message(p.ID) }
+
+func (p post) about(key, value string) history.Chat {
+	return history.Chat{Conversation: p.in, Seq: p.Seq, Key: key, Value: value}
+}
+
+func anyPost(post) bool { return true }
+
+// mayChange tells whether a message is the user's own, and its conversation awake.
+func (h *chatter) mayChange(p post) bool { return p.from == h.user && h.circle.awakeLocked(p.in) }
+
+func (h *chatter) say(ctx context.Context) { h.postIn(ctx, h.chat(true)) }
+
+func (h *chatter) postIn(ctx context.Context, in wire.ConversationID) {
+	text := h.text()
+	d := client.Draft{Body: []byte(text), ClientID: text}
+	d.Traits = oneOf(h.rng, 0, client.AskReceipts, client.AskReceipts, client.AskReceipts|client.Extensible)
+	d.Traits |= oneOf(h.rng, 0, 0, 0, 0, 0, 0, client.Uncounted, client.Unlisted)
+	switch h.rng.IntN(8) {
+	case 0:
+		d.Body, d.Elements, d.Custom = nil, []client.Element{{Text: text}}, []byte(text)
+	case 1:
+		to, _ := h.post(func(p post) bool { return p.in == in })
+		d.ReplyTo = to.ID
+	case 2:
+		d.Targets = []wire.UserID{h.other()}
+	case 3, 4:
+		d.Mentions = []wire.UserID{h.other()}
+	}
+	h.last.in, h.last.draft = in, d
+	h.sayAgain(ctx)
+}
+
+// sayAgain sends the last message as a new command: only the client's id makes it the same.
+func (h *chatter) sayAgain(ctx context.Context) {
+	d, p := h.last.draft, post{in: h.last.in, from: h.user, traits: h.last.draft.Traits}
+	if p.in != "" && h.call(ctx, history.OpPost, p.about("", d.ClientID), func(ctx context.Context, e *history.Event) (err error) {
+		p.Sent, err = h.q.Conversation(p.in).Send(ctx, d)
+		e.Chat.Seq = p.Seq
+		return err
+	}) {
+		h.circle.mu.Lock()
+		defer h.circle.mu.Unlock()
+		h.circle.posts = append(h.circle.posts, p)
+	}
+}
+
+// replace edits a message. Half the time it takes the message for unedited, and does not look.
+func (h *chatter) replace(ctx context.Context) {
+	p, ok := h.post(h.mayChange)
+	m := &client.Message{}
+	if !ok || h.rng.IntN(2) == 0 && !h.try(ctx, "get", func(ctx context.Context) (err error) {
+		m, err = h.ref(p).Get(ctx)
+		return err
+	}) {
+		return
+	}
+	c := p.about(history.KeyBody, h.text())
+	c.Version = uint64(millisOf(m.Edited))
+	h.change(ctx, history.OpSwap, c, func(ctx context.Context) error { return errorOf(h.ref(p).Replace(ctx, m.Edited, client.Text(c.Value))) })
+}
+
+// extend sets a message's extension. Half the time it takes it for unset, and does not look.
+func (h *chatter) extend(ctx context.Context) {
+	p, ok := h.post(func(p post) bool { return p.traits&client.Extensible != 0 })
+	var had []client.Extension
+	if !ok || h.rng.IntN(2) == 0 && !h.try(ctx, "extensions", func(ctx context.Context) (err error) {
+		had, err = h.ref(p).Extensions(ctx)
+		return err
+	}) {
+		return
+	}
+	c := p.about(history.KeyExtension, h.text())
+	for _, e := range had {
+		c.Version = e.Version
+	}
+	h.change(ctx, history.OpSwap, c, func(ctx context.Context) error {
+		lost, err := h.ref(p).Extend(ctx, client.Extension{Key: c.Key, Value: c.Value, Version: c.Version, Compare: true})
+		if len(lost) > 0 {
+			return wire.Errorf(wire.CodeConflict, "extend", "it has version %d", lost[0].Version)
+		}
+		return err
+	})
+}
+
+func (h *chatter) recall(ctx context.Context) {
+	if p, ok := h.post(h.mayChange); ok {
+		h.try(ctx, "recall", func(ctx context.Context) error { return h.q.Conversation(p.in).Recall(ctx, p.ID) })
+	}
+}
+
+func (h *chatter) react(ctx context.Context) {
+	if p, ok := h.post(anyPost); ok {
+		on := h.rng.IntN(4) > 0
+		h.change(ctx, history.OpSet, p.about(history.KeyReaction, onOff(on)), func(ctx context.Context) error {
+			return h.ref(p).React(ctx, history.KeyReaction, on)
+		})
+	}
+}
+
+func (h *chatter) pin(ctx context.Context) {
+	if p, ok := h.post(anyPost); ok {
+		on := h.rng.IntN(4) > 0
+		h.change(ctx, history.OpSet, p.about(history.KeyPin, onOff(on)), func(ctx context.Context) error { return h.ref(p).Pin(ctx, on) })
+	}
+}
+
+func (h *chatter) acknowledge(ctx context.Context) {
+	if p, ok := h.post(func(p post) bool { return p.traits&client.AskReceipts != 0 }); ok {
+		h.change(ctx, history.OpReceipt, p.about("", ""), h.q.Conversation(p.in).Messages(p.ID).SendReceipts)
+	}
+}
+
+func (h *chatter) count(ctx context.Context) {
+	if p, ok := h.post(func(p post) bool { return p.from == h.user && p.traits&client.AskReceipts != 0 }); ok {
+		h.tally(ctx, p, false)
+	}
+}
+
+func (h *chatter) tally(ctx context.Context, p post, last bool) {
+	h.call(ctx, history.OpTally, p.about("", ""), func(ctx context.Context, e *history.Event) error {
+		counts, err := h.q.Conversation(p.in).Messages(p.ID).Receipts(ctx)
+		if err != nil {
+			return err
+		}
+		if len(counts) == 0 {
+			return wire.Errorf(wire.CodeNotFound, "tally", "the user does not see the message")
+		}
+		readers, err := h.ref(p).Readers(ctx, true, client.Paging{})
+		e.Strong, e.Chat.Tally = last, &history.Tally{Read: counts[0].Read, Audience: counts[0].Audience, Readers: readers.Items}
+		return err
+	})
+}
+
+// hide hides a message, or clears or deletes its chat.
+func (h *chatter) hide(ctx context.Context) {
+	in := h.chat(false)
+	if p, ok := h.post(func(p post) bool { return p.in == in }); ok {
+		h.change(ctx, history.OpHide, p.about("", ""), func(ctx context.Context) error {
+			switch h.rng.IntN(4) {
+			case 0:
+				return h.q.Chats().Clear(ctx, in)
+			case 1:
+				return h.q.Chats().Delete(ctx, in)
+			default:
+				return h.q.Conversation(in).Messages(p.ID).Hide(ctx)
+			}
+		})
+	}
+}
+
+func (h *chatter) browse(ctx context.Context) {
+	in, r := h.chat(false), client.Range{Limit: 10}
+	h.call(ctx, history.OpBrowse, history.Chat{Conversation: in}, func(ctx context.Context, e *history.Event) error {
+		page, err := h.q.Conversation(in).History(ctx, r)
+		if err != nil {
+			return err
+		}
+		e.Page = &history.Page{Limit: r.Limit, Last: page.LastOffset}
+		for i := range page.Messages {
+			e.Page.Messages = append(e.Page.Messages, history.Message{Seq: page.Messages[i].Seq})
+		}
+		return nil
+	})
+}
+
+func (h *chatter) markRead(ctx context.Context) {
+	in := h.chat(false)
+	if p, ok := h.post(func(p post) bool { return p.in == in }); ok && h.rng.IntN(5) > 0 {
+		h.try(ctx, "mark", func(ctx context.Context) error { return h.q.Conversation(in).MarkRead(ctx, p.Seq) })
+		return
+	}
+	h.try(ctx, "mark all", func(ctx context.Context) error {
+		return h.q.Chats().MarkAllRead(ctx, oneOf(h.rng, client.AllChats, client.PairChats, client.GroupChats))
+	})
+}
+
+// arrange changes what the user keeps about a chat, or reads on in the list.
+func (h *chatter) arrange(ctx context.Context) {
+	in, on, chats := h.chat(false), h.rng.IntN(3) > 0, h.q.Chats()
+	set := func(key, value string, do func(context.Context) ([]client.Refusal, error)) {
+		h.change(ctx, history.OpSet, history.Chat{Conversation: in, Key: key, Value: value}, func(ctx context.Context) error { return refused(do(ctx)) })
+	}
+	change := func(key, value string, to client.ChatChange) {
+		set(key, value, func(ctx context.Context) ([]client.Refusal, error) { return chats.Set(ctx, to, in) })
+	}
+	switch h.rng.IntN(7) {
+	case 0:
+		change(history.KeyPinned, onOff(on), client.ChatChange{Pinned: &on})
+	case 1:
+		change(history.KeyStar, onOff(on), map[bool]client.ChatChange{true: {Mark: client.MarkStar}, false: {Unmark: client.MarkStar}}[on])
+	case 2:
+		draft := oneOf(h.rng, "", h.text())
+		change(history.KeyDraft, draft, client.ChatChange{Draft: &draft})
+	case 3:
+		h.try(ctx, "folder", func(ctx context.Context) error { return refused(chats.Folders().Create(ctx, history.KeyFolder)) })
+		set(history.KeyFolder, onOff(on), func(ctx context.Context) ([]client.Refusal, error) {
+			if on {
+				return chats.Folders().Add(ctx, history.KeyFolder, in)
+			}
+			return chats.Folders().Remove(ctx, history.KeyFolder, in)
+		})
+	case 4:
+		h.try(ctx, "more", func(ctx context.Context) error { return errorOf(h.list.More(ctx, chats)) })
+	default:
+		how := oneOf(h.rng, client.NotifyAll, client.NotifyAll, client.NotifyQuiet, client.NotifyNothing)
+		set(history.KeyNotify, notifyOf(how), func(ctx context.Context) ([]client.Refusal, error) { return chats.SetNotify(ctx, how, in) })
+	}
+}
+
+// comeOrGo changes who is in the groups, each in the way that its policy has.
+func (h *chatter) comeOrGo(ctx context.Context) {
+	c, other := h.circle, h.other()
+	club, officer := h.q.Conversation(c.talk(groupClub)).Group(), slices.Index(c.users, h.user) < 2
+	switch n := h.rng.IntN(8); {
+	case n < 2:
+		h.try(ctx, "invite", func(ctx context.Context) error {
+			return errorOf(h.q.Conversation(c.talk(oneOf(h.rng, groupWork, groupAttic))).Add(ctx, c.users...))
+		})
+	case n == 2:
+		h.try(ctx, "join", func(ctx context.Context) error { return h.q.Join(ctx, c.talk(oneOf(h.rng, groupTown, groupPlain))) })
+	case n == 3 && officer:
+		h.try(ctx, "ban", func(ctx context.Context) error { return refused(club.Ban(ctx, 5*time.Second, "rest", other)) })
+	case n < 5 && !officer:
+		h.try(ctx, "leave", func(ctx context.Context) error { return h.q.Leave(ctx, c.talk(h.rng.IntN(groups))) })
+	case officer:
+		h.try(ctx, "decide", func(ctx context.Context) error {
+			waiting, err := h.q.JoinRequests(ctx, client.Paging{})
+			if err != nil || len(waiting.Items) == 0 {
+				return err
+			}
+			return club.Decide(ctx, waiting.Items[0].User, h.rng.IntN(4) > 0, "so")
+		})
+	default:
+		h.try(ctx, "ask", func(ctx context.Context) error { return errorOf(club.Ask(ctx, "may I")) })
+	}
+}
+
+// govern changes a group's policy or name, or the user's nickname in it.
+func (h *chatter) govern(ctx context.Context) {
+	v, text := h.q.Conversation(h.chat(true)), h.text()
+	switch h.rng.IntN(3) {
+	case 0:
+		v = h.q.Conversation(h.circle.talk(slices.Index(h.circle.chatters, h))) // its own
+		h.try(ctx, "policy", func(ctx context.Context) error {
+			return v.Group().SetPolicy(ctx, client.Policy{
+				Who:      map[client.Permission]client.Who{client.MayPin: oneOf(h.rng, client.WhoMember, client.WhoOwner)},
+				Features: map[client.Feature]bool{client.HasUnread: h.rng.IntN(3) > 0},
+			})
+		})
+	case 1:
+		h.try(ctx, "rename", func(ctx context.Context) error { return v.Update(ctx, client.Update{Name: &text}) })
+	default:
+		h.try(ctx, "nickname", func(ctx context.Context) error {
+			return v.Group().SetMember(ctx, h.user, client.MemberChange{Nickname: &text})
+		})
+	}
+}
+
+func (h *chatter) relate(ctx context.Context) {
+	c := history.Chat{Other: h.other(), OneWay: h.rng.IntN(5) == 0, Key: oneOf(h.rng,
+		history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAccept, history.DeedAccept, history.DeedRefuse,
+		history.DeedPart, history.DeedPart, history.DeedBlock, history.DeedUnblock, history.DeedUnblock)}
+	people := h.q.People()
+	h.call(ctx, history.OpRelate, c, func(ctx context.Context, e *history.Event) error {
+		switch c.Key {
+		case history.DeedAsk:
+			asked, err := people.AddFriend(ctx, c.Other, client.NewFriend{OneWay: c.OneWay, Remark: oneOf(h.rng, "", "pal")})
+			e.Chat.Pending = asked.Pending
+			return err
+		case history.DeedAccept:
+			return people.Accept(ctx, c.Other, c.OneWay)
+		case history.DeedRefuse:
+			return people.Refuse(ctx, c.Other)
+		case history.DeedPart:
+			return refused(people.RemoveFriends(ctx, c.OneWay, c.Other))
+		case history.DeedBlock:
+			return refused(people.Block(ctx, c.Other))
+		default:
+			return refused(people.Unblock(ctx, c.Other))
+		}
+	})
+}
+
+// pair opens the chat with another user, and writes to it.
+func (h *chatter) pair(ctx context.Context) {
+	var id wire.ConversationID
+	if !h.try(ctx, "pair", func(ctx context.Context) (err error) {
+		id, err = h.q.People().Pair(ctx, h.other())
+		return err
+	}) {
+		return
+	}
+	c := h.circle
+	c.mu.Lock()
+	if !slices.Contains(c.talks, id) {
+		c.talks = append(c.talks, id)
+	}
+	c.mu.Unlock()
+	h.postIn(ctx, id)
+}
+
+// present changes the user's profile or status.
+func (h *chatter) present(ctx context.Context) {
+	c, to := history.Chat{Key: oneOf(h.rng, history.KeyName, history.KeyAudience, history.KeyStatus), Value: h.text()}, client.ProfileChange{}
+	switch c.Key {
+	case history.KeyStatus:
+		h.change(ctx, history.OpSet, c, func(ctx context.Context) error { return h.q.People().SetStatus(ctx, c.Value) })
+		return
+	case history.KeyName:
+		to.Name, to.Befriend = &c.Value, oneOf(h.rng, client.BefriendApproval, client.BefriendAnyone)
+	default:
+		to.Presence = oneOf(h.rng, client.ToEverybody, client.ToEverybody, client.ToFriends, client.ToNobody)
+		c.Value = audienceOf(to.Presence)
+	}
+	h.change(ctx, history.OpSet, c, func(ctx context.Context) error { return h.q.People().SetProfile(ctx, to) })
+}
