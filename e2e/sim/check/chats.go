@@ -60,8 +60,8 @@ func (c *circle) add(i int, e *history.Event) {
 	switch {
 	case e.Outcome == history.Unknown && i > c.final && e.At >= c.h.Events[c.final].At:
 		c.report("A14", []int{i}, "%s has no answer to %s though all faults are over (%s)", e.Client, e.Op, e.Error)
-	case e.Op == history.OpLook && e.Outcome == history.Refused:
-		c.report("A14", []int{i}, "%s may not look at their chats (%s)", e.Client, e.Error)
+	case e.Outcome == history.Refused && (e.Op == history.OpLook || e.Error == wire.CodeInvalid.String()): // chatters ask nothing invalid
+		c.report("A14", []int{i}, "%s is refused %s %s (%s)", e.Client, e.Op, e.Chat.Key, e.Error)
 	case e.Op == history.OpLook && e.Outcome == history.OK && e.Strong:
 		c.views[e.Chat.User] = i
 	}

@@ -307,6 +307,15 @@ func (h *chatter) relate(ctx context.Context) {
 		history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAccept, history.DeedAccept, history.DeedRefuse,
 		history.DeedPart, history.DeedPart, history.DeedBlock, history.DeedUnblock, history.DeedUnblock)}
 	people := h.q.People()
+	if c.Key == history.DeedAccept || c.Key == history.DeedRefuse {
+		h.try(ctx, "requests", func(ctx context.Context) error {
+			waiting, err := people.Requests(ctx, client.Paging{})
+			if i := slices.IndexFunc(waiting.Items, func(p client.Person) bool { return p.Contact.Received != nil }); i >= 0 {
+				c.Other = waiting.Items[i].User
+			}
+			return err
+		})
+	}
 	h.call(ctx, history.OpRelate, c, func(ctx context.Context, e *history.Event) error {
 		switch c.Key {
 		case history.DeedAsk:
