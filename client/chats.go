@@ -148,7 +148,7 @@ func (c Chats) Set(ctx context.Context, to ChatChange, ids ...wire.ConversationI
 
 // SetNotify says how the user wants to hear of up to 100 conversations.
 func (c Chats) SetNotify(ctx context.Context, how Notify, ids ...wire.ConversationID) ([]Refusal, error) {
-	return refusals(read(ctx, c.link, &pb.SetNotify{Conversations: texts(ids), Notify: pb.Notify(how)}))
+	return refusals(write(ctx, c.link, "", &pb.SetNotify{Conversations: texts(ids), Notify: pb.Notify(how)}))
 }
 
 // Clear deletes all messages of a chat so far for the user alone, for good.

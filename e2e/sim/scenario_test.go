@@ -49,6 +49,7 @@ var scenarios = map[string]scenario{
 	"lost disk":      {play: lostDiskAmongLate},
 	"old copy":       {play: oldCopyAmongLate},
 	"lonely file":    {play: lonelyFile},
+	"late notify":    {play: lateNotify},
 
 	"install": {plan: func(p *plan) {
 		p.replicas = shard.Options{SnapshotBytes: 2 << 10, TrailingBytes: 1, TrailingEntries: 8}

@@ -19,8 +19,9 @@ func (c Client) setNotify(ctx context.Context, req *pb.Request) (*pb.Response, e
 	if err != nil {
 		return nil, err
 	}
+	h := native.Elsewhere(c.Asker, req) // else a copy that comes late undoes a later request
 	return done(each(ids, func(_ int, id wire.ConversationID) error {
-		_, err := c.change(ctx, c.header(), &state.Notify{Conversation: id, Quiet: how == pb.Notify_NOTIFY_QUIET, Ignore: how == pb.Notify_NOTIFY_NOTHING})
+		_, err := c.change(ctx, h, &state.Notify{Conversation: id, Quiet: how == pb.Notify_NOTIFY_QUIET, Ignore: how == pb.Notify_NOTIFY_NOTHING})
 		return err
 	}))
 }
