@@ -6,7 +6,8 @@
 // a log needs no search for an order, since each message says which place it
 // has. Members and cursors are also given to porcupine, which searches, for a
 // bounded time; a search that was given up is a violation of its own kind, so
-// that nobody takes it for a pass.
+// that nobody takes it for a pass. It also orders the few deeds of two friends,
+// without a bound.
 //
 // What always holds:
 //

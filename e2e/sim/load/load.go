@@ -59,7 +59,7 @@ type Options struct {
 	Keeping       time.Duration // between two operations of a keeper, on average; default 500ms
 	Clerks        int           // who keep files, default 2
 	Filing        time.Duration // between two operations of a clerk, on average; default 1s
-	Chatting      time.Duration // between two operations of a chatter, on average; default 1s
+	Chatting      time.Duration // between two operations of a chatter, on average; default 700ms
 }
 
 func (o Options) withDefaults() Options {
@@ -74,7 +74,7 @@ func (o Options) withDefaults() Options {
 	o.Keeping = orDefault(o.Keeping, 500*time.Millisecond)
 	o.Clerks = orDefault(o.Clerks, 2)
 	o.Filing = orDefault(o.Filing, time.Second)
-	o.Chatting = orDefault(o.Chatting, time.Second)
+	o.Chatting = orDefault(o.Chatting, 700*time.Millisecond)
 	return o
 }
 
