@@ -50,7 +50,7 @@ func chats(x *index) {
 	if len(x.h.Replicas) == 0 {
 		return
 	}
-	for _, checker := range []func(*circle){posts, browsing, receipts, reactions, swaps, lists} {
+	for _, checker := range []func(*circle){posts, browsing, receipts, counts, reactions, swaps, lists} {
 		checker(c)
 	}
 }

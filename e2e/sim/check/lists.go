@@ -106,11 +106,16 @@ func (t *transcript) row(s *outlook, seat *history.Seat) (history.Row, bool) {
 		if s.sees(p) && !p.Unlisted {
 			r.Last, r.Text = p.Seq, p.Body
 		}
-		if s.sees(p) && t.Counts && p.Counted && !p.Recalled && p.From != s.user && p.Seq > r.Read {
+		if t.Counts && s.counts(p) && p.Seq > r.Read {
 			if r.Unread++; slices.Contains(p.Mentions, s.user) {
 				r.Mentions = min(r.Mentions+1, history.MaxMentions)
 			}
 		}
 	}
 	return r, listed || r.Unread > 0
+}
+
+// counts tells whether a message is unread until the user has read it.
+func (s *outlook) counts(p *history.Post) bool {
+	return s.sees(p) && p.Counted && !p.Recalled && p.From != s.user
 }

@@ -157,8 +157,7 @@ func presence(c *circle) {
 	c.acknowledged(history.OpLook, func(i int, e *history.Event) {
 		reader, v := e.Chat.User, e.Chat.View
 		for _, p := range v.People {
-			audience, contact := c.person(p.User, p.User).Audience, c.person(p.User, reader).Contact
-			private := reader != p.User && (contact.Blocked || audience == history.Nobody || audience == history.Friends && !contact.Friend)
+			private := c.private(p.User, reader)
 			online := !private && slices.Contains(there, p.User)
 			if p.Private != private || p.Online != online || private && p.Seen != 0 || !online && p.Status != "" {
 				c.report("A21", []int{i}, "%s reads %+v, want private: %t, online: %t", e.Client, p, private, online)
@@ -174,4 +173,10 @@ func presence(c *circle) {
 			}
 		}
 	})
+}
+
+// private tells whether a user keeps their presence from a reader at the end.
+func (c *circle) private(user, reader wire.UserID) bool {
+	audience, contact := c.person(user, user).Audience, c.person(user, reader).Contact
+	return reader != user && (contact.Blocked || audience == history.Nobody || audience == history.Friends && !contact.Friend)
 }

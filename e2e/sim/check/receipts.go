@@ -26,6 +26,10 @@ func receipts(c *circle) {
 			c.report("A18", []int{i}, "the receipt of %s for message %d of %s is lost", e.Chat.User, p.Seq, t.Conversation)
 		}
 	})
+}
+
+// counts checks A18 for what senders are told: it may lag until the end, and is never ahead.
+func counts(c *circle) {
 	c.acknowledged(history.OpTally, func(i int, e *history.Event) {
 		_, p := c.post(e.Chat)
 		if p == nil || p.Tally == nil {
