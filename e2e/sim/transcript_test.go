@@ -17,7 +17,7 @@ import (
 func (w *world) knownChats() (ids []wire.ConversationID) {
 	h := w.rec.History()
 	for i := range h.Events {
-		c := h.Events[i].Chat
+		c := h.Events[i].Chat()
 		if c != nil && c.Conversation != "" {
 			ids = append(ids, c.Conversation)
 		}

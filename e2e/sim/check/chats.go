@@ -29,7 +29,7 @@ type setting struct {
 func chats(x *index) {
 	c := &circle{index: x, calls: map[history.Op][]int{}, sets: map[setting][]int{}, views: map[wire.UserID]int{}}
 	for i := range x.h.Events {
-		if e := &x.h.Events[i]; e.Chat != nil {
+		if e := &x.h.Events[i]; e.Chat() != nil {
 			c.add(i, e)
 		}
 	}
@@ -61,12 +61,12 @@ func (c *circle) add(i int, e *history.Event) {
 	case e.Outcome == history.Unknown && i > c.final && e.At >= c.h.Events[c.final].At:
 		c.report("A14", []int{i}, "%s has no answer to %s though all faults are over (%s)", e.Client, e.Op, e.Error)
 	case e.Outcome == history.Refused && (e.Op == history.OpLook || e.Error == wire.CodeInvalid.String()): // chatters ask nothing invalid
-		c.report("A14", []int{i}, "%s is refused %s %s (%s)", e.Client, e.Op, e.Chat.Key, e.Error)
+		c.report("A14", []int{i}, "%s is refused %s %s (%s)", e.Client, e.Op, e.Chat().Key, e.Error)
 	case e.Op == history.OpLook && e.Outcome == history.OK && e.Strong:
-		c.views[e.Chat.User] = i
+		c.views[e.Chat().User] = i
 	}
 	if e.Op == history.OpSet && e.Outcome != history.Refused {
-		s := setting{e.Chat.Key, e.Chat.User, e.Chat.Conversation, e.Chat.Seq}
+		s := setting{e.Chat().Key, e.Chat().User, e.Chat().Conversation, e.Chat().Seq}
 		if s.key == history.KeyPin {
 			s.user = ""
 		}
@@ -97,7 +97,7 @@ func (c *circle) holds(id string, s setting, value string, wiped bool) {
 		return
 	}
 	for _, i := range writes {
-		if e := &c.h.Events[i]; e.Chat.Value == value && !overwritten(e) {
+		if e := &c.h.Events[i]; e.Chat().Value == value && !overwritten(e) {
 			return
 		}
 	}
@@ -178,9 +178,9 @@ func (s *outlook) sees(p *history.Post) bool {
 // posts checks that an acknowledged message is where its answer said, and that a client's id is there once.
 func posts(c *circle) {
 	c.acknowledged(history.OpPost, func(i int, e *history.Event) {
-		_, p := c.post(e.Chat)
-		if p == nil || p.ClientID != e.Chat.Value || p.Edited == 0 && !p.Recalled && p.Body != e.Chat.Value {
-			c.report("A1", []int{i}, "%q is acknowledged as message %d of %s, where %+v is", e.Chat.Value, e.Chat.Seq, e.Chat.Conversation, p)
+		_, p := c.post(e.Chat())
+		if p == nil || p.ClientID != e.Chat().Value || p.Edited == 0 && !p.Recalled && p.Body != e.Chat().Value {
+			c.report("A1", []int{i}, "%q is acknowledged as message %d of %s, where %+v is", e.Chat().Value, e.Chat().Seq, e.Chat().Conversation, p)
 		}
 	})
 	for _, t := range c.transcripts {
@@ -199,12 +199,12 @@ func posts(c *circle) {
 // their time, and nothing that they have hidden or cleared.
 func browsing(c *circle) {
 	c.acknowledged(history.OpBrowse, func(i int, e *history.Event) {
-		t := c.transcript(e.Chat.Conversation)
+		t := c.transcript(e.Chat().Conversation)
 		if t == nil {
-			c.report("A1", []int{i}, "conversation %s was read, and no replica has it", e.Chat.Conversation)
+			c.report("A1", []int{i}, "conversation %s was read, and no replica has it", e.Chat().Conversation)
 			return
 		}
-		s := t.outlook(e.Chat.User, e.Page.Last)
+		s := t.outlook(e.Chat().User, e.Page.Last)
 		var got, want []wire.Seq
 		for j := range e.Page.Messages {
 			got = append(got, e.Page.Messages[j].Seq)
@@ -219,11 +219,11 @@ func browsing(c *circle) {
 		}
 	})
 	c.acknowledged(history.OpHide, func(i int, e *history.Event) {
-		t, p := c.post(e.Chat)
+		t, p := c.post(e.Chat())
 		if p == nil {
 			return
 		}
-		if s := t.outlook(e.Chat.User, theEnd); s.memberships == 1 && s.sees(p) {
+		if s := t.outlook(e.Chat().User, theEnd); s.memberships == 1 && s.sees(p) {
 			c.report("A8", []int{i}, "%s has hidden message %d of %s, and still sees it", s.user, p.Seq, t.Conversation)
 		}
 	})

@@ -66,7 +66,7 @@ func about(user wire.UserID, seq wire.Seq, key, value string) history.Chat {
 // call adds a call that takes half a second and succeeds. It may be changed until the next one.
 func (s *salon) call(at int, op history.Op, c history.Chat) *history.Event {
 	begun := time.Duration(at) * time.Second
-	s.events = append(s.events, history.Event{Op: op, At: begun, Until: begun + time.Second/2, Outcome: history.OK, Client: string(c.User), Chat: &c})
+	s.events = append(s.events, history.Event{Op: op, At: begun, Until: begun + time.Second/2, Outcome: history.OK, Client: string(c.User), State: &history.State{Chat: &c}})
 	return &s.events[len(s.events)-1]
 }
 
@@ -147,7 +147,7 @@ func TestReceipts(t *testing.T) {
 	told := func(at int, last bool, t history.Tally) func(*salon) {
 		return func(s *salon) {
 			e := s.call(at, history.OpTally, about(ann, 1, "", ""))
-			e.Strong, e.Chat.Tally = last, &t
+			e.Strong, e.Chat().Tally = last, &t
 		}
 	}
 	onlyBen := []wire.UserID{ben}

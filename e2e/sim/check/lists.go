@@ -12,7 +12,7 @@ import (
 // one that it reads anew, with the pinned chats first and the latest first.
 func watchedLists(c *circle) {
 	c.acknowledged(history.OpLook, func(i int, e *history.Event) {
-		watched, read := &e.Chat.View.Watched, &e.Chat.View.Read
+		watched, read := &e.Chat().View.Watched, &e.Chat().View.Read
 		if !slices.Equal(watched.Rows, read.Rows) || watched.Unread != read.Unread || watched.Loud != read.Loud {
 			c.report("A20", []int{i}, "%s was told %+v, and reads %+v", e.Client, without(watched, read), without(read, watched))
 		}
@@ -37,7 +37,7 @@ func without(l, other *history.List) history.List {
 func lists(c *circle) {
 	c.acknowledged(history.OpLook, func(i int, e *history.Event) {
 		if e.Strong {
-			list(c, i, e.Chat.User, &e.Chat.View.Read)
+			list(c, i, e.Chat().User, &e.Chat().View.Read)
 		}
 	})
 }
@@ -79,7 +79,7 @@ func list(c *circle, event int, user wire.UserID, got *history.List) {
 func row(c *circle, event int, s *outlook, got, want *history.Row) {
 	of := func(key string) setting { return setting{key, s.user, got.Conversation, 0} }
 	// A chat never moves down: a draft that is gone, or an earlier membership, may have left it higher.
-	higher := s.memberships > 1 || got.Draft == "" && slices.ContainsFunc(c.sets[of(history.KeyDraft)], func(i int) bool { return c.h.Events[i].Chat.Value != "" })
+	higher := s.memberships > 1 || got.Draft == "" && slices.ContainsFunc(c.sets[of(history.KeyDraft)], func(i int) bool { return c.h.Events[i].Chat().Value != "" })
 	if active := max(want.Active, got.Drafted); got.Shown != want.Shown || got.Active < active || got.Active > active && !higher {
 		c.report("A20", []int{event}, "%s reads %+v, want %+v, active at %d", s.user, *got, want.Shown, active)
 	}

@@ -14,7 +14,7 @@ import (
 // person returns how a user saw another at the end; the zero value if they have not looked.
 func (c *circle) person(reader, user wire.UserID) history.Person {
 	if i, looked := c.views[reader]; looked {
-		return personIn(c.h.Events[i].Chat.View.People, user)
+		return personIn(c.h.Events[i].Chat().View.People, user)
 	}
 	return history.Person{}
 }
@@ -55,7 +55,7 @@ func explain(c *circle, a, b wire.UserID, end bond) (events []int, ok bool) {
 	ops := []porcupine.Operation{{Call: math.MaxInt64 - 1, Return: math.MaxInt64}}
 	for _, i := range c.calls[history.OpRelate] {
 		e := &c.h.Events[i]
-		if min(e.Chat.User, e.Chat.Other) != a || max(e.Chat.User, e.Chat.Other) != b {
+		if min(e.Chat().User, e.Chat().Other) != a || max(e.Chat().User, e.Chat().Other) != b {
 			continue
 		}
 		op := porcupine.Operation{Input: e, Call: int64(e.At), Return: int64(e.Until)}
@@ -90,11 +90,11 @@ func (b bond) after(e *history.Event) (next []any) {
 	for _, anybody := range []bool{false, true} {
 		now := b
 		own, other := &now[0], &now[1]
-		if e.Chat.User > e.Chat.Other {
+		if e.Chat().User > e.Chat().Other {
 			own, other = other, own
 		}
-		done := own.do(other, e.Chat, anybody)
-		if e.Outcome == history.Unknown || done == (e.Outcome == history.OK) && (!done || e.Chat.Key != history.DeedAsk || e.Chat.Pending == own.asks) {
+		done := own.do(other, e.Chat(), anybody)
+		if e.Outcome == history.Unknown || done == (e.Outcome == history.OK) && (!done || e.Chat().Key != history.DeedAsk || e.Chat().Pending == own.asks) {
 			next = append(next, now)
 		}
 	}
@@ -152,10 +152,10 @@ func (t *tie) ask(other *tie, oneWay, anybody bool) bool {
 func presence(c *circle) {
 	var there []wire.UserID
 	for _, i := range c.calls[history.OpPresent] {
-		there = c.h.Events[i].Chat.Users
+		there = c.h.Events[i].Chat().Users
 	}
 	c.acknowledged(history.OpLook, func(i int, e *history.Event) {
-		reader, v := e.Chat.User, e.Chat.View
+		reader, v := e.Chat().User, e.Chat().View
 		for _, p := range v.People {
 			private := c.private(p.User, reader)
 			online := !private && slices.Contains(there, p.User)

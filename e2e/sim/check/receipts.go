@@ -18,12 +18,12 @@ func receipts(c *circle) {
 		}
 	}
 	c.acknowledged(history.OpReceipt, func(i int, e *history.Event) {
-		t, p := c.post(e.Chat)
-		if p == nil || !t.stillFor(p, e.Chat.User) {
+		t, p := c.post(e.Chat())
+		if p == nil || !t.stillFor(p, e.Chat().User) {
 			return
 		}
-		if p.Tally == nil || !slices.Contains(p.Tally.Readers, e.Chat.User) {
-			c.report("A18", []int{i}, "the receipt of %s for message %d of %s is lost", e.Chat.User, p.Seq, t.Conversation)
+		if p.Tally == nil || !slices.Contains(p.Tally.Readers, e.Chat().User) {
+			c.report("A18", []int{i}, "the receipt of %s for message %d of %s is lost", e.Chat().User, p.Seq, t.Conversation)
 		}
 	})
 }
@@ -31,11 +31,11 @@ func receipts(c *circle) {
 // counts checks A18 for what senders are told: it may lag until the end, and is never ahead.
 func counts(c *circle) {
 	c.acknowledged(history.OpTally, func(i int, e *history.Event) {
-		_, p := c.post(e.Chat)
+		_, p := c.post(e.Chat())
 		if p == nil || p.Tally == nil {
 			return
 		}
-		got, tried := e.Chat.Tally, c.triers(e.Chat.Conversation, p.Seq, i)
+		got, tried := e.Chat().Tally, c.triers(e.Chat().Conversation, p.Seq, i)
 		if got.Audience != p.Tally.Audience || got.Read > min(len(tried), p.Tally.Read) || !within(got.Readers, tried) || !within(got.Readers, p.Tally.Readers) ||
 			e.Strong && (got.Read != p.Tally.Read || !slices.Equal(got.Readers, p.Tally.Readers)) {
 			c.report("A18", []int{i}, "%s is told %+v of message %d; %v had sent receipts, and at the end it is %+v", e.Client, *got, p.Seq, tried, *p.Tally)
@@ -52,8 +52,8 @@ func within(some, all []wire.UserID) bool {
 func (c *circle) triers(in wire.ConversationID, seq wire.Seq, event int) (users []wire.UserID) {
 	for _, i := range c.calls[history.OpReceipt] {
 		e := &c.h.Events[i]
-		if e.Chat.Conversation == in && e.Chat.Seq == seq && (event < 0 || e.At <= c.h.Events[event].Until) {
-			users = append(users, e.Chat.User)
+		if e.Chat().Conversation == in && e.Chat().Seq == seq && (event < 0 || e.At <= c.h.Events[event].Until) {
+			users = append(users, e.Chat().User)
 		}
 	}
 	slices.Sort(users)
@@ -133,7 +133,7 @@ func swaps(c *circle) {
 	winners := map[version]int{}
 	for _, i := range c.calls[history.OpSwap] {
 		e := &c.h.Events[i]
-		call := e.Chat
+		call := e.Chat()
 		_, p := c.post(call)
 		if p == nil {
 			continue

@@ -2,7 +2,7 @@ package history
 
 import "github.com/quorate/quorate/wire"
 
-// What chatters call. All have Chat, and neither User nor Conversation: the checkers of logs pass them
+// What chatters call. All have State.Chat, and neither User nor Conversation: the checkers of logs pass them
 // over. The comments name the fields of Chat that are set besides User.
 const (
 	OpPost    Op = "post"    // Conversation, Value: the text and the client's id; with OK Seq
@@ -67,6 +67,14 @@ type Chat struct {
 	Users        []wire.UserID       `json:"users,omitempty"`
 	Tally        *Tally              `json:"tally,omitempty"`
 	View         *View               `json:"view,omitempty"`
+}
+
+// Chat returns the chatter's call that an event is; nil: it is none.
+func (e *Event) Chat() *Chat {
+	if e.State == nil {
+		return nil
+	}
+	return e.State.Chat
 }
 
 // Tally is who has read a message.

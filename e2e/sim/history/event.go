@@ -87,7 +87,6 @@ type Event struct {
 	State        *State              `json:"state,omitempty"`
 	Raft         *Raft               `json:"raft,omitempty"`
 	Objects      *Objects            `json:"objects,omitempty"`
-	Chat         *Chat               `json:"chat,omitempty"`
 }
 
 // Message is a message as it was sent, read or pushed.
@@ -155,11 +154,12 @@ type Page struct {
 	Messages    []Message `json:"messages,omitempty"`
 }
 
-// State is what was read of a conversation besides its log.
+// State is what was read of a conversation besides its log, or a chatter's call.
 type State struct {
 	Cursors []Cursor `json:"cursors,omitempty"`
 	Unread  *Count   `json:"unread,omitempty"`
 	Members []Member `json:"members,omitempty"`
+	Chat    *Chat    `json:"chat,omitempty"`
 }
 
 // Cursor is how far a user has read, and received.

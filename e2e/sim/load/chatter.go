@@ -42,7 +42,7 @@ func (h *chatter) work(ctx context.Context) {
 	acts, usual := chatterActs(), h.circle.crew.opts.Chatting
 	for clock.Sleep(ctx, min(time.Duration(h.rng.ExpFloat64()*float64(usual)), 4*usual)) == nil {
 		if h.ready(ctx) {
-			oneOf(h.rng, acts...)(h, ctx)
+			oneOf(h.rng, acts...)(ctx, h)
 		}
 	}
 }
@@ -83,7 +83,7 @@ func (h *chatter) signIn(ctx context.Context) bool {
 	defer cancel()
 	h.list, h.told = &client.ChatList{}, map[wire.UserID]client.Person{}
 	crew := h.circle.crew
-	e := history.Event{Op: history.OpChatter, At: crew.rec.Now(), Client: h.name, Outcome: history.Unknown, Chat: &history.Chat{User: h.user, Key: "sign-in"}}
+	e := history.Event{Op: history.OpChatter, At: crew.rec.Now(), Client: h.name, Outcome: history.Unknown, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-in"}}}
 	q, err := crew.world.Dial(ctx, h.rng.IntN(crew.world.Nodes()), func(o *client.Options) {
 		o.User, o.Device, o.Handlers.Chats = h.user, h.name, h.list.Apply
 		o.Handlers.Person = func(p client.Person) {
@@ -105,7 +105,7 @@ func (h *chatter) signOut() {
 	}
 	_ = h.q.Close() // of a connection that may be broken
 	h.q, h.watching = nil, false
-	h.circle.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, Chat: &history.Chat{User: h.user, Key: "sign-out"}})
+	h.circle.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-out"}}})
 }
 
 // call makes a call, which may add its answer to the event, and records it.
@@ -118,7 +118,7 @@ func (h *chatter) call(ctx context.Context, op history.Op, c history.Chat, do fu
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	c.User = h.user
-	e := history.Event{Op: op, At: crew.rec.Now(), Client: h.name, Chat: &c}
+	e := history.Event{Op: op, At: crew.rec.Now(), Client: h.name, State: &history.State{Chat: &c}}
 	err := do(ctx, &e)
 	e.Outcome, e.Error = crew.outcome(h.q, err)
 	e.Node = h.q.Node()
@@ -197,7 +197,7 @@ func (h *chatter) look(ctx context.Context, last bool) {
 			more, err = h.list.More(ctx, h.q.Chats())
 		}
 		v := &history.View{Watched: listOf(h.list.All()), FriendsOnly: h.friendsOnly}
-		e.Chat.View, e.Strong = v, last
+		e.Chat().View, e.Strong = v, last
 		read, failed := h.readList(ctx)
 		if v.Read, err = read, errors.Join(err, failed); err != nil || !last {
 			return err

@@ -11,30 +11,30 @@ import (
 )
 
 // chatterActs has each thing that chatters do as often as its weight says.
-func chatterActs() (acts []func(*chatter, context.Context)) {
+func chatterActs() (acts []func(context.Context, *chatter)) {
 	for _, a := range []struct {
 		weight int
-		do     func(*chatter, context.Context)
+		do     func(context.Context, *chatter)
 	}{
-		{18, (*chatter).say},
-		{2, (*chatter).sayAgain},
-		{3, (*chatter).replace},
-		{1, (*chatter).recall},
-		{4, (*chatter).extend},
-		{4, (*chatter).react},
-		{1, (*chatter).pin},
-		{9, (*chatter).acknowledge},
-		{2, (*chatter).count},
-		{3, (*chatter).hide},
-		{3, (*chatter).browse},
-		{5, (*chatter).markRead},
-		{8, (*chatter).arrange},
-		{9, (*chatter).comeOrGo},
-		{3, (*chatter).govern},
-		{12, (*chatter).relate},
-		{2, (*chatter).pair},
-		{3, (*chatter).present},
-		{1, func(h *chatter, _ context.Context) { h.signOut() }},
+		{18, say},
+		{2, sayAgain},
+		{3, replace},
+		{1, recallPost},
+		{4, extend},
+		{4, react},
+		{1, pinPost},
+		{9, acknowledge},
+		{2, countReaders},
+		{3, hide},
+		{3, browse},
+		{5, markChats},
+		{8, arrange},
+		{9, comeOrGo},
+		{3, govern},
+		{12, relate},
+		{2, openPair},
+		{3, present},
+		{1, func(_ context.Context, h *chatter) { h.signOut() }},
 	} {
 		for range a.weight {
 			acts = append(acts, a.do)
@@ -54,7 +54,7 @@ func anyPost(post) bool { return true }
 // mayChange tells whether a message is the user's own, and its conversation awake.
 func (h *chatter) mayChange(p post) bool { return p.from == h.user && h.circle.awakeLocked(p.in) }
 
-func (h *chatter) say(ctx context.Context) { h.postIn(ctx, h.chat(true)) }
+func say(ctx context.Context, h *chatter) { h.postIn(ctx, h.chat(true)) }
 
 func (h *chatter) postIn(ctx context.Context, in wire.ConversationID) {
 	text := h.text()
@@ -73,15 +73,15 @@ func (h *chatter) postIn(ctx context.Context, in wire.ConversationID) {
 		d.Mentions = []wire.UserID{h.other()}
 	}
 	h.last.in, h.last.draft = in, d
-	h.sayAgain(ctx)
+	sayAgain(ctx, h)
 }
 
 // sayAgain sends the last message as a new command: only the client's id makes it the same.
-func (h *chatter) sayAgain(ctx context.Context) {
+func sayAgain(ctx context.Context, h *chatter) {
 	d, p := h.last.draft, post{in: h.last.in, from: h.user, traits: h.last.draft.Traits}
 	if p.in != "" && h.call(ctx, history.OpPost, p.about("", d.ClientID), func(ctx context.Context, e *history.Event) (err error) {
 		p.Sent, err = h.q.Conversation(p.in).Send(ctx, d)
-		e.Chat.Seq = p.Seq
+		e.Chat().Seq = p.Seq
 		return err
 	}) {
 		h.circle.mu.Lock()
@@ -91,7 +91,7 @@ func (h *chatter) sayAgain(ctx context.Context) {
 }
 
 // replace edits a message. Half the time it takes the message for unedited, and does not look.
-func (h *chatter) replace(ctx context.Context) {
+func replace(ctx context.Context, h *chatter) {
 	p, ok := h.post(h.mayChange)
 	m := &client.Message{}
 	if !ok || h.rng.IntN(2) == 0 && !h.try(ctx, "get", func(ctx context.Context) (err error) {
@@ -106,7 +106,7 @@ func (h *chatter) replace(ctx context.Context) {
 }
 
 // extend sets a message's extension. Half the time it takes it for unset, and does not look.
-func (h *chatter) extend(ctx context.Context) {
+func extend(ctx context.Context, h *chatter) {
 	p, ok := h.post(func(p post) bool { return p.traits&client.Extensible != 0 })
 	var had []client.Extension
 	if !ok || h.rng.IntN(2) == 0 && !h.try(ctx, "extensions", func(ctx context.Context) (err error) {
@@ -128,13 +128,13 @@ func (h *chatter) extend(ctx context.Context) {
 	})
 }
 
-func (h *chatter) recall(ctx context.Context) {
+func recallPost(ctx context.Context, h *chatter) {
 	if p, ok := h.post(h.mayChange); ok {
 		h.try(ctx, "recall", func(ctx context.Context) error { return h.q.Conversation(p.in).Recall(ctx, p.ID) })
 	}
 }
 
-func (h *chatter) react(ctx context.Context) {
+func react(ctx context.Context, h *chatter) {
 	if p, ok := h.post(anyPost); ok {
 		on := h.rng.IntN(4) > 0
 		h.change(ctx, history.OpSet, p.about(history.KeyReaction, onOff(on)), func(ctx context.Context) error {
@@ -143,20 +143,20 @@ func (h *chatter) react(ctx context.Context) {
 	}
 }
 
-func (h *chatter) pin(ctx context.Context) {
+func pinPost(ctx context.Context, h *chatter) {
 	if p, ok := h.post(anyPost); ok {
 		on := h.rng.IntN(4) > 0
 		h.change(ctx, history.OpSet, p.about(history.KeyPin, onOff(on)), func(ctx context.Context) error { return h.ref(p).Pin(ctx, on) })
 	}
 }
 
-func (h *chatter) acknowledge(ctx context.Context) {
+func acknowledge(ctx context.Context, h *chatter) {
 	if p, ok := h.post(func(p post) bool { return p.traits&client.AskReceipts != 0 }); ok {
 		h.change(ctx, history.OpReceipt, p.about("", ""), h.q.Conversation(p.in).Messages(p.ID).SendReceipts)
 	}
 }
 
-func (h *chatter) count(ctx context.Context) {
+func countReaders(ctx context.Context, h *chatter) {
 	if p, ok := h.post(func(p post) bool { return p.from == h.user && p.traits&client.AskReceipts != 0 }); ok {
 		h.tally(ctx, p, false)
 	}
@@ -172,13 +172,13 @@ func (h *chatter) tally(ctx context.Context, p post, last bool) {
 			return wire.Errorf(wire.CodeNotFound, "tally", "the user does not see the message")
 		}
 		readers, err := h.ref(p).Readers(ctx, true, client.Paging{})
-		e.Strong, e.Chat.Tally = last, &history.Tally{Read: counts[0].Read, Audience: counts[0].Audience, Readers: readers.Items}
+		e.Strong, e.Chat().Tally = last, &history.Tally{Read: counts[0].Read, Audience: counts[0].Audience, Readers: readers.Items}
 		return err
 	})
 }
 
 // hide hides a message, or clears or deletes its chat.
-func (h *chatter) hide(ctx context.Context) {
+func hide(ctx context.Context, h *chatter) {
 	in := h.chat(false)
 	if p, ok := h.post(func(p post) bool { return p.in == in }); ok {
 		h.change(ctx, history.OpHide, p.about("", ""), func(ctx context.Context) error {
@@ -194,7 +194,7 @@ func (h *chatter) hide(ctx context.Context) {
 	}
 }
 
-func (h *chatter) browse(ctx context.Context) {
+func browse(ctx context.Context, h *chatter) {
 	in, r := h.chat(false), client.Range{Limit: 10}
 	h.call(ctx, history.OpBrowse, history.Chat{Conversation: in}, func(ctx context.Context, e *history.Event) error {
 		page, err := h.q.Conversation(in).History(ctx, r)
@@ -209,7 +209,7 @@ func (h *chatter) browse(ctx context.Context) {
 	})
 }
 
-func (h *chatter) markRead(ctx context.Context) {
+func markChats(ctx context.Context, h *chatter) {
 	in := h.chat(false)
 	if p, ok := h.post(func(p post) bool { return p.in == in }); ok && h.rng.IntN(5) > 0 {
 		h.try(ctx, "mark", func(ctx context.Context) error { return h.q.Conversation(in).MarkRead(ctx, p.Seq) })
@@ -221,7 +221,7 @@ func (h *chatter) markRead(ctx context.Context) {
 }
 
 // arrange changes what the user keeps about a chat, or reads on in the list.
-func (h *chatter) arrange(ctx context.Context) {
+func arrange(ctx context.Context, h *chatter) {
 	in, on, chats := h.chat(false), h.rng.IntN(3) > 0, h.q.Chats()
 	set := func(key, value string, do func(context.Context) ([]client.Refusal, error)) {
 		h.change(ctx, history.OpSet, history.Chat{Conversation: in, Key: key, Value: value}, func(ctx context.Context) error { return refused(do(ctx)) })
@@ -254,7 +254,7 @@ func (h *chatter) arrange(ctx context.Context) {
 }
 
 // comeOrGo changes who is in the groups, each in the way that its policy has.
-func (h *chatter) comeOrGo(ctx context.Context) {
+func comeOrGo(ctx context.Context, h *chatter) {
 	c, other := h.circle, h.other()
 	club, officer := h.q.Conversation(c.talk(groupClub)).Group(), slices.Index(c.users, h.user) < 2
 	switch n := h.rng.IntN(8); {
@@ -282,7 +282,7 @@ func (h *chatter) comeOrGo(ctx context.Context) {
 }
 
 // govern changes a group's policy or name, or the user's nickname in it.
-func (h *chatter) govern(ctx context.Context) {
+func govern(ctx context.Context, h *chatter) {
 	v, text := h.q.Conversation(h.chat(true)), h.text()
 	switch h.rng.IntN(3) {
 	case 0:
@@ -302,7 +302,7 @@ func (h *chatter) govern(ctx context.Context) {
 	}
 }
 
-func (h *chatter) relate(ctx context.Context) {
+func relate(ctx context.Context, h *chatter) {
 	c := history.Chat{Other: h.other(), OneWay: h.rng.IntN(5) == 0, Key: oneOf(h.rng,
 		history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAccept, history.DeedAccept, history.DeedRefuse,
 		history.DeedPart, history.DeedPart, history.DeedBlock, history.DeedUnblock, history.DeedUnblock)}
@@ -320,7 +320,7 @@ func (h *chatter) relate(ctx context.Context) {
 		switch c.Key {
 		case history.DeedAsk:
 			asked, err := people.AddFriend(ctx, c.Other, client.NewFriend{OneWay: c.OneWay, Remark: oneOf(h.rng, "", "pal")})
-			e.Chat.Pending = asked.Pending
+			e.Chat().Pending = asked.Pending
 			return err
 		case history.DeedAccept:
 			return people.Accept(ctx, c.Other, c.OneWay)
@@ -336,8 +336,8 @@ func (h *chatter) relate(ctx context.Context) {
 	})
 }
 
-// pair opens the chat with another user, and writes to it.
-func (h *chatter) pair(ctx context.Context) {
+// openPair opens the chat with another user, and writes to it.
+func openPair(ctx context.Context, h *chatter) {
 	var id wire.ConversationID
 	if !h.try(ctx, "pair", func(ctx context.Context) (err error) {
 		id, err = h.q.People().Pair(ctx, h.other())
@@ -355,7 +355,7 @@ func (h *chatter) pair(ctx context.Context) {
 }
 
 // present changes the user's profile or status.
-func (h *chatter) present(ctx context.Context) {
+func present(ctx context.Context, h *chatter) {
 	c, to := history.Chat{Key: oneOf(h.rng, history.KeyName, history.KeyAudience, history.KeyStatus), Value: h.text()}, client.ProfileChange{}
 	switch c.Key {
 	case history.KeyStatus:

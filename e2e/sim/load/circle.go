@@ -120,7 +120,7 @@ func (c *circle) found(ctx context.Context, h *chatter) {
 		var info *client.Info
 		if h.signIn(ctx) && h.call(ctx, history.OpChatter, history.Chat{Key: "create"}, func(ctx context.Context, e *history.Event) (err error) {
 			if info, err = h.q.Create(ctx, n); err == nil {
-				e.Chat.Conversation = info.ID
+				e.Chat().Conversation = info.ID
 			}
 			return err
 		}) {
@@ -169,10 +169,10 @@ func (c *circle) finish(ctx context.Context) {
 			there = append(there, h.user)
 		}
 	}
-	c.crew.rec.Add(history.Event{Op: history.OpPresent, Chat: &history.Chat{Users: there}})
+	c.crew.rec.Add(history.Event{Op: history.OpPresent, State: &history.State{Chat: &history.Chat{Users: there}}})
 	together(c.chatters, func(h *chatter) {
 		if !h.watching {
-			c.crew.rec.Add(history.Event{Op: history.OpLook, Client: h.name, Outcome: history.Unknown, Error: "not signed in", Chat: &history.Chat{User: h.user}})
+			c.crew.rec.Add(history.Event{Op: history.OpLook, Client: h.name, Outcome: history.Unknown, Error: "not signed in", State: &history.State{Chat: &history.Chat{User: h.user}}})
 			return
 		}
 		h.look(ctx, true)
