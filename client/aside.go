@@ -30,7 +30,8 @@ func (m MessageRef) Get(ctx context.Context) (*Message, error) {
 }
 
 // Replace edits the message if its [Message.Edited] is still that, and returns it as it is afterwards.
-// If somebody was faster, the error is wire.CodeConflict, and the message is theirs.
+// If somebody was faster, the error is wire.CodeConflict, and the message is theirs. After
+// an error that may be retried the edit may have been made: Get tells.
 func (m MessageRef) Replace(ctx context.Context, edited time.Time, d Draft) (*Message, error) {
 	edit := d.edit(m.conversation, m.id)
 	edit.IfEditedMillis = new(millisOf(edited))
@@ -135,7 +136,7 @@ func (m MessageRefs) Get(ctx context.Context) (found []Message, _ error) {
 	}
 }
 
-// Hide deletes them for the user alone, on all devices and for good.
+// Hide deletes them for the user alone, on all devices and for as long as they stay a member.
 func (m MessageRefs) Hide(ctx context.Context) error {
 	return onlyError(write(ctx, m.link, m.conversation, &pb.HideMessages{Conversation: string(m.conversation), Ids: texts(m.ids)}))
 }

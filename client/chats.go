@@ -151,7 +151,7 @@ func (c Chats) SetNotify(ctx context.Context, how Notify, ids ...wire.Conversati
 	return refusals(write(ctx, c.link, "", &pb.SetNotify{Conversations: texts(ids), Notify: pb.Notify(how)}))
 }
 
-// Clear deletes all messages of a chat so far for the user alone, for good.
+// Clear deletes all messages of a chat so far for the user alone, for as long as they stay a member.
 func (c Chats) Clear(ctx context.Context, id wire.ConversationID) error {
 	return onlyError(write(ctx, c.link, id, &pb.ClearHistory{Conversation: string(id)}))
 }
@@ -163,7 +163,7 @@ func (c Chats) Delete(ctx context.Context, id wire.ConversationID) error {
 
 // MarkAllRead moves the read cursors of chats to their ends.
 func (c Chats) MarkAllRead(ctx context.Context, scope Scope) error {
-	return onlyError(read(ctx, c.link, &pb.MarkAllRead{Scope: pb.Scope(scope)}))
+	return onlyError(write(ctx, c.link, "", &pb.MarkAllRead{Scope: pb.Scope(scope)}))
 }
 
 // Folders returns the handle for the user's folders of chats.

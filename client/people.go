@@ -117,7 +117,7 @@ func (p People) Pair(ctx context.Context, other wire.UserID) (wire.ConversationI
 	return wire.ConversationID(resp.GetConversation().GetId()), err
 }
 
-// Kick, of the app, signs a user out on one device. Without one it does so on all, and tokens
+// Kick lets the app sign a user out on one device. Without one it does so on all, and tokens
 // from before open nothing any more.
 func (p People) Kick(ctx context.Context, user wire.UserID, device, reason string) error {
 	return onlyError(write(ctx, p.link, "", &pb.KickUser{User: string(user), Device: device, Reason: reason}))

@@ -5,10 +5,12 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,6 +22,7 @@ import (
 // costs measures things in turns, so that all of them meet the same machine. It judges no figure.
 type costs struct {
 	*Cluster
+	dials *atomic.Int64 // go round the nodes
 }
 
 func sure[T any](v T, err error) T {
@@ -30,7 +33,7 @@ func sure[T any](v T, err error) T {
 }
 
 func (c costs) dial(user string, h client.Handlers) *client.Client {
-	return sure(client.Dial(c.t.Context(), client.Options{Servers: []string{c.HTTP(len(user) % 3)}, App: wire.AppID(c.App.ID), User: wire.UserID(user), Key: c.App.Key, Handlers: h}))
+	return sure(client.Dial(c.t.Context(), client.Options{Servers: []string{c.HTTP(int(c.dials.Add(1)) % len(c.Nodes))}, App: wire.AppID(c.App.ID), User: wire.UserID(user), Key: c.App.Key, Handlers: h}))
 }
 
 // processor returns how much of one the nodes have used.
@@ -90,7 +93,7 @@ func TestChatCosts(t *testing.T) {
 	if os.Getenv("QUORATE_COSTS") == "" {
 		t.Skip("a measurement: make chat-costs")
 	}
-	c := costs{Start(t, 29300)}
+	c := costs{Start(t, 29300), new(atomic.Int64)}
 	c.lists()
 	c.receipts()
 }
@@ -106,20 +109,27 @@ func (c costs) lists() {
 		})
 	}
 	changed := make(chan client.ChatsChanged, 100)
-	few, all := c.dial("few", client.Handlers{}), c.dial("all", client.Handlers{Chats: func(c client.ChatsChanged) { changed <- c }})
-	defer few.Close()
+	all := c.dial("all", client.Handlers{Chats: func(c client.ChatsChanged) { changed <- c }})
 	defer all.Close()
-	page := func(q *client.Client) func() {
-		return func() { sure(q.Chats().List(ctx, client.ChatQuery{Paging: client.Paging{Limit: 10}})) }
+	page := func(user string) func() {
+		var at []*client.Client // at each node: the two users' shards may be led by different ones
+		for range c.Nodes {
+			q := c.dial(user, client.Handlers{})
+			at = append(at, q)
+			c.t.Cleanup(func() { _ = q.Close() })
+		}
+		return func() {
+			sure(at[rand.N(len(at))].Chats().List(ctx, client.ChatQuery{Paging: client.Paging{Limit: 10}}))
+		}
 	}
-	began := time.Now()
-	page(all)()
+	ofFew, ofAll, began := page("few"), page("all"), time.Now()
+	ofAll()
 	c.t.Logf("the first page while thousands of chats have had a message in the last seconds: %v", time.Since(began))
 	time.Sleep(20 * time.Second) // until they have come to rest
 	if unread := sure(all.Chats().List(ctx, client.ChatQuery{})).Totals.Unread; unread != 10_000 {
 		c.t.Errorf("%d unread, want 10000", unread)
 	}
-	c.compare("a page of 10 of 10 chats, and of 10,000", 100, page(few), page(all))
+	c.compare("a page of 10 of 10 chats, and of 10,000", 100, ofFew, ofAll)
 	login := func(user string) func() {
 		return func() {
 			first := make(chan client.ChatsChanged, 10)
@@ -146,8 +156,13 @@ func (c costs) lists() {
 func (c costs) receipts() {
 	ctx, writer := c.t.Context(), c.dial("writer", client.Handlers{})
 	defer writer.Close()
+	next := 0
 	group := func(members int) *client.Conversation {
-		v := writer.Conversation(sure(writer.Create(ctx, client.NewConversation{Preset: client.Community})).ID)
+		next++
+		for wire.SlotOf(wire.AppID(c.App.ID), fmt.Sprint("g", next)) != 0 { // all have the same leader
+			next++
+		}
+		v := writer.Conversation(sure(writer.Create(ctx, client.NewConversation{ID: wire.ConversationID(fmt.Sprint("g", next)), Preset: client.Community})).ID)
 		var users []wire.UserID
 		for i := range members - 1 {
 			users = append(users, wire.UserID(fmt.Sprint("u", i)))

@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -44,6 +45,25 @@ func TestChats_TXM125_TXM126_TXM129_TXM131(t *testing.T) {
 		s.ok(tom.Leave(s.ctx, "work"))
 		s.ok(ann.Conversation("large").Destroy(s.ctx))
 		s.says("[meeting:0 basic:0] {0 0}", tom.chats(), tom.totals())
+	})
+}
+
+// More chats are warm than the head of a list holds, and they come to rest in another order.
+func TestManyWarmChats(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, tom := s.user("ann"), s.user("tom").watching()
+		var want []string
+		for i := range 40 {
+			id := wire.ConversationID(fmt.Sprint("c", i*7%40))
+			ann.say(ann.group(id, client.Work, "tom"), "1")
+			want = slices.Insert(want, 0, string(id)+":1")
+			s.after(10 * time.Millisecond)
+		}
+		for range 2 {
+			page := sure(tom.Chats().List(s.ctx, client.ChatQuery{Paging: client.Paging{Limit: 100}}))
+			s.says(fmt.Sprint(want, " {40 40}"), titles(page.Items), page.Totals)
+			s.cool()
+		}
 	})
 }
 

@@ -50,6 +50,7 @@ var scenarios = map[string]scenario{
 	"old copy":       {play: oldCopyAmongLate},
 	"lonely file":    {play: lonelyFile},
 	"late notify":    {play: lateNotify},
+	"late read all":  {play: lateReadAll},
 
 	"install": {plan: func(p *plan) {
 		p.replicas = shard.Options{SnapshotBytes: 2 << 10, TrailingBytes: 1, TrailingEntries: 8}

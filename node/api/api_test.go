@@ -30,7 +30,7 @@ func TestDecode(t *testing.T) {
 			t.Errorf("%q is %v, %v", text, got, err)
 		}
 	}
-	for _, text := range []string{`[]`, `{"name":1}`, `{"set":[]}`, `{"nmae":"x"}`, `{} {}`, "{\"name\":\"\xe9\"}", strings.Repeat("[", 20_000)} {
+	for _, text := range []string{`[]`, `{"name":1}`, `{"set":[]}`, `{"nom":"x"}`, `{} {}`, "{\"name\":\"\xe9\"}", strings.Repeat("[", 20_000)} {
 		if _, err := operation("set_profile").Decode([]byte(text)); wire.CodeOf(err) != wire.CodeInvalid {
 			t.Errorf("%.20q: %v", text, err)
 		}

@@ -2,7 +2,9 @@ package chat
 
 import (
 	"context"
+	"maps"
 	"math"
+	"slices"
 
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/shard/state"
@@ -26,8 +28,38 @@ func (c Client) setNotify(ctx context.Context, req *pb.Request) (*pb.Response, e
 	}))
 }
 
+// markAllRead finds where the chats end, and only then notes the request in the user's slot. So the
+// first copy of a request knows no message from after its answer. Any other copy leaves alone
+// the chats that have had one since the first.
 func (c Client) markAllRead(ctx context.Context, req *pb.Request) (*pb.Response, error) {
-	scope := filterOf(req.GetMarkAllRead().GetScope())
+	chats, err := unreadChats(ctx, c, filterOf(req.GetMarkAllRead().GetScope()))
+	if err != nil {
+		return nil, err
+	}
+	noted, err := c.change(ctx, native.Elsewhere(c.Asker, req), &state.OpenChats{User: c.User})
+	if err != nil {
+		return nil, err
+	}
+	ends := map[wire.ConversationID]wire.Seq{}
+	for _, one := range chats {
+		if g := &one.glance; g.Seq > g.Read && (!noted.Again || g.Sent <= noted.Timestamp) {
+			ends[one.Conversation] = g.Seq
+		}
+	}
+	return done(nil, byShard(c, slices.Sorted(maps.Keys(ends)), perQuestion, func(part []wire.ConversationID) error {
+		moves := &state.MoveCursors{}
+		for _, id := range part {
+			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: ends[id]})
+		}
+		if _, err := c.change(ctx, c.header(), moves); err != nil && !isRefusal(err) { // else they have left just now
+			return err
+		}
+		return nil
+	}))
+}
+
+// unreadChats returns the chats that may have unread messages, each with a glance.
+func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat, error) {
 	scope.Absent = true
 	q := &state.DeskQuery{Filter: scope, Limit: math.MaxInt}
 	q.Filter.Unread = true
@@ -35,22 +67,8 @@ func (c Client) markAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 	if err != nil {
 		return nil, err
 	}
-	var ids []wire.ConversationID
-	for _, row := range append(d.Settled, d.Warm...) {
-		if scope.Wants(&row, &d.Labels) {
-			ids = append(ids, row.Conversation)
-		}
-	}
-	return done(nil, byShard(c, ids, perQuestion, func(part []wire.ConversationID) error {
-		moves := &state.MoveCursors{}
-		for _, id := range part {
-			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: math.MaxUint64})
-		}
-		if _, err := c.change(ctx, c.header(), moves); err != nil && !isRefusal(err) { // else they have left just now
-			return err
-		}
-		return nil
-	}))
+	chats := slices.DeleteFunc(chatsOf(append(d.Settled, d.Warm...)), func(one *chat) bool { return !scope.Wants(&one.ChatRow, &d.Labels) })
+	return chats, glance(ctx, c, chats, false)
 }
 
 func (c Client) listLabels(ctx context.Context, _ *pb.Request) (*pb.Response, error) {

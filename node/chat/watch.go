@@ -83,6 +83,7 @@ type worker struct {
 	to    Pusher
 	step  func(ctx context.Context) error // is taken again if it fails
 	leave func()                          // follows the last one
+	begun bool                            // the steps' own: one was taken
 
 	mu                    sync.Mutex
 	running, again, ended bool
@@ -103,7 +104,7 @@ func (w *worker) tell(change func()) {
 func (w *worker) end() { w.tell(func() { w.ended = true }) }
 
 func (w *worker) run(ctx context.Context) {
-	for failed := false; ctx.Err() == nil; {
+	for failed := false; ctx.Err() == nil; w.begun = true {
 		w.mu.Lock()
 		again, ended := w.again || failed, w.ended
 		w.running, w.again = again || ended, false // after its end none starts any more
@@ -120,6 +121,8 @@ func (w *worker) run(ctx context.Context) {
 		pause := gatherFor
 		if failed {
 			pause = retryAfter
+		} else if !w.begun { // the first step only begins to follow
+			continue
 		}
 		_ = clock.Sleep(ctx, pause) // the loop ends with the node
 	}

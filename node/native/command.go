@@ -133,12 +133,17 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 		id := r.BlockConversation.GetConversation()
 		c, err = &state.BlockConversation{User: a.User, Conversation: wire.ConversationID(id), Unblock: r.BlockConversation.GetUnblock()}, errors.Join(checkUserLog(op, a), checkConversation(op, id))
 	default:
-		k := &checker{op: Name(req)}
-		if c = k.groupCommand(&a, req); c != nil {
-			op, root, err = k.op, c.Subject().Root, k.err
-		}
+		return chatCommand(a, req)
 	}
 	return op, root, c, err
+}
+
+func chatCommand(a Asker, req *pb.Request) (op, root string, c kernel.Command, err error) {
+	k := &checker{op: Name(req)}
+	if c = k.groupCommand(&a, req); c == nil {
+		return "", "", nil, nil
+	}
+	return k.op, c.Subject().Root, c, k.err
 }
 
 func checkConversation(op, id string) error {

@@ -53,7 +53,7 @@ func CheckWill(w *pb.Will) error {
 // Asks says about whom a query is, and which offset its answer must know; 0 is
 // a strong read. The error is for requests that this node does not know.
 func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error) {
-	op := "request"
+	var op string
 	switch r := req.GetOp().(type) {
 	case *pb.Request_GetConversation:
 		op, root = "conversation.get", r.GetConversation.GetConversation()
@@ -139,7 +139,7 @@ type executor struct {
 }
 
 func (e executor) answer(req *pb.Request) (resp *pb.Response, err error) {
-	op := "request"
+	var op string
 	switch r := req.GetOp().(type) {
 	case *pb.Request_GetConversation:
 		op = "conversation.get"

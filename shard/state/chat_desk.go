@@ -14,7 +14,7 @@ const (
 	deskHead    byte = 1 // -                                          totals of the settled chats
 	deskChat    byte = 2 // | conversation |                           a [ChatRow]
 	deskOrder   byte = 3 // | class, 1 | active, 8 | conversation |    settled chats, the first one last
-	deskWarm    byte = 4 // | conversation |                           chats that are not settled
+	deskWarm    byte = 4 // | conversation |                           chats that are not settled, and not in the head
 	deskLabels  byte = 5 // -                                          folders and lists of friends
 	deskApplied byte = 6 // | conversation |                           requests to join wait for the user's decision
 	deskRead    byte = 7 // -                                          until when they have seen requests
@@ -55,6 +55,8 @@ func (c *ChatRow) fields(f *form) {
 
 // Settled tells whether the standing holds; else the conversation has to be asked.
 func (c *ChatRow) Settled() bool { return c.Joined != 0 && c.Cold == c.Joined }
+
+func (c *ChatRow) warm() bool { return c.Joined != 0 && !c.Settled() }
 
 // Place returns the chat's place in the list: the higher text comes first.
 func (c *ChatRow) Place() string {
@@ -98,10 +100,18 @@ type desk struct {
 	Totals Totals      // of the settled chats
 	Before wire.Offset // memberships that the user log told before this entry have no chats yet; 0: all have
 	Strays uint32
+
+	// The chats that are not settled. The first few stand here, in order: a scan for their rows
+	// would pass those of all that were warm lately, which are deleted and not compacted yet.
+	Warm    []wire.ConversationID
+	Spilled uint32 // so many more have rows
 }
 
+const maxWarmInHead = 32
+
 func (d *desk) fields(f *form) {
-	f.of(&d.Pulse, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays)
+	f.of(&d.Pulse, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
+	several(f, &d.Warm)
 }
 
 func loadDesk(r kernel.Reader, s kernel.Scope) (*desk, bool) {
@@ -162,8 +172,10 @@ func loadChat(r kernel.Reader, s kernel.Scope, id wire.ConversationID) ChatRow {
 // change changes a chat, and with it its place and the totals.
 func (d *desk) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 	c := loadChat(t, d.scope, id)
-	was := d.count(&c, false)
-	how(&c)
+	was, wasWarm := d.count(&c, false), c.warm()
+	if how(&c); c.warm() != wasWarm {
+		d.setWarm(t, id, c.warm())
+	}
 	if now := d.count(&c, true); !slices.Equal(was, now) {
 		if was != nil {
 			t.Delete(was)
@@ -175,7 +187,34 @@ func (d *desk) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 	t.Put(deskKey(d.scope, deskChat, id), encodeRow(&c))
 }
 
-// count counts a chat in or out, and returns the key under which it is found; nil: none.
+func (d *desk) setWarm(t *txn, id wire.ConversationID, warm bool) {
+	switch i, inHead := slices.BinarySearch(d.Warm, id); {
+	case inHead:
+		d.Warm = slices.Delete(d.Warm, i, i+1)
+	case !warm:
+		d.Spilled--
+		t.Delete(deskKey(d.scope, deskWarm, id))
+	case len(d.Warm) < maxWarmInHead:
+		d.Warm = slices.Insert(d.Warm, i, id)
+	default:
+		d.Spilled++
+		t.Put(deskKey(d.scope, deskWarm, id), marker())
+	}
+}
+
+// warm returns the chats that are not settled.
+func (d *desk) warm(r kernel.Reader) []wire.ConversationID {
+	ids := slices.Clone(d.Warm)
+	if d.Spilled > 0 {
+		scanAfter(r, deskKey(d.scope, deskWarm, ""), "", func(id wire.ConversationID, _ []byte) bool {
+			ids = append(ids, id)
+			return len(ids) < len(d.Warm)+int(d.Spilled)
+		})
+	}
+	return ids
+}
+
+// count counts a chat in or out, and returns its key in the order; nil: none.
 func (d *desk) count(c *ChatRow, in bool) []byte {
 	step := uint64(1)
 	if !in {
@@ -185,8 +224,6 @@ func (d *desk) count(c *ChatRow, in bool) []byte {
 	case c.Settled():
 		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet})
 		return deskKey(d.scope, deskOrder, c.Place())
-	case c.Joined != 0:
-		return deskKey(d.scope, deskWarm, c.Conversation)
 	case c.stray():
 		d.Strays += uint32(step)
 	}
@@ -240,7 +277,7 @@ func (c *OpenChats) apply(t *txn, _ *kernel.Header) kernel.Result {
 		d.fill(t)
 	}
 	d.close(t)
-	return kernel.Result{More: d.Before != 0}
+	return kernel.Result{More: d.Before != 0, Timestamp: t.Stamp}
 }
 
 const (

@@ -82,6 +82,8 @@ type Glance struct {
 	Refusal      kernel.Refusal `json:",omitempty"` // they may not read it: nothing else is said
 	Standing
 	Offset wire.Offset // it knows the log up to here
+	Seq    wire.Seq    `json:",omitempty"` // of the last message, for whomever
+	Sent   int64       `json:",omitempty"` // and its time
 	Read   wire.Seq    `json:",omitempty"`
 	Warm   bool        `json:",omitempty"` // else their own slot ought to know its standing
 
@@ -99,7 +101,7 @@ type Glance struct {
 
 // Add brings a full glance up to the next message for its member, as the state would.
 func (g *Glance) Add(m *Message, user wire.UserID) {
-	g.Offset = m.Offset
+	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Timestamp
 	if g.Ignored {
 		return
 	}
@@ -129,6 +131,7 @@ func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.Conversation
 		}
 		g := &all[i]
 		g.Standing, g.Offset, g.Read, g.Warm = standingOf(v, c, &m), c.head.offset, readOf(v, c, &m), c.head.flags&headWarm != 0
+		g.Seq, g.Sent = c.head.seq, c.head.timestamp
 		if full {
 			g.fill(v, c, &m)
 		}

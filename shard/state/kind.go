@@ -204,7 +204,7 @@ func newOtherCommand(k kernel.Kind) kernel.Command {
 
 // newChatCommand is newCommand for the kinds of format level 8.
 //
-//nolint:gocyclo // a flat table
+//nolint:gocyclo,funlen // a flat table
 func newChatCommand(k kernel.Kind) kernel.Command {
 	switch k {
 	case kindSetPolicy:

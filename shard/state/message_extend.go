@@ -1,6 +1,8 @@
 package state
 
 import (
+	"slices"
+
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -111,7 +113,7 @@ func (c *Extend) compare(t *txn, prefix []byte) (done, lost extensionList, count
 	}
 	for _, e := range c.Changes {
 		now := Extension{Key: e.Key}
-		there := !c.Clear && loadRow(t, append(prefix[:len(prefix):len(prefix)], e.Key...), &now)
+		there := !c.Clear && loadRow(t, append(slices.Clip(prefix), e.Key...), &now)
 		switch now.Removed = !there; {
 		case e.Compare && e.Version != now.Version:
 			lost = append(lost, now)

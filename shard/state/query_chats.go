@@ -63,12 +63,8 @@ func (s Chats) Desk(app wire.AppID, user wire.UserID, q *DeskQuery) (Desk, error
 	if q.Filter.Folder != "" && out.Labels.find(false, q.Filter.Folder) < 0 {
 		return out, closeRefused(v, &kernel.RefusedError{Refusal: kernel.NotFound, Text: "there is no such folder"})
 	}
-	scanAfter(v, deskKey(sc, deskWarm, ""), "", func(id wire.ConversationID, _ []byte) bool {
-		out.Warm = append(out.Warm, ChatRow{Conversation: id})
-		return true
-	})
-	for i := range out.Warm {
-		out.Warm[i] = loadChat(v, sc, out.Warm[i].Conversation)
+	for _, id := range d.warm(v) {
+		out.Warm = append(out.Warm, loadChat(v, sc, id))
 	}
 	for _, id := range q.Named {
 		out.Named = append(out.Named, loadChat(v, sc, id))

@@ -11412,7 +11412,7 @@ func (x *SetNotify) GetNotify() Notify {
 	return Notify_NOTIFY_UNSPECIFIED
 }
 
-// HideMessages deletes up to 100 messages for the user alone, for good.
+// HideMessages deletes up to 100 messages for the user alone, while they stay a member.
 type HideMessages struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -11509,7 +11509,7 @@ func (x *Hidden) GetSeqs() []uint64 {
 	return nil
 }
 
-// ClearHistory deletes all messages so far for the user alone, for good.
+// ClearHistory deletes all messages so far for the user alone, while they stay a member.
 type ClearHistory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
