@@ -2,6 +2,9 @@ module github.com/quorate/quorate
 
 go 1.26.0
 
+// Some packages of npm bring Go files along.
+ignore node_modules
+
 require (
 	github.com/BurntSushi/toml v1.6.0
 	github.com/alecthomas/kong v1.17.0

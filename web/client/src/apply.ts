@@ -1,0 +1,60 @@
+import type { LogEntry, Message, Reacted, Reaction } from "./gen/quorate_pb.js";
+
+/**
+ * Returns messages, oldest first, as they are after an entry of their log. Nothing is changed in
+ * place. Entries may be applied to messages that are newer than they: the later entries mend that.
+ */
+export function applyEntry(
+  messages: readonly Message[],
+  { what, actor }: LogEntry,
+  user: string,
+): readonly Message[] {
+  const change = (seq: bigint, to: (old: Message) => Partial<Message>) =>
+    messages.map((message) =>
+      message.seq === seq ? { ...message, ...to(message) } : message,
+    );
+  switch (what.case) {
+    case "message":
+      return what.value.seq > (messages.at(-1)?.seq ?? 0n)
+        ? [...messages, what.value]
+        : messages;
+    case "edited": // an entry does not say which reactions are the reader's
+      return change(what.value.seq, ({ reactions, pinned }) => ({
+        ...what.value,
+        reactions,
+        pinned,
+      }));
+    case "recalled":
+      return change(what.value.seq, () => what.value);
+    case "reacted":
+      return change(what.value.seq, ({ reactions }) => ({
+        reactions: react(reactions, what.value, actor === user),
+      }));
+    case "pinned":
+      return change(what.value.seq, () => ({ pinned: !what.value.unpinned }));
+    case "hidden":
+      return messages.filter(({ seq }) => !what.value.seqs.includes(seq));
+    case "cleared":
+      return messages.filter(({ seq }) => seq > what.value.uptoSeq);
+    default:
+      return messages;
+  }
+}
+
+function react(
+  reactions: Reaction[],
+  { emoji, count, removed }: Reacted,
+  byUser: boolean,
+): Reaction[] {
+  const old = reactions.find((reaction) => reaction.emoji === emoji);
+  const now: Reaction = {
+    $typeName: "quorate.v1.Reaction",
+    emoji,
+    count,
+    own: byUser ? !removed : (old?.own ?? false),
+  };
+  const all = old
+    ? reactions.map((reaction) => (reaction === old ? now : reaction))
+    : [...reactions, now];
+  return all.filter((reaction) => reaction.count > 0);
+}

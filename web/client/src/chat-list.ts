@@ -1,0 +1,161 @@
+import type { Client } from "./client.js";
+import type { Chat, ChatsChanged, Totals } from "./gen/quorate_pb.js";
+import type { CallOptions } from "./link.js";
+import { Live } from "./live.js";
+import type { Store } from "./store.js";
+
+/** How many chats the store keeps. */
+const maxSaved = 200;
+
+/** Orders chats as the cluster does: pinned ones first, then the later activity, then the higher id. */
+export function compareChats(a: Chat, b: Chat): number {
+  return (
+    Number(b.pinned) - Number(a.pinned) ||
+    Number(b.activeMillis - a.activeMillis) ||
+    Number(a.conversation < b.conversation) -
+      Number(a.conversation > b.conversation)
+  );
+}
+
+/** The user's chats, in order and current. A client has one at a time. */
+export class ChatList extends Live {
+  /** The top of the list, without gaps. It is a new array after each change. */
+  chats: readonly Chat[] = [];
+  /** Unread messages of all chats, also of those that are not loaded. */
+  totals?: Totals;
+  /** False while the list is empty or comes from the store, and while the client has no node. */
+  current = false;
+
+  readonly #store?: Store;
+  readonly #limit: number;
+  #known = new Map<string, Chat>();
+  /** What events have told of since the last reset, which makes a new set. No page replaces these. */
+  #told?: Set<string>;
+  /** Where the next page begins, and the last chat before it as it was then. Undefined: there is none. */
+  #edge?: { next: string; last?: Chat };
+  /** How many pages are loaded since the last reset, and the most that were ever asked for. */
+  #pages = 0;
+  #mostPages = 0;
+  /** While the pages from before a reset are loaded again, `chats` stays as it was. */
+  #refilling = false;
+
+  /** `pageSize` is at most 100; default: 50. */
+  constructor(
+    client: Client,
+    { store, pageSize = 50 }: { store?: Store; pageSize?: number } = {},
+  ) {
+    super(client);
+    this.#store = store;
+    this.#limit = pageSize;
+    this.listen("chats", (event) => this.#take(event));
+    this.listen("disconnected", () => {
+      this.current = false;
+      this.emit("change", undefined);
+    });
+    void this.attempt(this.#restore());
+    void this.attempt(client.call("watchChats", { limit: pageSize }));
+  }
+
+  /** Whether `loadMore` has anything to load. */
+  get more(): boolean {
+    return this.#edge !== undefined;
+  }
+
+  /** Returns a chat, if it is loaded or an event has told of it. */
+  get(conversation: string): Chat | undefined {
+    return this.#known.get(conversation);
+  }
+
+  /** Adds the next page. If the cluster resets the list meanwhile, the page comes with a later `change`. */
+  async loadMore(options?: CallOptions): Promise<void> {
+    const [told, edge] = [this.#told, this.#edge];
+    if (!told || !edge) return;
+    this.#mostPages = Math.max(this.#mostPages, this.#pages + 1);
+    const page = await this.client.call(
+      "listChats",
+      { after: edge.next, limit: this.#limit },
+      options,
+    );
+    if (this.#edge !== edge) return; // a reset came meanwhile, or this page
+    for (const chat of page.chats)
+      if (!told.has(chat.conversation))
+        this.#known.set(chat.conversation, chat);
+    this.#edge = page.next
+      ? { next: page.next, last: page.chats.at(-1) ?? edge.last }
+      : undefined;
+    this.#pages++;
+    this.#show();
+  }
+
+  override close(): void {
+    if (this.signal.aborted) return;
+    super.close();
+    void this.attempt(this.client.call("watchChats", { stop: true }));
+  }
+
+  async #restore(): Promise<void> {
+    const saved = await this.#store?.get("chats", "list");
+    if (!saved || this.#told) return;
+    this.#known = new Map(saved.chats.map((chat) => [chat.conversation, chat]));
+    this.chats = saved.chats;
+    this.totals = saved.totals;
+    this.emit("change", undefined);
+  }
+
+  #take(event: ChatsChanged): void {
+    if (event.reset) {
+      this.current = true;
+      this.#known.clear();
+      this.#told = new Set();
+      this.#pages = 1;
+      this.#edge = event.next
+        ? { next: event.next, last: event.chats.at(-1) }
+        : undefined;
+    }
+    if (!this.#told) return; // it is of an earlier watch
+    for (const chat of event.chats) {
+      this.#known.set(chat.conversation, chat);
+      this.#told.add(chat.conversation);
+    }
+    for (const conversation of event.gone) {
+      this.#known.delete(conversation);
+      this.#told.add(conversation);
+    }
+    this.totals = event.totals ?? this.totals;
+    if (event.reset) void this.attempt(this.#refill());
+    else this.#show();
+  }
+
+  /** Makes the list as long as it was before a reset, so that it does not shrink under who reads it. */
+  async #refill(): Promise<void> {
+    const told = this.#told;
+    this.#refilling = true;
+    try {
+      while (this.#told === told && this.more && this.#pages < this.#mostPages)
+        await this.loadMore({ signal: this.signal });
+    } finally {
+      if (this.#told === told) {
+        this.#refilling = false;
+        this.#show();
+      }
+    }
+  }
+
+  #show(): void {
+    if (this.#refilling) return;
+    const last = this.#edge?.last;
+    // A chat beyond the loaded pages waits for those before it.
+    this.chats = [...this.#known.values()]
+      .filter((chat) => !last || compareChats(chat, last) <= 0)
+      .sort(compareChats);
+    const store = this.#store;
+    if (store)
+      void this.save(() =>
+        store.put("chats", "list", {
+          chats: this.chats.slice(0, maxSaved),
+          totals: this.totals,
+        }),
+      );
+    this.emit("change", undefined);
+  }
+}

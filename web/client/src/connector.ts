@@ -1,0 +1,146 @@
+import { QuorateError, asError, hasCode } from "./errors.js";
+import type { Welcome } from "./gen/quorate_pb.js";
+import type { Options } from "./options.js";
+import { abortable, backoff, sleep } from "./pause.js";
+import { Servers } from "./servers.js";
+import { Session } from "./session.js";
+
+/** How long a session must last for the back-off to begin anew: clients that are let in and thrown out must not storm the cluster. */
+const lastingMillis = 5000;
+
+/** A session that a node has welcomed. */
+export interface Stay {
+  session: Session;
+  welcome: Welcome;
+  began: number;
+}
+
+/** Tells whether a sign-in was refused in a way that no other node and no later attempt mends. */
+export function final(error: unknown): boolean {
+  return hasCode(
+    error,
+    "invalid",
+    "unauthenticated",
+    "forbidden",
+    "not_found",
+    "conflict",
+    "gone",
+  );
+}
+
+/** Opens sessions, one at a time. */
+export class Connector {
+  /** Why the last attempt has failed. */
+  lastError?: Error;
+
+  readonly #servers: Servers;
+  readonly #WebSocket: NonNullable<Options["WebSocket"]>;
+  readonly #instance = crypto.getRandomValues(new Uint8Array(16));
+  /** The session token of the last welcome, until it is refused. */
+  #token = "";
+  #again = false;
+  #failures = 0;
+
+  /** @param closed Aborts when the client is closed. */
+  constructor(
+    private readonly options: Options,
+    private readonly closed: AbortSignal,
+  ) {
+    this.#servers = new Servers(options.servers);
+    this.#WebSocket = options.WebSocket ?? globalThis.WebSocket;
+    if (!this.#WebSocket)
+      throw new QuorateError(
+        "invalid",
+        "this platform has no WebSocket: give one in the options",
+      );
+  }
+
+  /** Tries the servers round after round, until one takes the client or refuses it for good. */
+  async connect(lost?: Stay): Promise<Stay> {
+    if (lost)
+      this.#failures =
+        Date.now() - lost.began >= lastingMillis ? 0 : this.#failures + 1;
+    for (;;) {
+      for (const server of this.#servers.order(lost?.session.server)) {
+        if (this.#failures > 0)
+          await sleep(backoff(this.#failures), this.closed);
+        try {
+          return await this.#attempt(server);
+        } catch (error) {
+          if (final(error) || this.closed.aborted) throw error;
+          this.lastError = asError(error);
+          this.#failures++;
+        }
+      }
+    }
+  }
+
+  /** Tries each other node once. */
+  async elsewhere(old: Stay): Promise<Stay | undefined> {
+    for (const server of this.#servers.order()) {
+      if (server === old.session.server) continue;
+      const next = await this.#attempt(server).catch(() => undefined);
+      // With a tag the new session has ended the old one, wherever it is.
+      if (next && (next.welcome.node !== old.welcome.node || this.options.tag))
+        return next;
+      next?.session.end(new QuorateError("closed", "it is the same node"));
+    }
+    return undefined;
+  }
+
+  async #attempt(server: string): Promise<Stay> {
+    try {
+      return await this.#signIn(server);
+    } catch (error) {
+      if (!this.#token || !hasCode(error, "unauthenticated")) throw error;
+      this.#token = "";
+      return this.#signIn(server);
+    }
+  }
+
+  async #signIn(server: string): Promise<Stay> {
+    this.closed.throwIfAborted();
+    const { app, device, tag, will, attemptMillis = 10_000 } = this.options;
+    const token =
+      this.#token || (await abortable(this.#appToken(), this.closed));
+    const session = new Session(
+      server,
+      new this.#WebSocket(server, "quorate.v1"),
+      {
+        version: 1,
+        app,
+        token,
+        device,
+        tag,
+        will,
+        instance: this.#instance,
+        agent: "quorate-ts",
+        reconnect: this.#again && !!tag, // who has taken the tag meanwhile keeps it
+      },
+    );
+    const late = setTimeout(
+      () =>
+        session.end(
+          new QuorateError("unavailable", `${server} does not answer`),
+        ),
+      attemptMillis,
+    );
+    try {
+      const welcome = await abortable(session.welcomed.promise, this.closed);
+      this.#again = true;
+      this.#token = welcome.sessionToken;
+      this.#servers.learn(server, welcome.nodes);
+      return { session, welcome, began: Date.now() };
+    } catch (error) {
+      session.end(asError(error));
+      throw error;
+    } finally {
+      clearTimeout(late);
+    }
+  }
+
+  async #appToken(): Promise<string> {
+    const { token } = this.options;
+    return typeof token === "string" ? token : token();
+  }
+}

@@ -1,0 +1,55 @@
+import type { Message } from "./gen/quorate_pb.js";
+import type { Params } from "./requests.js";
+
+/** A message that is to be sent. */
+export type Draft = Omit<
+  Params<"sendMessage">,
+  "conversation" | "$typeName" | "$unknown"
+>;
+
+/** The content type of the transient message that says "I am typing". Its body means nothing. */
+export const typingType = "application/x-quorate-typing";
+
+/** Returns the draft of a plain text. */
+export function text(text: string): Draft {
+  return { body: new TextEncoder().encode(text) };
+}
+
+/** Returns the text of a message or draft, also if an SDK of LeanMessage has sent it; undefined if it has none. */
+export function textOf(message: Message | Draft): string | undefined {
+  if ("recalled" in message && message.recalled) return undefined;
+  for (const { what } of message.elements ?? [])
+    if (what?.case === "text") return what.value;
+  if (
+    message.elements?.length ||
+    !/^(text\/plain\b.*)?$/i.test(message.contentType ?? "")
+  )
+    return undefined;
+  return new TextDecoder().decode(message.body);
+}
+
+/** Encodes properties for a request: each value becomes JSON. */
+export function encodeProperties(
+  values: Record<string, unknown>,
+): Record<string, Uint8Array> {
+  const encoder = new TextEncoder();
+  return Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [
+      key,
+      encoder.encode(JSON.stringify(value ?? null)),
+    ]),
+  );
+}
+
+/** Decodes the properties of a conversation, member, profile or contact. */
+export function decodeProperties(
+  properties: Record<string, Uint8Array>,
+): Record<string, unknown> {
+  const decoder = new TextDecoder();
+  return Object.fromEntries(
+    Object.entries(properties).map(([key, value]) => [
+      key,
+      JSON.parse(decoder.decode(value)),
+    ]),
+  );
+}

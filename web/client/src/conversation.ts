@@ -1,0 +1,114 @@
+import type { Client } from "./client.js";
+import { text, typingType, type Draft } from "./content.js";
+import type {
+  Conversation as Info,
+  Message,
+  MessagePage,
+  Sent,
+  Skipped,
+} from "./gen/quorate_pb.js";
+import type { CallOptions } from "./link.js";
+import type { Answer, Name, Params } from "./requests.js";
+import type { Subscription } from "./subscription.js";
+
+/** The requests that name one conversation. */
+export type ConversationName = {
+  [N in Name]: "conversation" extends keyof Params<N> ? N : never;
+}[Name];
+
+/** The fields of such a request, without the conversation. */
+export type ConversationParams<N extends ConversationName> = Omit<
+  Params<N>,
+  "conversation" | "$typeName" | "$unknown"
+>;
+
+/** What a user does in one conversation. The most common requests have methods; `call` takes all. */
+export class Conversation {
+  constructor(
+    readonly client: Client,
+    readonly id: string,
+  ) {}
+
+  /** Sends any request about this conversation. */
+  call<N extends ConversationName>(
+    name: N,
+    params: ConversationParams<N>,
+    options?: CallOptions,
+  ): Promise<Answer<N>> {
+    return this.client.call(
+      name,
+      { ...params, conversation: this.id } as Params<N>,
+      options,
+    );
+  }
+
+  /** Reads name, properties and policy. */
+  info(options?: CallOptions): Promise<Info> {
+    return this.call("getConversation", {}, options);
+  }
+
+  /** Sends a message. Those that are started in a row are stored in that order: there is no need to wait for each. */
+  send(draft: string | Draft, options?: CallOptions): Promise<Sent> {
+    return this.call(
+      "sendMessage",
+      typeof draft === "string" ? text(draft) : draft,
+      options,
+    );
+  }
+
+  /** Replaces a message's content. It fails with `conflict` if the message was edited since it was read. */
+  async edit(
+    message: Pick<Message, "id" | "editedMillis">,
+    content:
+      string | Omit<ConversationParams<"editMessage">, "id" | "ifEditedMillis">,
+    options?: CallOptions,
+  ): Promise<void> {
+    const fields =
+      typeof content === "string" ? { body: text(content).body } : content;
+    await this.call(
+      "editMessage",
+      { ...fields, id: message.id, ifEditedMillis: message.editedMillis },
+      options,
+    );
+  }
+
+  /** Takes a message back, for everybody. */
+  async recall(id: string, options?: CallOptions): Promise<void> {
+    await this.call("recallMessage", { id }, options);
+  }
+
+  /** Reads messages, newest first unless asked otherwise. They are never older than what this client has seen. */
+  history(
+    query: ConversationParams<"history"> = {},
+    options?: CallOptions,
+  ): Promise<MessagePage> {
+    return this.call("history", query, options);
+  }
+
+  /** Follows the log after an offset, or without one from its end. */
+  subscribe(after?: bigint, options?: CallOptions): Promise<Subscription> {
+    return this.client.subscribe({ conversation: this.id, after }, options);
+  }
+
+  /** Says that the user has read up to a sequence. */
+  async markRead(readSeq: bigint, options?: CallOptions): Promise<void> {
+    await this.call("moveCursor", { readSeq }, options);
+  }
+
+  /** Adds members, and returns those for whom it was refused. */
+  async add(users: string[], options?: CallOptions): Promise<Skipped[]> {
+    return (await this.call("addMembers", { users }, options)).skipped;
+  }
+
+  /** Removes members, and returns those for whom it was refused. Who removes themselves leaves. */
+  async remove(users: string[], options?: CallOptions): Promise<Skipped[]> {
+    return (await this.call("removeMembers", { users }, options)).skipped;
+  }
+
+  /** Tells those who follow the conversation that the user is typing. It may be dropped, and never fails. */
+  typing(): void {
+    this.send({ ...text("…"), contentType: typingType, transient: true }).catch(
+      () => {},
+    );
+  }
+}

@@ -1,0 +1,88 @@
+import type { Error as WireError } from "./gen/quorate_pb.js";
+
+/** The codes of docs/protocol.md, at the places of their numbers. */
+const codes = [
+  "internal",
+  "invalid",
+  "not_found",
+  "not_member",
+  "not_leader",
+  "unavailable",
+  "unauthenticated",
+  "forbidden",
+  "exists",
+  "gone",
+  "limit",
+  "storage_full",
+  "stale_route",
+  "start_over",
+  "too_old",
+  "conflict",
+  "muted",
+  "closed",
+  "refused",
+] as const;
+
+/** Says what to do after a refusal. */
+export type Code = (typeof codes)[number];
+
+/** A refusal. Act on its `code` alone: the message is for people. */
+export class QuorateError extends Error {
+  override readonly name = "QuorateError";
+
+  /**
+   * An earlier copy of the command was lost with its connection. The cluster does not
+   * remember refusals, so that copy may yet arrive and be carried out.
+   */
+  unheard = false;
+
+  constructor(
+    readonly code: Code,
+    message: string,
+    /** What was asked for, as "message.send"; may be empty. */
+    readonly op = "",
+  ) {
+    super(message);
+  }
+}
+
+/** Translates an error inside an answer, such as that of a `Skipped`. */
+export function errorOf(error: WireError): QuorateError {
+  return new QuorateError(
+    codes[error.code] ?? "internal",
+    error.text,
+    error.op,
+  );
+}
+
+/** Returns the code of a refusal, and undefined for any other error. */
+export function codeOf(error: unknown): Code | undefined {
+  return error instanceof QuorateError ? error.code : undefined;
+}
+
+/** Tells whether something was refused with one of these codes. */
+export function hasCode(error: unknown, ...wanted: Code[]): boolean {
+  return error instanceof QuorateError && wanted.includes(error.code);
+}
+
+/** Tells whether a refusal means "ask again". */
+export function retryable(error: unknown): boolean {
+  return hasCode(
+    error,
+    "not_leader",
+    "unavailable",
+    "stale_route",
+    "closed",
+    "storage_full",
+  );
+}
+
+/** Makes an Error of whatever was thrown. */
+export function asError(thrown: unknown): Error {
+  return thrown instanceof Error ? thrown : new Error(String(thrown));
+}
+
+/** What calls fail with once their owner has called `close`. */
+export function closedByCaller(): QuorateError {
+  return new QuorateError("closed", "closed by the caller");
+}

@@ -1,0 +1,163 @@
+import { QuorateError, asError, errorOf, retryable } from "./errors.js";
+import type { LogBatch, SubscribedLog } from "./gen/quorate_pb.js";
+import type { CallOptions, Link } from "./link.js";
+import { abortable, backoff, sleep } from "./pause.js";
+import { Feed, type Subscription } from "./subscription.js";
+
+/** How many logs one request names. */
+const logsAtOnce = 100;
+
+/** What one session knows of the subscriptions. Logs are named by their conversation, the user's by "". */
+class Told {
+  /** What the node pushes, or was just asked to. */
+  readonly feeds = new Map<string, Feed>();
+  /** Logs with a request under way: the next one about them waits, so that it cannot overtake. */
+  readonly busy = new Set<string>();
+  /** Logs in which the node may differ from what is wanted. */
+  readonly stale = new Set<string>();
+  readonly over = new AbortController();
+  refusals = 0;
+}
+
+/** Keeps each session subscribed to the logs that the client follows. */
+export class Following {
+  readonly #wanted = new Map<string, Feed>();
+  #told?: Told;
+
+  constructor(private readonly link: Link) {}
+
+  /** Follows a log, and waits until a node has agreed. */
+  async follow(
+    log: string,
+    after: bigint | undefined,
+    { signal }: CallOptions = {},
+  ): Promise<Subscription> {
+    if (this.link.ended) throw this.link.ended;
+    if (this.#wanted.has(log))
+      throw new QuorateError(
+        "exists",
+        "this client follows the log already",
+        "log.subscribe",
+      );
+    const feed = new Feed(this.link, log, after, () => {
+      this.#wanted.delete(log);
+      this.#touch(log);
+    });
+    this.#wanted.set(log, feed);
+    this.#touch(log);
+    try {
+      await abortable(feed.ready.promise, signal);
+    } catch (error) {
+      feed.close();
+      throw error;
+    }
+    return feed;
+  }
+
+  /** Asks a new session for everything. */
+  begin(): void {
+    this.#told = new Told();
+    for (const log of this.#wanted.keys()) this.#touch(log);
+  }
+
+  lose(): void {
+    this.#told?.over.abort();
+    this.#told = undefined;
+  }
+
+  end(error: Error): void {
+    this.lose();
+    for (const feed of this.#wanted.values()) feed.fail(error);
+  }
+
+  push(batch: LogBatch): void {
+    this.link.seen.noteBatch(batch);
+    this.#told?.feeds.get(batch.log?.conversation ?? "")?.push(batch);
+  }
+
+  /** What changes within one task goes into one request. */
+  #touch(log: string): void {
+    const told = this.#told;
+    if (!told) return;
+    if (told.stale.size === 0) queueMicrotask(() => this.#mend(told));
+    told.stale.add(log);
+  }
+
+  #mend(told: Told): void {
+    if (told !== this.#told) return;
+    const drop: string[] = [];
+    const add: Feed[] = [];
+    for (const log of told.stale) {
+      const feed = this.#wanted.get(log);
+      if (told.busy.has(log) || told.feeds.get(log) === feed) continue;
+      told.busy.add(log);
+      if (told.feeds.delete(log)) drop.push(log);
+      else if (feed) add.push(feed);
+    }
+    told.stale.clear();
+    while (drop.length > 0)
+      void this.#unsubscribe(told, drop.splice(0, logsAtOnce));
+    while (add.length > 0)
+      void this.#subscribe(told, add.splice(0, logsAtOnce));
+  }
+
+  async #unsubscribe(told: Told, logs: string[]): Promise<void> {
+    const request = { logs: logs.map((conversation) => ({ conversation })) };
+    // If it fails, what is pushed all the same is ignored.
+    await this.link
+      .call("unsubscribe", request, { bound: true })
+      .catch(() => {});
+    this.#release(told, logs);
+  }
+
+  async #subscribe(told: Told, feeds: Feed[]): Promise<void> {
+    for (const feed of feeds) told.feeds.set(feed.log, feed);
+    const positions = feeds.map(({ log, at }) => ({
+      log: { conversation: log },
+      after: at.joined,
+      fromEnd: at.joined === undefined,
+    }));
+    const answer = await this.link
+      .call("subscribe", { positions }, { bound: true })
+      .catch(asError);
+    if (told !== this.#told) return;
+    const later: string[] = [];
+    for (const feed of feeds) {
+      const outcome =
+        answer instanceof Error ? answer : outcomeOf(answer.logs, feed.log);
+      if (outcome instanceof Error) {
+        told.feeds.delete(feed.log);
+        if (retryable(outcome)) {
+          later.push(feed.log);
+          continue;
+        }
+        feed.fail(outcome);
+      } else {
+        this.link.seen.note(feed.log, outcome.last);
+        feed.begin(outcome.after, outcome.last);
+      }
+      this.#release(told, [feed.log]);
+    }
+    told.refusals = later.length > 0 ? told.refusals + 1 : 0;
+    if (later.length > 0) await sleep(backoff(told.refusals), told.over.signal);
+    this.#release(told, later);
+  }
+
+  #release(told: Told, logs: string[]): void {
+    for (const log of logs) {
+      told.busy.delete(log);
+      this.#touch(log);
+    }
+  }
+}
+
+function outcomeOf(logs: SubscribedLog[], log: string): SubscribedLog | Error {
+  const found = logs.find((one) => (one.log?.conversation ?? "") === log);
+  if (!found)
+    return new QuorateError(
+      "internal",
+      "the answer does not name the log",
+      "log.subscribe",
+    );
+  return found.error ? errorOf(found.error) : found;
+}

@@ -1,0 +1,57 @@
+import {
+  create,
+  fromBinary,
+  toBinary,
+  type MessageInitShape,
+} from "@bufbuild/protobuf";
+import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import {
+  ClientFrameSchema,
+  RequestSchema,
+  ServerFrameSchema,
+  type ServerFrame,
+} from "./gen/quorate_pb.js";
+
+/** The most that a node takes in one frame, less what `requestFrame` adds to a payload. */
+export const maxPayloadBytes = 16 * 1024 - 34;
+
+/** Encodes a frame, with its length. */
+export function frame(
+  body: MessageInitShape<typeof ClientFrameSchema>["body"],
+): Uint8Array<ArrayBuffer> {
+  return new BinaryWriter()
+    .bytes(toBinary(ClientFrameSchema, create(ClientFrameSchema, { body })))
+    .finish();
+}
+
+/** Encodes fields of a request. Two such encodings in a row are one of all their fields. */
+export function encodeRequest(
+  fields: MessageInitShape<typeof RequestSchema>,
+): Uint8Array {
+  return toBinary(RequestSchema, create(RequestSchema, fields));
+}
+
+/** Frames a request whose operation was encoded when it was started. */
+export function requestFrame(
+  head: { id: bigint; n: bigint; ageMillis: number },
+  payload: Uint8Array,
+): Uint8Array<ArrayBuffer> {
+  return new BinaryWriter()
+    .fork()
+    .tag(ClientFrameSchema.field.request.number, WireType.LengthDelimited)
+    .fork()
+    .raw(encodeRequest(head))
+    .raw(payload)
+    .join()
+    .join()
+    .finish();
+}
+
+/** Decodes the frames of a WebSocket message, and throws if it holds anything else. */
+export function serverFrames(message: Uint8Array): ServerFrame[] {
+  const reader = new BinaryReader(message);
+  const frames = [];
+  while (reader.pos < reader.len)
+    frames.push(fromBinary(ServerFrameSchema, reader.bytes()));
+  return frames;
+}

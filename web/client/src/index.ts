@@ -1,0 +1,33 @@
+// The messages and enums of the protocol have the names of wire/quorate.proto.
+// Its Conversation is Info here, as in the Go client.
+export * from "./gen/quorate_pb.js";
+export type { Conversation as Info } from "./gen/quorate_pb.js";
+
+export { ChatList, compareChats } from "./chat-list.js";
+export { Client, connect, type ClientEvents } from "./client.js";
+export {
+  decodeProperties,
+  encodeProperties,
+  text,
+  textOf,
+  typingType,
+  type Draft,
+} from "./content.js";
+export {
+  Conversation,
+  type ConversationName,
+  type ConversationParams,
+} from "./conversation.js";
+export { QuorateError, codeOf, errorOf, type Code } from "./errors.js";
+export { IndexedDBStore } from "./indexeddb-store.js";
+export type { CallOptions } from "./link.js";
+export type { Live, LiveEvents } from "./live.js";
+export { MemoryStore } from "./memory-store.js";
+export type { Options, Socket } from "./options.js";
+export { Outbox } from "./outbox.js";
+export { People } from "./people.js";
+export type { Answer, Name, Params } from "./requests.js";
+export type { Store, Tables, Unsent } from "./store.js";
+export type { Subscription } from "./subscription.js";
+export { Timeline } from "./timeline.js";
+export { signToken, type TokenRequest } from "./token.js";

@@ -1,0 +1,259 @@
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import { QuorateError, asError, errorOf, retryable } from "./errors.js";
+import { encodeRequest, maxPayloadBytes, requestFrame } from "./frames.js";
+import type { RequestSchema, Response } from "./gen/quorate_pb.js";
+import { Lanes, type Call, type Lane } from "./lane.js";
+import { backoff } from "./pause.js";
+import {
+  isTransient,
+  placeOf,
+  requests,
+  type Answer,
+  type AnyName,
+  type Operation,
+  type Params,
+} from "./requests.js";
+import { Seen } from "./seen.js";
+import type { Session } from "./session.js";
+
+/** How long a node may say "ask again" to everything before the client looks for another. */
+const sickAfterMillis = 3000;
+
+/** What every call takes. */
+export interface CallOptions {
+  /** Ends the wait. A command may have been carried out all the same. */
+  signal?: AbortSignal;
+}
+
+interface LinkOptions extends CallOptions {
+  /** The call is about the present session: it goes first in its lane, and fails with the session. */
+  bound?: boolean;
+}
+
+/** Carries calls over one session after another, until each has its answer. */
+export class Link {
+  readonly seen = new Seen();
+  readonly #lanes = new Lanes();
+  /** All calls without an answer. */
+  readonly #open = new Set<Call>();
+  /** Lanes that may have something to write; they take turns. */
+  readonly #due = new Set<Lane>();
+  /** What the session has not answered, also if the caller has given up: the node still counts it. */
+  readonly #flight = new Map<bigint, Call>();
+  #session?: Session;
+  #lastId = 0n;
+  #succeeded = 0;
+  #writing = false;
+  /** Why the client has ended. */
+  ended?: Error;
+
+  constructor(
+    private readonly maxPending: number,
+    private readonly refused: (error: QuorateError) => void,
+  ) {}
+
+  /** Whether the session owes an answer. */
+  get owed(): boolean {
+    return this.#flight.size > 0;
+  }
+
+  /** Starts a request at once, so that requests keep the order of their starts. */
+  async call<N extends AnyName>(
+    name: N,
+    params: Params<N>,
+    options: LinkOptions = {},
+  ): Promise<Answer<N>> {
+    const op = { name, params } as Operation;
+    const { result } = await this.#start(op, options);
+    if (result.case !== requests[name][0]) {
+      throw new QuorateError(
+        "internal",
+        `unexpected answer ${result.case}`,
+        name,
+      );
+    }
+    this.seen.noteAnswer(op, result);
+    return result.value as Answer<N>;
+  }
+
+  #start(
+    op: Operation,
+    { signal, bound = false }: LinkOptions,
+  ): Promise<Response> {
+    if (this.ended) throw this.ended;
+    signal?.throwIfAborted();
+    const payload = encodeRequest({
+      op: { case: op.name, value: op.params },
+    } as MessageInitShape<typeof RequestSchema>);
+    const once = isTransient(op);
+    if (payload.length > maxPayloadBytes) {
+      throw new QuorateError(
+        "limit",
+        `the request has ${payload.length} bytes, want at most ${maxPayloadBytes}`,
+        op.name,
+      );
+    }
+    if (!bound && this.#open.size >= this.maxPending) {
+      throw new QuorateError(
+        "limit",
+        `${this.maxPending} calls wait for their answers already`,
+        op.name,
+      );
+    }
+    if ((once || bound) && !this.#session)
+      throw new QuorateError("unavailable", "there is no connection", op.name);
+    const place = placeOf(op);
+    const lane = this.#lanes.get(place.key);
+    return new Promise((resolve, reject) => {
+      const abort = () => this.#finish(call, asError(signal?.reason));
+      const call: Call = {
+        lane,
+        payload,
+        once,
+        bound,
+        n: place.log === undefined ? 0n : ++lane.last,
+        flying: false,
+        probe: false,
+        unheard: false,
+        settle(outcome) {
+          signal?.removeEventListener("abort", abort);
+          if (outcome instanceof Error) reject(outcome);
+          else resolve(outcome);
+        },
+      };
+      signal?.addEventListener("abort", abort);
+      if (bound) lane.calls.unshift(call);
+      else lane.calls.push(call);
+      this.#open.add(call);
+      this.#wake(lane);
+    });
+  }
+
+  /** Makes this the session that calls go over. */
+  begin(session: Session): void {
+    this.#session = session;
+    this.#succeeded = Date.now();
+    for (const call of this.#open) this.#wake(call.lane);
+  }
+
+  /** Takes back what the session has not answered. */
+  lose(): void {
+    this.#session = undefined;
+    for (const call of this.#flight.values()) {
+      call.flying = false;
+      call.unheard = true;
+    }
+    this.#flight.clear();
+    for (const call of this.#open) {
+      if (call.once || call.bound)
+        this.#finish(
+          call,
+          new QuorateError("unavailable", "the connection was lost"),
+        );
+    }
+  }
+
+  /** Fails all calls, and those to come. */
+  end(error: Error): void {
+    this.ended = error;
+    this.#session = undefined;
+    for (const call of this.#open) this.#finish(call, error);
+  }
+
+  /** Takes the session's answer to a request. */
+  answer(response: Response): void {
+    const call = this.#flight.get(response.id);
+    if (!call) return;
+    this.#flight.delete(response.id);
+    call.flying = false;
+    this.#wake(call.lane);
+    if (response.result.case !== "error") return this.#answered(call, response);
+    const error = errorOf(response.result.value);
+    const after = response.result.value.retryAfterMillis;
+    if (
+      !call.once &&
+      (retryable(error) || (error.code === "limit" && after > 0))
+    ) {
+      return this.#hold(call, error, after);
+    }
+    error.unheard = call.unheard && call.n > 0n;
+    this.#answered(call, error);
+  }
+
+  #answered(call: Call, outcome: Response | Error): void {
+    this.#succeeded = Date.now();
+    if (call.probe) call.lane.refusals = 0;
+    this.#finish(call, outcome);
+  }
+
+  /** Keeps a call that was refused for now, and with it what comes later in its lane. */
+  #hold(call: Call, error: QuorateError, afterMillis: number): void {
+    const { lane } = call;
+    if (!this.#open.has(call)) return;
+    if (lane.refusals === 0 || call.probe) {
+      lane.pause = setTimeout(
+        () => {
+          lane.pause = undefined;
+          this.#wake(lane);
+        },
+        Math.max(afterMillis, backoff(++lane.refusals)),
+      );
+    }
+    if (
+      error.code === "closed" ||
+      Date.now() - this.#succeeded > sickAfterMillis
+    )
+      this.#session?.leave(0);
+    this.refused(error);
+  }
+
+  #finish(call: Call, outcome: Response | Error): void {
+    if (!this.#open.delete(call)) return;
+    const { lane } = call;
+    lane.remove(call);
+    if (lane.calls.length === 0) {
+      clearTimeout(lane.pause);
+      lane.pause = undefined;
+    }
+    this.#wake(lane);
+    call.settle(outcome);
+  }
+
+  /** Writing waits for the end of the task, so that a new session's first requests can go before the others. */
+  #wake(lane: Lane): void {
+    this.#due.add(lane);
+    if (this.#writing) return;
+    this.#writing = true;
+    queueMicrotask(() => {
+      this.#writing = false;
+      this.#write();
+    });
+  }
+
+  #write(): void {
+    const session = this.#session;
+    if (!session) return this.#due.clear();
+    for (const lane of this.#due) {
+      if (this.#flight.size >= session.maxInFlight) break;
+      this.#due.delete(lane);
+      const call = lane.next();
+      if (!call) continue;
+      session.write(this.#launch(call));
+      this.#due.add(lane);
+    }
+  }
+
+  #launch(call: Call): Uint8Array<ArrayBuffer> {
+    const id = ++this.#lastId;
+    const now = Date.now();
+    const ageMillis =
+      call.first === undefined
+        ? 0
+        : Math.min(Math.max(now - call.first, 1), 2 ** 32 - 1);
+    call.first ??= now;
+    call.flying = true;
+    call.probe = call.lane.refusals > 0;
+    this.#flight.set(id, call);
+    return requestFrame({ id, n: call.n, ageMillis }, call.payload);
+  }
+}

@@ -1,0 +1,65 @@
+import type { Client, ClientEvents } from "./client.js";
+import { Emitter } from "./emitter.js";
+import { asError, closedByCaller } from "./errors.js";
+
+/** What everything tells that keeps itself current. */
+export interface LiveEvents {
+  /** Something is otherwise now. */
+  change: undefined;
+  /** Work in the background has failed: a request, or the store. */
+  error: Error;
+}
+
+/** Something that keeps itself current with a client's events, until it is closed. */
+export abstract class Live extends Emitter<LiveEvents> {
+  readonly #closed = new AbortController();
+  #saving = false;
+  #nextSave?: () => Promise<void>;
+
+  constructor(protected readonly client: Client) {
+    super();
+  }
+
+  /** Aborts at `close`. */
+  protected get signal(): AbortSignal {
+    return this.#closed.signal;
+  }
+
+  /** Stops keeping it current. */
+  close(): void {
+    this.#closed.abort(closedByCaller());
+  }
+
+  /** Listens to the client until `close`. */
+  protected listen<E extends keyof ClientEvents>(
+    name: E,
+    listener: (event: ClientEvents[E]) => void,
+  ): void {
+    this.signal.addEventListener("abort", this.client.on(name, listener));
+  }
+
+  /** Waits for work that no caller waits for. Its failure is an event, unless it comes of a close or of the client's end. */
+  protected async attempt<T>(
+    work: Promise<T> | undefined,
+  ): Promise<T | undefined> {
+    try {
+      return await work;
+    } catch (error) {
+      if (!this.signal.aborted && !this.client.error)
+        this.emit("error", asError(error));
+      return undefined;
+    }
+  }
+
+  /** Writes to the store, one write at a time. Of those that wait, only the newest is done. */
+  protected async save(write: () => Promise<void>): Promise<void> {
+    this.#nextSave = write;
+    if (this.#saving) return;
+    this.#saving = true;
+    for (let next; (next = this.#nextSave);) {
+      this.#nextSave = undefined;
+      await this.attempt(next());
+    }
+    this.#saving = false;
+  }
+}

@@ -1,0 +1,41 @@
+/** What the client uses of a WebSocket. Browsers, Node 22 and the package `ws` have it. */
+export interface Socket {
+  binaryType: string;
+  send(data: Uint8Array<ArrayBuffer>): void;
+  close(code?: number): void;
+  /** Of the package `ws`: ends the connection without waiting for the other side. */
+  terminate?(): void;
+  addEventListener(type: "open" | "error", listener: () => void): void;
+  addEventListener(
+    type: "message",
+    listener: (event: { data: unknown }) => void,
+  ): void;
+  addEventListener(
+    type: "close",
+    listener: (event: { code: number }) => void,
+  ): void;
+}
+
+/** Says where and as whom a client signs in. */
+export interface Options {
+  /** Where to begin: `ws://`, `wss://`, `http://` or `https://`. The other nodes are learned. */
+  servers: readonly string[];
+  /** The app's id. */
+  app: string;
+  /** A token that the app's own server has signed, or a function that is asked whenever a new one is needed. */
+  token: string | (() => string | Promise<string>);
+  /** Names the device among the user's. */
+  device?: string;
+  /** A sign-in with a tag ends the user's other client with that tag. */
+  tag?: string;
+  /** A message that the cluster sends when the user's last session is lost without a close. */
+  will?: { conversation: string; body: Uint8Array; contentType?: string };
+  /** Default: the platform's. Node 20 has none: give that of the package `ws`. */
+  WebSocket?: new (url: string, protocol: string) => Socket;
+  /** How long a node may be silent while it owes an answer, before the client leaves it. Default: 10,000. */
+  silenceMillis?: number;
+  /** How long connecting to one node and signing in may take. Default: 10,000. */
+  attemptMillis?: number;
+  /** How many calls may wait for their answers. One more fails with `limit`. Default: 16,384. */
+  maxPending?: number;
+}

@@ -1,0 +1,108 @@
+import type { Client } from "./client.js";
+import { text, type Draft } from "./content.js";
+import { QuorateError, asError, codeOf } from "./errors.js";
+import type { Sent } from "./gen/quorate_pb.js";
+import { randomHex } from "./ids.js";
+import { Live } from "./live.js";
+import type { Store, Unsent } from "./store.js";
+
+/** The cluster knows a `clientId` for a day. An hour is left for clocks that differ. */
+const maxAgeMillis = 23 * 3600_000;
+
+/**
+ * Sends messages that survive a reload. Each is stored before it is sent, and the next outbox on
+ * that store sends what is left, in order. The cluster removes doubles by their `clientId`.
+ */
+export class Outbox extends Live {
+  /** What is not acknowledged, oldest first, with what was refused. It is a new array after each change. */
+  unsent: readonly Unsent[] = [];
+
+  /** Resolves when all earlier messages are stored and started. */
+  #turn: Promise<unknown>;
+  #lastMillis = 0;
+
+  constructor(
+    client: Client,
+    private readonly store: Store,
+  ) {
+    super(client);
+    this.#turn = this.attempt(this.#restore());
+  }
+
+  /**
+   * Sends a message, and resolves with its acknowledgement. It resolves with undefined if the message
+   * stays in `unsent`: with a `failure`, or because the outbox or the client was closed.
+   */
+  async send(
+    conversation: string,
+    draft: string | Draft,
+  ): Promise<Sent | undefined> {
+    const millis = Date.now();
+    this.#lastMillis = Math.max(millis, this.#lastMillis + 1);
+    const clientId = `${this.#lastMillis.toString(16).padStart(12, "0")}-${randomHex(8)}`;
+    const item: Unsent = {
+      clientId,
+      conversation,
+      millis,
+      draft: typeof draft === "string" ? text(draft) : draft,
+    };
+    this.#show([...this.unsent, item]);
+    // A store that fails is an event, and the message is sent all the same.
+    const stored = this.attempt(this.store.put("unsent", clientId, item));
+    await (this.#turn = this.#turn.then(() => stored));
+    return this.#deliver(item);
+  }
+
+  /** Forgets a message that has failed. */
+  async discard(clientId: string): Promise<void> {
+    this.#show(this.unsent.filter((item) => item.clientId !== clientId));
+    await this.attempt(this.store.delete("unsent", clientId));
+  }
+
+  async #restore(): Promise<void> {
+    const left = await this.store.all("unsent");
+    this.#show([...left, ...this.unsent]);
+    // Their age counts when they can be sent, which may be much later.
+    await this.client.ready({ signal: this.signal });
+    for (const item of left)
+      if (!item.failure)
+        void this.#deliver(item, Date.now() - item.millis > maxAgeMillis);
+  }
+
+  async #deliver(item: Unsent, tooOld = false): Promise<Sent | undefined> {
+    const { clientId, conversation, draft } = item;
+    try {
+      if (tooOld)
+        throw new QuorateError(
+          "too_old",
+          "whether the message has arrived is not known any more",
+        );
+      const sent = await this.client.call(
+        "sendMessage",
+        { ...draft, conversation, clientId },
+        { signal: this.signal },
+      );
+      await this.discard(clientId);
+      return sent;
+    } catch (error) {
+      if (this.signal.aborted || this.client.error) return undefined;
+      const failed = {
+        ...item,
+        failure: {
+          code: codeOf(error) ?? "invalid",
+          message: asError(error).message,
+        },
+      };
+      this.#show(
+        this.unsent.map((one) => (one.clientId === clientId ? failed : one)),
+      );
+      await this.attempt(this.store.put("unsent", clientId, failed));
+      return undefined;
+    }
+  }
+
+  #show(unsent: readonly Unsent[]): void {
+    this.unsent = unsent;
+    this.emit("change", undefined);
+  }
+}

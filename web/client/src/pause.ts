@@ -1,0 +1,53 @@
+import { asError } from "./errors.js";
+
+/**
+ * Returns the milliseconds to wait after so many failures in a row: doubling from
+ * 20 ms to 2 s, half of it at random.
+ */
+export function backoff(failures: number): number {
+  const most = Math.min(20 * 2 ** Math.max(failures - 1, 0), 2000);
+  return (most / 2) * (1 + Math.random());
+}
+
+/** Waits, and returns early when the signal aborts. */
+export function sleep(millis: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const wake = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", wake);
+      resolve();
+    };
+    const timer = setTimeout(wake, signal?.aborted ? 0 : millis);
+    signal?.addEventListener("abort", wake);
+  });
+}
+
+/** Waits for a promise, but no longer than the signal allows. */
+export function abortable<T>(
+  promise: Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> {
+  if (!signal) return promise;
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(asError(signal.reason));
+    if (signal.aborted) abort();
+    signal.addEventListener("abort", abort);
+    promise
+      .finally(() => signal.removeEventListener("abort", abort))
+      .then(resolve, reject);
+  });
+}
+
+/** A promise that is settled from outside. Nobody has to wait for it. */
+export class Deferred<T> {
+  resolve!: (value: T) => void;
+  reject!: (error: Error) => void;
+  readonly promise = new Promise<T>((resolve, reject) => {
+    this.resolve = resolve;
+    this.reject = reject;
+  });
+
+  constructor() {
+    this.promise.catch(() => {});
+  }
+}

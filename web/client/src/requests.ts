@@ -1,0 +1,150 @@
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import type { Request, RequestSchema, Response } from "./gen/quorate_pb.js";
+
+/** Any request of wire/quorate.proto. */
+export type AnyName = NonNullable<Request["op"]["case"]>;
+
+/** The requests that `Client.call` takes. The three others are `subscribe` and `close`. */
+export type Name = Exclude<
+  AnyName,
+  "subscribe" | "unsubscribe" | "closeSession"
+>;
+
+/** The fields of a request. Each may be left out. */
+export type Params<N extends AnyName> = Extract<
+  Extract<
+    MessageInitShape<typeof RequestSchema>,
+    { $typeName?: undefined }
+  >["op"],
+  { case: N }
+>["value"];
+
+/** What a request is answered with. */
+export type Answer<N extends AnyName> = Extract<
+  Response["result"],
+  { case: (typeof requests)[N][0] }
+>["value"];
+
+/**
+ * How a request keeps its order:
+ *
+ * - `conversation`, `user`: it is a command with a number, which counts in that lane;
+ * - `free`: it has no order, and is harmless to repeat;
+ * - any other: it has no number, but the last one wins, so those of one word go one at a time.
+ */
+type Order =
+  | "conversation"
+  | "user"
+  | "free"
+  | "devices"
+  | "notify"
+  | "rooms"
+  | "chats"
+  | "people";
+
+/** For each request its answer and its order. A request that the protocol gains must be added, or this does not compile. */
+export const requests = {
+  createConversation: ["conversation", "conversation"],
+  getConversation: ["conversation", "free"],
+  listConversations: ["conversations", "free"],
+  updateConversation: ["done", "conversation"],
+  destroyConversation: ["done", "conversation"],
+  addMembers: ["done", "conversation"],
+  removeMembers: ["done", "conversation"],
+  listMembers: ["members", "free"],
+  setRole: ["done", "conversation"],
+  sendMessage: ["sent", "conversation"],
+  editMessage: ["done", "conversation"],
+  recallMessage: ["done", "conversation"],
+  history: ["messages", "free"],
+  readLog: ["log", "free"],
+  moveCursor: ["done", "free"],
+  getCursors: ["cursors", "free"],
+  getUnread: ["unreads", "free"],
+  subscribe: ["subscribed", "free"],
+  unsubscribe: ["done", "free"],
+  blockConversation: ["done", "user"],
+  enterRoom: ["done", "rooms"],
+  leaveRoom: ["done", "rooms"],
+  mute: ["done", "conversation"],
+  closeSession: ["done", "free"],
+  setDevice: ["done", "devices"],
+  removeDevice: ["done", "devices"],
+  setQuiet: ["done", "conversation"],
+  getConversations: ["conversationList", "free"],
+  setPolicy: ["done", "conversation"],
+  requestJoin: ["asked", "conversation"],
+  decideJoin: ["done", "conversation"],
+  listJoinRequests: ["joinRequests", "free"],
+  markRequestsRead: ["done", "user"],
+  ban: ["done", "conversation"],
+  listBans: ["bans", "free"],
+  setMember: ["done", "conversation"],
+  getMembers: ["members", "free"],
+  getMessages: ["messages", "free"],
+  react: ["done", "conversation"],
+  listReactors: ["users", "free"],
+  setExtensions: ["extensions", "conversation"],
+  getExtensions: ["extensions", "free"],
+  sendReceipts: ["done", "free"],
+  getReceipts: ["receipts", "free"],
+  listReaders: ["users", "free"],
+  pinMessage: ["done", "conversation"],
+  listPinned: ["messages", "free"],
+  listChats: ["chats", "free"],
+  watchChats: ["done", "chats"],
+  setChats: ["done", "user"],
+  setNotify: ["done", "notify"],
+  hideMessages: ["done", "conversation"],
+  clearHistory: ["done", "conversation"],
+  markAllRead: ["done", "free"],
+  changeLabel: ["done", "user"],
+  listLabels: ["labels", "free"],
+  setProfile: ["done", "user"],
+  getPeople: ["people", "free"],
+  watchPeople: ["done", "people"],
+  setStatus: ["done", "user"],
+  openPair: ["conversation", "free"],
+  addFriend: ["asked", "user"],
+  decideFriend: ["done", "user"],
+  removeFriends: ["done", "user"],
+  blockUsers: ["done", "user"],
+  setFriend: ["done", "user"],
+  listContacts: ["people", "free"],
+  kickUser: ["done", "user"],
+} as const satisfies Record<
+  AnyName,
+  readonly [NonNullable<Response["result"]["case"]>, Order]
+>;
+
+/** A request with its fields: `name` tells the type of `params`. */
+export type Operation = {
+  [N in AnyName]: { name: N; params: Params<N> };
+}[AnyName];
+
+/** Where a request stands in line. */
+export interface Place {
+  /** Requests with one key keep their order. Undefined: it has none. */
+  key?: string;
+  /** The log that its answer tells of: a conversation, or "" for the user's. Only numbered commands have one. */
+  log?: string;
+}
+
+/** Says where a request stands in line. */
+export function placeOf(op: Operation): Place {
+  const order = requests[op.name][1];
+  if (order === "free" || isTransient(op)) return {};
+  if (order === "user") return { key: "user", log: "" };
+  if (order !== "conversation") return { key: order };
+  const log =
+    op.name === "createConversation"
+      ? op.params.id
+      : (op.params as { conversation?: string }).conversation;
+  // Without an id it is a unique creation, which is harmless to repeat, or it is refused.
+  return log ? { key: `conversation ${log}`, log } : {};
+}
+
+/** Tells whether a request is a transient message, which must not be sent twice. */
+export function isTransient(op: Operation): boolean {
+  return op.name === "sendMessage" && op.params.transient === true;
+}

@@ -1,0 +1,57 @@
+import { QuorateError } from "./errors.js";
+import type { NodeInfo } from "./gen/quorate_pb.js";
+
+/** Returns the URL of a server's WebSocket, or undefined if the text is none. */
+function socketUrl(text: string): URL | undefined {
+  if (!/^(ws|http)s?:\/\//i.test(text)) return undefined;
+  try {
+    return new URL(text.replace(/^http/i, "ws"));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Where the client can connect to. */
+export class Servers {
+  readonly #preferred: string[];
+  #learned: string[] = [];
+
+  constructor(servers: readonly string[]) {
+    if (servers.length === 0)
+      throw new QuorateError("invalid", "name at least one server");
+    this.#preferred = servers.map((text) => {
+      const url = socketUrl(text);
+      if (!url)
+        throw new QuorateError(
+          "invalid",
+          `server "${text}": want ws://, wss://, http:// or https:// and a host`,
+        );
+      return url.href;
+    });
+  }
+
+  /**
+   * Remembers the nodes of a welcome. They are shuffled, so that the clients of a dead node
+   * spread over the others. A client that came over TLS never goes on without.
+   */
+  learn(from: string, nodes: readonly NodeInfo[]): void {
+    const { protocol, pathname } = new URL(from);
+    this.#learned = [];
+    for (const node of nodes) {
+      const url = socketUrl(node.http);
+      if (!url || (protocol === "wss:" && url.protocol !== "wss:")) continue;
+      if (url.pathname === "/") url.pathname = pathname;
+      this.#learned.splice(
+        Math.floor(Math.random() * (this.#learned.length + 1)),
+        0,
+        url.href,
+      );
+    }
+  }
+
+  /** Returns the servers in the order in which to try them, with one of them last. */
+  order(last?: string): string[] {
+    const all = [...new Set([...this.#preferred, ...this.#learned])];
+    return all.sort((a, b) => Number(a === last) - Number(b === last));
+  }
+}

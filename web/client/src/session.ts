@@ -1,0 +1,180 @@
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import { QuorateError, asError, errorOf, type Code } from "./errors.js";
+import { frame, serverFrames } from "./frames.js";
+import type {
+  Events,
+  HelloSchema,
+  Response,
+  ServerFrame,
+  Welcome,
+} from "./gen/quorate_pb.js";
+import type { Socket } from "./options.js";
+import { Deferred } from "./pause.js";
+
+/** What the status of a close means, for a node that could not say it in a frame. */
+const closeCodes: Record<number, Code> = {
+  1002: "invalid",
+  1009: "invalid",
+  4006: "unauthenticated",
+  4009: "conflict",
+};
+
+// Silence is counted in ticks, not read from a clock: a page that was frozen has missed no answer.
+const ticksOfSilence = 4;
+const ticksWhileIdle = 8;
+
+/** Who a session works for. */
+export interface Listener {
+  response(response: Response): void;
+  events(events: Events): void;
+  /** Whether the node owes an answer. */
+  owed(): boolean;
+}
+
+/** One connection's stay on a node, from the hello to the close. */
+export class Session {
+  /** Settles when the node has let the client in, or not. */
+  readonly welcomed = new Deferred<Welcome>();
+  /** Resolves with the reason when the session is over. */
+  readonly ended = new Deferred<Error>();
+  /** Resolves when it is time to move to another node. */
+  readonly leaving = new Deferred<undefined>();
+  maxInFlight = 64;
+  over = false;
+
+  #heartbeatMillis = 30_000;
+  #listener?: Listener;
+  /** What came before anybody listened. */
+  #early: Events[] = [];
+  #ticker?: ReturnType<typeof setInterval>;
+  #leave?: ReturnType<typeof setTimeout>;
+  /** Ticks since something was heard. */
+  #quiet = 0;
+  /** Ticks since a ping after which nothing was heard. */
+  #pinged?: number;
+  #wrote = Date.now();
+
+  constructor(
+    readonly server: string,
+    private readonly socket: Socket,
+    hello: MessageInitShape<typeof HelloSchema>,
+  ) {
+    socket.binaryType = "arraybuffer";
+    socket.addEventListener("open", () =>
+      this.write(frame({ case: "hello", value: hello })),
+    );
+    socket.addEventListener("message", ({ data }) => this.#read(data));
+    socket.addEventListener("error", () =>
+      this.end(
+        new QuorateError(
+          "unavailable",
+          `the connection to ${server} has failed`,
+        ),
+      ),
+    );
+    socket.addEventListener("close", ({ code }) => {
+      this.end(
+        new QuorateError(
+          closeCodes[code] ?? "unavailable",
+          `${server} has closed the connection with ${code}`,
+        ),
+      );
+    });
+  }
+
+  /** Begins to hand on what comes, and to watch the node. */
+  start(listener: Listener, silenceMillis: number): void {
+    if (this.over) return;
+    this.#listener = listener;
+    this.#ticker = setInterval(
+      () => this.#tick(),
+      Math.min(silenceMillis, this.#heartbeatMillis) / ticksOfSilence,
+    );
+    for (const events of this.#early.splice(0)) listener.events(events);
+  }
+
+  write(bytes: Uint8Array<ArrayBuffer>): void {
+    if (this.over) return;
+    this.#wrote = Date.now();
+    this.socket.send(bytes);
+  }
+
+  /** Asks for a move to another node. The first such wish counts. */
+  leave(afterMillis: number): void {
+    if (!this.over)
+      this.#leave ??= setTimeout(
+        () => this.leaving.resolve(undefined),
+        afterMillis,
+      );
+  }
+
+  /** Ends the session, once. Nothing is handed on afterwards. */
+  end(reason: Error): void {
+    if (this.over) return;
+    this.over = true;
+    clearInterval(this.#ticker);
+    clearTimeout(this.#leave);
+    if (this.#pinged !== undefined && this.socket.terminate)
+      this.socket.terminate();
+    else this.socket.close(1000);
+    this.welcomed.reject(reason);
+    this.ended.resolve(reason);
+  }
+
+  #read(data: unknown): void {
+    this.#quiet = 0;
+    this.#pinged = undefined;
+    let frames;
+    try {
+      if (typeof data === "string")
+        throw new Error("the node has sent a text message");
+      frames = serverFrames(new Uint8Array(data as ArrayBuffer));
+    } catch (error) {
+      return this.end(asError(error));
+    }
+    for (const { body } of frames) if (!this.over) this.#take(body);
+  }
+
+  #take(body: ServerFrame["body"]): void {
+    switch (body.case) {
+      case "welcome":
+        this.maxInFlight = body.value.maxInFlight || this.maxInFlight;
+        this.#heartbeatMillis =
+          body.value.heartbeatMillis || this.#heartbeatMillis;
+        return this.welcomed.resolve(body.value);
+      case "response":
+        return this.#listener?.response(body.value);
+      case "events":
+        if (this.#listener) this.#listener.events(body.value);
+        else this.#early.push(body.value);
+        return;
+      case "ping":
+        return this.write(
+          frame({ case: "pong", value: { nonce: body.value.nonce } }),
+        );
+      case "goaway":
+        return this.leave(body.value.waitMillis);
+      case "closing":
+        return this.end(errorOf(body.value));
+    }
+  }
+
+  #tick(): void {
+    this.#quiet++;
+    if (this.#pinged !== undefined) {
+      if (++this.#pinged >= ticksOfSilence - 1)
+        this.end(
+          new QuorateError("unavailable", `${this.server} does not answer`),
+        );
+      return;
+    }
+    const patience = this.#listener?.owed() ? 1 : ticksWhileIdle;
+    if (
+      this.#quiet > patience ||
+      Date.now() - this.#wrote >= this.#heartbeatMillis / 2
+    ) {
+      this.#pinged = 0;
+      this.write(frame({ case: "ping", value: {} }));
+    }
+  }
+}

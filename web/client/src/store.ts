@@ -1,0 +1,46 @@
+import type { Draft } from "./content.js";
+import type { Code } from "./errors.js";
+import type { Chat, Message, Totals } from "./gen/quorate_pb.js";
+
+/** A message that the cluster has not acknowledged. */
+export interface Unsent {
+  /** Its `clientId` as a message. Later ones have higher ids. */
+  clientId: string;
+  conversation: string;
+  draft: Draft;
+  /** When the user sent it. */
+  millis: number;
+  /** Why it was refused. It is not sent again. */
+  failure?: { code: Code; message: string };
+}
+
+/** What a store holds: the record of each table. */
+export interface Tables {
+  /** The top of the list of chats, under the key "list". */
+  chats: { chats: Chat[]; totals?: Totals };
+  /** The newest messages of a conversation and the position in its log that they show, by conversation. */
+  timelines: { messages: Message[]; position: bigint; more: boolean };
+  /** By `clientId`. */
+  unsent: Unsent;
+}
+
+/**
+ * Keeps one user's data between runs. Records are plain data with `bigint` and `Uint8Array`, as
+ * `structuredClone` copies it. Each write is atomic, and calls take effect in their order.
+ */
+export interface Store {
+  get<T extends keyof Tables>(
+    table: T,
+    key: string,
+  ): Promise<Tables[T] | undefined>;
+  /** Returns all records of a table, by ascending key. */
+  all<T extends keyof Tables>(table: T): Promise<Tables[T][]>;
+  put<T extends keyof Tables>(
+    table: T,
+    key: string,
+    record: Tables[T],
+  ): Promise<void>;
+  delete(table: keyof Tables, key: string): Promise<void>;
+  /** Forgets everything, as after a sign-out. */
+  clear(): Promise<void>;
+}

@@ -1,0 +1,44 @@
+import { randomHex } from "./ids.js";
+
+/** What a token says, and what signs it. */
+export interface TokenRequest {
+  app: string;
+  /** Empty, with the master key: the app itself. */
+  user: string;
+  /** The app's key or master key. Who has it can be anybody: keep it out of pages. */
+  key: string;
+  /** At most a day. Default: an hour. */
+  lifeSeconds?: number;
+}
+
+/** Makes the token with which an app's own server lets a user in. */
+export async function signToken({
+  app,
+  user,
+  key,
+  lifeSeconds = 3600,
+}: TokenRequest): Promise<string> {
+  const utf8 = (text: string) => new TextEncoder().encode(text);
+  const iat = Math.floor(Date.now() / 1000);
+  const signed = [
+    { alg: "HS256", typ: "JWT" },
+    { sub: user, aud: app, iat, exp: iat + lifeSeconds, jti: randomHex(12) },
+  ]
+    .map((part) => base64url(utf8(JSON.stringify(part))))
+    .join(".");
+  const secret = await crypto.subtle.importKey(
+    "raw",
+    utf8(key),
+    { name: "HMAC", hash: "SHA-256" },
+    false,
+    ["sign"],
+  );
+  return `${signed}.${base64url(new Uint8Array(await crypto.subtle.sign("HMAC", secret, utf8(signed))))}`;
+}
+
+function base64url(bytes: Uint8Array): string {
+  return btoa(String.fromCharCode(...bytes))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
+}
