@@ -39,6 +39,7 @@ var floors = map[string]int{
 	"e2e":             14,
 	"e2e/sim/overlay": 1, "e2e/sim": 14, "e2e/sim/mutants": 14, "e2e/sim/run": 14,
 	"e2e/sim/history": 6, "e2e/sim/check": 7, "e2e/sim/load": 13,
+	"web": 7, "web/judge": 14,
 }
 
 // landlords says which rooms may use a library that is not ours to shape. The
@@ -175,7 +176,7 @@ func rooms(t *testing.T) map[string][]*ast.File {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() && (d.Name() == "testdata" || strings.HasPrefix(d.Name(), ".git") || anotherModule(path)) {
+		if d.IsDir() && (d.Name() == "testdata" || d.Name() == "node_modules" || strings.HasPrefix(d.Name(), ".git") || anotherModule(path)) {
 			return filepath.SkipDir
 		}
 		if filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {

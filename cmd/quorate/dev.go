@@ -15,9 +15,11 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/web"
 )
 
 type devCmd struct {
@@ -36,6 +38,8 @@ type devCmd struct {
 func (devCmd) Help() string {
 	return `Each node is a process of its own, with its data in DIR/n1, DIR/n2, …; Ctrl-C stops all of them. An app with keys is made for you, and the profile is written, so that the other commands find the cluster that was started last. A profile that you have made with "quorate profile save" stays: then name DIR/profile.json in QUORATE_PROFILE, as you do to have several clusters.
 
+A chat for the browser is served at the first port + 4, on 127.0.0.1 alone. Whoever can open it can sign in as any user.
+
 A node that dies is not started again by itself. "quorate serve --config DIR/n2/quorate.toml" does that. Nodes that have joined with a token are yours to start.`
 }
 
@@ -44,6 +48,9 @@ const devReadyTimeout = 60 * time.Second
 
 // devWaitingEvery is how often dev says what it waits for.
 const devWaitingEvery = 5 * time.Second
+
+// devDemoPort is how far above the first port the demo chat is: behind the four of the first node.
+const devDemoPort = 4
 
 // devStopTimeout bounds how long a node may take to stop; then it is killed.
 const devStopTimeout = 10 * time.Second
@@ -90,11 +97,21 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	if err := d.announce(profile); err != nil {
+	return d.serve(ctx, profile)
+}
+
+// serve serves the demo chat and says that all is ready, until it is told to stop.
+func (d *devCluster) serve(ctx context.Context, profile string) error {
+	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, d.layout.forDemo(), clock.System)
+	if err != nil {
+		return err
+	}
+	defer demo.Close()
+	if err := d.announce(profile, demo.URL); err != nil {
 		return err
 	}
 	<-ctx.Done()
-	e.say("stopping…")
+	d.e.say("stopping…")
 	return nil
 }
 
@@ -268,6 +285,7 @@ func lastLines(path string, n int) string {
 type devReady struct {
 	Nodes []devReadyNode `json:"nodes"`
 	App   devApp         `json:"app"`
+	Chat  string         `json:"chat"` // the URL of the demo
 }
 
 type devReadyNode struct {
@@ -279,9 +297,9 @@ type devReadyNode struct {
 }
 
 // announce says that the cluster is ready, and what to do next.
-func (d *devCluster) announce(profile string) error {
+func (d *devCluster) announce(profile, chat string) error {
 	app := d.layout.App
-	ready := devReady{App: app}
+	ready := devReady{App: app, Chat: chat}
 	for _, n := range d.nodes {
 		if n.removed() {
 			continue
@@ -302,6 +320,7 @@ func (d *devCluster) announce(profile string) error {
 		fmt.Fprintf(w, "  %s   %s   quic://%s   pid %d\n", n.Name, n.HTTP, n.QUIC, n.PID)
 	}
 	fmt.Fprintf(w, "\n  app         %s\n  key         %s\n  master key  %s\n", app.ID, app.Key, app.MasterKey)
+	fmt.Fprintf(w, "\nChat in your browser, as anybody:   %s\n", chat)
 	fmt.Fprint(w, "\nIn another terminal:\n\n")
 	exe, err := os.Executable()
 	if err != nil {

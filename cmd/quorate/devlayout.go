@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/web"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -208,6 +209,15 @@ func (l *devLayout) config(p devPlace) node.Config {
 		})
 	}
 	return cfg
+}
+
+// forDemo is what the demo chat knows of the cluster.
+func (l *devLayout) forDemo() web.Cluster {
+	c := web.Cluster{App: wire.AppID(l.App.ID), Key: l.App.Key}
+	for _, p := range l.places {
+		c.Nodes = append(c.Nodes, p.client)
+	}
+	return c
 }
 
 // ownProfile is the file with the cluster's own profile.

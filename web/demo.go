@@ -1,0 +1,145 @@
+package web
+
+import (
+	"context"
+	"embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"path"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/wire"
+)
+
+// page is what "npm run build" makes of web/demo.
+//
+//go:embed demo/page
+var page embed.FS
+
+const (
+	tokenLife     = time.Hour
+	maxTokenBytes = 1 << 10 // of a request for a token
+	headerTimeout = 10 * time.Second
+)
+
+// Cluster is the development cluster that the demo talks to.
+type Cluster struct {
+	App   wire.AppID
+	Key   string
+	Nodes []string // where they take clients, as host:port
+}
+
+// Demo is a running server of the demo chat.
+type Demo struct {
+	URL string // what to open in a browser
+
+	server *http.Server
+	nodes  *http.Transport
+	ended  chan struct{}
+}
+
+// Start serves the demo at a port of 127.0.0.1, or at any free one if that is taken.
+func Start(ctx context.Context, port int, c Cluster, wall clock.Wall) (*Demo, error) {
+	var lc net.ListenConfig
+	l, err := lc.Listen(ctx, "tcp", "127.0.0.1:"+strconv.Itoa(port))
+	if errors.Is(err, syscall.EADDRINUSE) {
+		l, err = lc.Listen(ctx, "tcp", "127.0.0.1:0")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("listen for the demo chat: %w", err)
+	}
+	d := &Demo{URL: "http://" + l.Addr().String() + "/", nodes: &http.Transport{ResponseHeaderTimeout: nodeTimeout}, ended: make(chan struct{})}
+	b := &backend{Cluster: c, wall: wall, nodes: d.nodes}
+	d.server = &http.Server{Handler: b.handler(), ReadHeaderTimeout: headerTimeout}
+	go func() {
+		defer close(d.ended)
+		_ = d.server.Serve(l) // until Close
+	}()
+	return d, nil
+}
+
+// Close stops the server at once.
+func (d *Demo) Close() {
+	_ = d.server.Close() // of the listener: nothing can be done about it
+	<-d.ended
+	d.nodes.CloseIdleConnections()
+}
+
+// backend is the demo app's own server.
+type backend struct {
+	Cluster
+
+	wall  clock.Wall
+	nodes http.RoundTripper
+}
+
+func (b *backend) handler() http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /", func(rw http.ResponseWriter, r *http.Request) {
+		rw.Header().Set("Cache-Control", "no-cache")
+		http.ServeFileFS(rw, r, page, path.Join("demo/page", r.URL.Path))
+	})
+	mux.HandleFunc("GET /cluster", b.cluster)
+	mux.HandleFunc("POST /token", b.token)
+	mux.HandleFunc("POST /files", b.storePicture)
+	mux.HandleFunc("GET /files/", b.file)
+	return b.guard(http.NewCrossOriginProtection().Handler(mux))
+}
+
+// guard keeps foreign pages out, and the page from loading anything foreign.
+func (b *backend) guard(next http.Handler) http.Handler {
+	policy := "default-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'; connect-src 'self' " + strings.Join(b.servers(), " ")
+	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if host, _, _ := strings.Cut(r.Host, ":"); host != "127.0.0.1" && host != "localhost" {
+			http.Error(rw, "the demo chat is only at 127.0.0.1 and localhost", http.StatusForbidden)
+			return
+		}
+		rw.Header().Set("Content-Security-Policy", policy)
+		rw.Header().Set("Cross-Origin-Resource-Policy", "same-origin")
+		rw.Header().Set("X-Content-Type-Options", "nosniff")
+		next.ServeHTTP(rw, r)
+	})
+}
+
+func (b *backend) servers() []string {
+	servers := make([]string, len(b.Nodes))
+	for i, node := range b.Nodes {
+		servers[i] = "ws://" + node
+	}
+	return servers
+}
+
+func (b *backend) cluster(rw http.ResponseWriter, _ *http.Request) {
+	answer(rw, map[string]any{"app": b.App, "servers": b.servers()})
+}
+
+// token lets anybody in as anybody. A real app looks at its own sign-in here.
+func (b *backend) token(rw http.ResponseWriter, r *http.Request) {
+	var asked struct {
+		User wire.UserID `json:"user"`
+	}
+	if err := json.NewDecoder(http.MaxBytesReader(rw, r.Body, maxTokenBytes)).Decode(&asked); err != nil || asked.User == "" {
+		http.Error(rw, `want {"user": "NAME"}`, http.StatusBadRequest)
+		return
+	}
+	token, err := client.SignToken(b.App, asked.User, b.Key, b.wall(), tokenLife)
+	if err != nil {
+		http.Error(rw, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	answer(rw, map[string]any{"token": token})
+}
+
+func answer(rw http.ResponseWriter, fields map[string]any) {
+	rw.Header().Set("Content-Type", "application/json")
+	rw.Header().Set("Cache-Control", "no-store")
+	_ = json.NewEncoder(rw).Encode(fields) // the browser has gone
+}

@@ -1,0 +1,27 @@
+// Builds the demo chat into demo/page, or, given a directory, into that one.
+import { build } from "esbuild";
+import path from "node:path";
+import process from "node:process";
+
+const web = path.resolve(import.meta.dirname, "..");
+
+await build({
+  absWorkingDir: web,
+  entryPoints: {
+    app: "demo/src/main.ts",
+    style: "demo/src/style.css",
+    index: "demo/src/index.html",
+  },
+  outdir: process.argv[2] ?? "demo/page",
+  // From the source, so that a stale client/dist cannot get in.
+  alias: { "@quorate/client": "./client/src/index.ts" },
+  loader: { ".html": "copy" },
+  bundle: true,
+  minify: true,
+  format: "esm",
+  target: "es2022",
+  lineLimit: 200,
+  banner: {
+    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause).',
+  },
+});
