@@ -17,7 +17,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint unit race e2e life chat-costs upgrade leanmessage leanmessage-kill leanmessage-java move sim mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint unit race e2e life chat-costs upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate sim mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -108,6 +108,20 @@ leanmessage-java: build
 	cd e2e/leanmessage-java && mvn -q -B compile dependency:copy-dependencies -DoutputDirectory=target/lib && \
 	  node ../leanmessage-js/with-cluster.js rate.send=0 rate.history=0 rate.other=0 roles=on edit=on recall=on -- \
 	  java -cp target/classes quorate.e2e.Main $(ARGS)
+
+# The TypeScript client and the demo chat: format, types and lint, and their tests in Node 20 and in
+# Chromium (without /usr/bin/chromium that part is left out). ARGS=demo runs files of that name only.
+web: build web/node_modules/.package-lock.json
+	$(GO) build -o $(BIN)/judge ./web/judge
+	cd web && npm run --silent check && npm run --silent test -- $(ARGS)
+
+# After a change of wire/quorate.proto, the client or the demo: what is made of them and committed.
+web-generate: web/node_modules/.package-lock.json
+	cd web && npm run --silent generate && npm run --silent build
+
+web/node_modules/.package-lock.json: web/package-lock.json
+	cd web && npm ci --no-audit --no-fund --ignore-scripts
+	@touch $@
 
 # Whole clusters through disasters in virtual time, one process a seed.
 sim:

@@ -1,0 +1,90 @@
+// The examples of docs/client-ts.md after the first, and what lets them run in a row.
+import {
+  ChatList,
+  IndexedDBStore,
+  MemoryStore,
+  Online,
+  Outbox,
+  People,
+  Preset,
+  Timeline,
+  codeOf,
+  connect,
+  signToken,
+  text,
+  textOf,
+  typingType,
+  type Live,
+} from "@quorate/client";
+import { WebSocket } from "ws";
+
+const {
+  QUORATE_APP: app = "",
+  QUORATE_KEY: key = "",
+  QUORATE_SERVERS: servers = "",
+} = process.env;
+const signIn = (user: string) =>
+  connect({
+    servers: servers.split(","),
+    app,
+    token: () => signToken({ app, key, user }),
+    WebSocket,
+  });
+const [ann, bob] = await Promise.all([signIn("ann"), signIn("bob")]);
+
+/** Resolves as soon as it is so. */
+function when(live: Live, so: () => unknown): Promise<void> {
+  return new Promise((resolve) => {
+    live.on("change", () => so() && resolve());
+    if (so()) resolve();
+  });
+}
+
+const { id } = await ann.call("createConversation", {
+  name: "tea",
+  preset: Preset.PUBLIC,
+  policy: { receipts: true },
+});
+const asked = await bob.conversation(id).call("requestJoin", { text: "hi" });
+console.log(asked.pending); // → true
+
+const tea = ann.conversation(id);
+await tea.call("decideJoin", { user: "bob", accept: true });
+const sent = await tea.send({ ...text("at five?"), askReceipts: true });
+await bob.conversation(id).call("react", { id: sent.id, emoji: "👍" });
+
+try {
+  await ann
+    .conversation("none")
+    .send("hello", { signal: AbortSignal.timeout(60_000) });
+} catch (error) {
+  console.log(codeOf(error)); // → not_found
+}
+
+const typists = new Set<string>();
+const stop = ann.on("transient", ({ from, contentType }) => {
+  if (contentType === typingType) typists.add(from);
+});
+bob.conversation(id).typing();
+stop();
+
+const store =
+  typeof indexedDB === "undefined"
+    ? new MemoryStore()
+    : new IndexedDBStore(`${app} bob`);
+
+const list = new ChatList(bob, { store });
+await when(list, () => list.chats[0]?.last);
+console.log(list.chats[0]?.title, list.chats[0]?.unread); // → tea 1n
+
+const timeline = new Timeline(bob.conversation(id), { store });
+const outbox = new Outbox(bob, store);
+await outbox.send(id, "at five");
+await when(timeline, () => timeline.messages.length === 2);
+console.log(timeline.messages.map(textOf)); // → [ 'at five?', 'at five' ]
+
+const people = new People(bob);
+people.watch(["ann"]);
+await when(people, () => people.get("ann")?.presence?.online === Online.YES);
+
+await Promise.all([ann.close(), bob.close()]);

@@ -1,0 +1,89 @@
+// The scenarios of test/features against a cluster: in Chromium, or without one in Node.
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { promisify } from "node:util";
+import type { Page } from "playwright-core";
+import { beforeAll, describe, expect, test } from "vitest";
+import { WebSocket } from "ws";
+import * as features from "./features/index.js";
+import { hasChromium, launch } from "./lib/browser.js";
+import { bundle } from "./lib/bundle.js";
+import { Cluster } from "./lib/cluster.js";
+import { web } from "./lib/paths.js";
+
+const cluster = Cluster.forTests();
+
+describe(hasChromium ? "in Chromium" : "in Node", () => {
+  let page: Page | undefined;
+
+  beforeAll(async () => {
+    if (!hasChromium) return;
+    const browser = await launch();
+    page = await browser.newPage({ bypassCSP: true });
+    await page.goto(`${cluster.servers[0]}/healthz`); // any page of loopback will do
+    await page.addScriptTag({
+      content: await bundle(`export * from "./test/features/index.ts"`, {
+        format: "iife",
+        globalName: "features",
+      }),
+    });
+    return () => browser.close();
+  });
+
+  for (const name of features.names) {
+    test(name, async () => {
+      const setup = { servers: cluster.servers, app: cluster.app };
+      if (page)
+        await page.evaluate(
+          `features.run(${JSON.stringify(name)}, ${JSON.stringify(setup)})`,
+        );
+      else await features.run(name, { ...setup, WebSocket });
+    });
+  }
+});
+
+describe("docs/client-ts.md", () => {
+  const read = (file: string) => readFileSync(path.join(web, file), "utf8");
+  const blocks = (kind: string) =>
+    [
+      ...read("../docs/client-ts.md").matchAll(
+        new RegExp(`^\`\`\`${kind}\n(.*?)^\`\`\``, "gms"),
+      ),
+    ].map((match) => match[1]!);
+
+  test("its examples are those of test/examples", () => {
+    const examples =
+      read("test/examples/first.ts") + read("test/examples/tour.ts");
+    expect(blocks("ts")).not.toHaveLength(0);
+    for (const block of blocks("ts")) expect(examples).toContain(block);
+  });
+
+  test.for(["first", "tour"])(
+    "%s.ts runs in Node on the built package, and prints what its comments say",
+    async (name) => {
+      const file = `test/examples/${name}.ts`;
+      const program = await bundle(`import "./${file}"`, {
+        alias: {},
+        packages: "external",
+      });
+      const env = {
+        QUORATE_SERVERS: cluster.servers.join(),
+        QUORATE_APP: cluster.app.id,
+        QUORATE_KEY: cluster.app.key,
+      };
+      const running = promisify(execFile)(
+        process.execPath,
+        ["--input-type=module"],
+        { cwd: web, env, timeout: 120_000 },
+      );
+      running.child.stdin?.end(program);
+      const { stdout } = await running;
+      expect(stdout).toBe(
+        [...read(file).matchAll(/\/\/ → (.*\n)/g)]
+          .map((match) => match[1])
+          .join(""),
+      );
+    },
+  );
+});

@@ -1,0 +1,18 @@
+import { chats } from "./chats.js";
+import { groups } from "./groups.js";
+import { messages } from "./messages.js";
+import { people } from "./people.js";
+import { World, type Setup } from "./world.js";
+
+const scenarios = { ...groups, ...messages, ...chats, ...people };
+
+export const names = Object.keys(scenarios);
+
+export async function run(name: string, setup: Setup): Promise<void> {
+  const world = new World(setup);
+  try {
+    await scenarios[name]!(world);
+  } finally {
+    await world.close();
+  }
+}

@@ -1,0 +1,221 @@
+import { ChatList, MemoryStore, Outbox, Timeline } from "@quorate/client";
+import { expect, test, vi } from "vitest";
+import {
+  batch,
+  codes,
+  fakeClient,
+  pass,
+  signedIn,
+  subscribed,
+} from "../lib/fake.js";
+
+const chat = (conversation: string, active: number, pinned = false) => ({
+  conversation,
+  activeMillis: BigInt(active),
+  pinned,
+});
+
+async function listing(store?: MemoryStore) {
+  const world = await signedIn();
+  const list = new ChatList(world.client, { store });
+  await world.node.answer(await world.node.one("watchChats"));
+  await world.node.push({
+    chats: {
+      reset: true,
+      chats: [chat("a", 9), chat("b", 8)],
+      next: "after b",
+    },
+  });
+  return {
+    ...world,
+    list,
+    order: () => list.chats.map((chat) => chat.conversation).join(""),
+  };
+}
+
+test("pinned chats come first, then the later, then the higher id", async () => {
+  const { node, order } = await listing();
+  await node.push({
+    chats: { chats: [chat("c", 9), chat("d", 1, true), chat("b", 10)] },
+  });
+  expect(order()).toBe("dbca");
+});
+
+test("a page never replaces what an event has told", async () => {
+  const { node, list, order } = await listing();
+  void list.loadMore();
+  const request = await node.one("listChats");
+  await node.push({
+    chats: { chats: [chat("c", 20), chat("f", 1)], gone: ["d"] },
+  });
+  expect(order()).toBe("cab"); // f waits for the chats before it
+  await node.answer(request, {
+    case: "chats",
+    value: { chats: [chat("c", 7), chat("d", 6), chat("e", 5)] },
+  });
+  expect([order(), list.more]).toEqual(["cabef", false]);
+});
+
+test("a page that was asked for before a reset is dropped", async () => {
+  const { node, list, order } = await listing();
+  void list.loadMore();
+  const request = await node.one("listChats");
+  await node.push({
+    chats: { reset: true, chats: [chat("z", 9)], next: "after z" },
+  });
+  await node.answer(request, {
+    case: "chats",
+    value: { chats: [chat("c", 7)] },
+  });
+  const again = await node.one("listChats");
+  expect(again.op.value).toMatchObject({ after: "after z" });
+  await node.answer(again, { case: "chats", value: { chats: [chat("y", 6)] } });
+  expect(order()).toBe("zy");
+});
+
+test("after a reset the list is as long as before", async () => {
+  const { node, list, order } = await listing();
+  void list.loadMore();
+  await node.answer(await node.one("listChats"), {
+    case: "chats",
+    value: { chats: [chat("c", 7)], next: "after c" },
+  });
+  await node.push({
+    chats: {
+      reset: true,
+      chats: [chat("c", 10), chat("a", 9)],
+      next: "after a",
+    },
+  });
+  expect(order()).toBe("abc");
+  await node.answer(await node.one("listChats"), {
+    case: "chats",
+    value: { chats: [chat("b", 8)], next: "after b" },
+  });
+  expect([order(), await node.take()]).toEqual(["cab", []]);
+});
+
+test("without a node the list comes from the store", async () => {
+  const store = new MemoryStore();
+  await listing(store);
+  const list = new ChatList(fakeClient().client, { store });
+  await pass();
+  expect(list).toMatchObject({
+    current: false,
+    chats: [{ conversation: "a" }, { conversation: "b" }],
+  });
+});
+
+function page(from: number, downTo: number, lastOffset = from) {
+  const messages = batch(downTo - 1, from)
+    .entries.map((entry) => entry.what.value)
+    .reverse();
+  return {
+    case: "messages" as const,
+    value: { messages, more: downTo > 1, lastOffset: BigInt(lastOffset) },
+  };
+}
+
+async function reading(store?: MemoryStore) {
+  const world = await signedIn();
+  const timeline = new Timeline(world.tea, { store });
+  await world.node.answer(await world.node.one("history"), page(4, 3));
+  await world.node.answer(await world.node.one("subscribe"), subscribed(4n));
+  return {
+    ...world,
+    timeline,
+    seqs: () => timeline.messages.map((message) => Number(message.seq)),
+  };
+}
+
+test("an older page gets the entries that came while it was on its way", async () => {
+  const { node, timeline, seqs } = await reading();
+  void timeline.loadOlder();
+  const request = await node.one("history");
+  const entries = [
+    { offset: 5n, what: { case: "hidden" as const, value: { seqs: [1n] } } },
+    {
+      offset: 6n,
+      actor: "tom",
+      what: {
+        case: "reacted" as const,
+        value: { seq: 2n, emoji: "x", count: 1 },
+      },
+    },
+  ];
+  await node.push({ logs: [{ ...batch(4, 6), entries }] });
+  await node.answer(request, page(3, 1, 4));
+  expect([seqs(), timeline.more]).toEqual([[2, 3, 4], false]);
+  expect(timeline.messages[0]?.reactions).toMatchObject([
+    { emoji: "x", count: 1, own: true },
+  ]);
+});
+
+test("a timeline goes on at its stored position, and starts over if that is not kept", async () => {
+  const store = new MemoryStore();
+  await (await reading(store)).node.push({ logs: [batch(4, 5)] });
+  const { node, tea } = await signedIn();
+  const timeline = new Timeline(tea, { store });
+  await node.answer(await node.one("history"), page(9, 9));
+  expect(timeline.messages).toMatchObject([
+    { seq: 3n },
+    { seq: 4n },
+    { seq: 5n },
+  ]);
+  const request = await node.one("subscribe");
+  expect(request.op.value).toMatchObject({ positions: [{ after: 5n }] });
+  await node.refuse(request, codes.startOver);
+  await pass(20);
+  await node.answer(await node.one("history"), page(9, 8));
+  expect(timeline.messages).toMatchObject([{ seq: 8n }, { seq: 9n }]);
+});
+
+test("the next outbox sends what is left, in order and before anything new", async () => {
+  const store = new MemoryStore();
+  const offline = new Outbox(fakeClient().client, store);
+  void offline.send("tea", "a");
+  void offline.send("tea", "b");
+  await pass();
+  const { client, node } = await signedIn();
+  const outbox = new Outbox(client, store);
+  void outbox.send("tea", "c");
+  const requests = await node.take();
+  const [a, b] = offline.unsent;
+  expect(requests.map(({ op }) => op.value)).toMatchObject([
+    { clientId: a?.clientId },
+    { clientId: b?.clientId },
+    {},
+  ]);
+  await node.answer(requests[0]!, { case: "sent", value: {} });
+  await node.refuse(requests[1]!, codes.forbidden);
+  await node.answer(requests[2]!, { case: "sent", value: {} });
+  expect(await store.all("unsent")).toMatchObject([
+    { clientId: b?.clientId, failure: { code: "forbidden" } },
+  ]);
+});
+
+test("a message that the cluster may have forgotten is not sent again", async () => {
+  const store = new MemoryStore();
+  const { client, node } = await signedIn();
+  await store.put("unsent", "1", {
+    clientId: "1",
+    conversation: "tea",
+    draft: {},
+    millis: Date.now() - 24 * 3600_000,
+  });
+  const outbox = new Outbox(client, store);
+  expect(await node.take()).toEqual([]);
+  expect(outbox.unsent).toMatchObject([{ failure: { code: "too_old" } }]);
+});
+
+test("a store that fails is an event, and the message is sent", async () => {
+  const store = new MemoryStore();
+  vi.spyOn(store, "put").mockRejectedValue(new Error("the disk is full"));
+  const { client, node } = await signedIn();
+  const outbox = new Outbox(client, store);
+  const failed = vi.fn();
+  outbox.on("error", failed);
+  void outbox.send("tea", "a");
+  await node.one("sendMessage");
+  expect(failed).toHaveBeenCalledOnce();
+});
