@@ -33,14 +33,7 @@ export type Answer<N extends AnyName> = Extract<
  * - any other: it has no number, but the last one wins, so those of one word go one at a time.
  */
 type Order =
-  | "conversation"
-  | "user"
-  | "free"
-  | "devices"
-  | "notify"
-  | "rooms"
-  | "chats"
-  | "people";
+  "conversation" | "user" | "free" | "devices" | "rooms" | "chats" | "people";
 
 /** For each request its answer and its order. A request that the protocol gains must be added, or this does not compile. */
 export const requests = {
@@ -94,7 +87,7 @@ export const requests = {
   listChats: ["chats", "free"],
   watchChats: ["done", "chats"],
   setChats: ["done", "user"],
-  setNotify: ["done", "notify"],
+  setNotify: ["done", "user"],
   hideMessages: ["done", "conversation"],
   clearHistory: ["done", "conversation"],
   markAllRead: ["done", "free"],
