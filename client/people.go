@@ -118,7 +118,7 @@ func (p People) Pair(ctx context.Context, other wire.UserID) (wire.ConversationI
 }
 
 // Kick lets the app sign a user out on one device. Without one it does so on all, and tokens
-// from before open nothing any more.
+// from before that second open nothing any more.
 func (p People) Kick(ctx context.Context, user wire.UserID, device, reason string) error {
 	return onlyError(write(ctx, p.link, "", &pb.KickUser{User: string(user), Device: device, Reason: reason}))
 }

@@ -11151,7 +11151,8 @@ func (x *ChatPage) GetTotals() *Totals {
 	return nil
 }
 
-// WatchChats keeps the session told of the user's chats, beginning with a reset.
+// WatchChats keeps the session told of the user's chats, beginning with a reset. That a peer has a new name or
+// avatar is told by WatchPeople.
 type WatchChats struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Limit         uint32                 `protobuf:"varint,1,opt,name=limit,proto3" json:"limit,omitempty"` // of the page in a reset
@@ -13055,7 +13056,7 @@ func (x *ListContacts) GetLimit() uint32 {
 	return 0
 }
 
-// KickUser, of the app, signs a user out: on one device, or on all, and then tokens from before open nothing.
+// KickUser, of the app, signs a user out: on one device, or on all, and then tokens from before that second open nothing.
 type KickUser struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`

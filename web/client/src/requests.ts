@@ -90,7 +90,7 @@ export const requests = {
   setNotify: ["done", "user"],
   hideMessages: ["done", "conversation"],
   clearHistory: ["done", "conversation"],
-  markAllRead: ["done", "free"],
+  markAllRead: ["done", "user"],
   changeLabel: ["done", "user"],
   listLabels: ["labels", "free"],
   setProfile: ["done", "user"],

@@ -532,7 +532,7 @@ get(t);return n||(this.#e.size>=qo&&this.#n(),this.#e.set(t,n=new _e(this.#t))),
 "done","conversation"],listJoinRequests:["joinRequests","free"],markRequestsRead:["done","user"],ban:["done","conversation"],listBans:["bans","free"],setMember:["done","conversation"],getMembers:["mem\
 bers","free"],getMessages:["messages","free"],react:["done","conversation"],listReactors:["users","free"],setExtensions:["extensions","conversation"],getExtensions:["extensions","free"],sendReceipts:[
 "done","free"],getReceipts:["receipts","free"],listReaders:["users","free"],pinMessage:["done","conversation"],listPinned:["messages","free"],listChats:["chats","free"],watchChats:["done","chats"],setChats:[
-"done","user"],setNotify:["done","user"],hideMessages:["done","conversation"],clearHistory:["done","conversation"],markAllRead:["done","free"],changeLabel:["done","user"],listLabels:["labels","free"],
+"done","user"],setNotify:["done","user"],hideMessages:["done","conversation"],clearHistory:["done","conversation"],markAllRead:["done","user"],changeLabel:["done","user"],listLabels:["labels","free"],
 setProfile:["done","user"],getPeople:["people","free"],watchPeople:["done","people"],setStatus:["done","user"],openPair:["conversation","free"],addFriend:["asked","user"],decideFriend:["done","user"],
 removeFriends:["done","user"],blockUsers:["done","user"],setFriend:["done","user"],listContacts:["people","free"],kickUser:["done","user"]};function je(e){let t=Dt[e.name][1];if(t==="free"||Ot(e))return{};
 if(t==="user")return{key:"user",log:""};if(t!=="conversation")return{key:t};let n=e.name==="createConversation"?e.params.id:e.params.conversation;return n?{key:`conversation ${n}`,log:n}:{}}function Ot(e){

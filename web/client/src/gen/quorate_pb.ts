@@ -5140,7 +5140,8 @@ export const ChatPageSchema: GenMessage<ChatPage> = /*@__PURE__*/
   messageDesc(file_quorate, 117);
 
 /**
- * WatchChats keeps the session told of the user's chats, beginning with a reset.
+ * WatchChats keeps the session told of the user's chats, beginning with a reset. That a peer has a new name or
+ * avatar is told by WatchPeople.
  *
  * @generated from message quorate.v1.WatchChats
  */
@@ -5277,7 +5278,7 @@ export const SetNotifySchema: GenMessage<SetNotify> = /*@__PURE__*/
   messageDesc(file_quorate, 121);
 
 /**
- * HideMessages deletes up to 100 messages for the user alone, for good.
+ * HideMessages deletes up to 100 messages for the user alone, while they stay a member.
  *
  * @generated from message quorate.v1.HideMessages
  */
@@ -5318,7 +5319,7 @@ export const HiddenSchema: GenMessage<Hidden> = /*@__PURE__*/
   messageDesc(file_quorate, 123);
 
 /**
- * ClearHistory deletes all messages so far for the user alone, for good.
+ * ClearHistory deletes all messages so far for the user alone, while they stay a member.
  *
  * @generated from message quorate.v1.ClearHistory
  */
@@ -6119,7 +6120,7 @@ export const ListContactsSchema: GenMessage<ListContacts> = /*@__PURE__*/
   messageDesc(file_quorate, 147);
 
 /**
- * KickUser, of the app, signs a user out: on one device, or on all, and then tokens from before open nothing.
+ * KickUser, of the app, signs a user out: on one device, or on all, and then tokens from before that second open nothing.
  *
  * @generated from message quorate.v1.KickUser
  */
