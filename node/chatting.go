@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 
 	"google.golang.org/protobuf/proto"
@@ -34,7 +35,8 @@ func (b chatting) begin(s requester, asker native.Asker, req *pb.Request) {
 		s.Fail(req.GetId(), err)
 		return
 	}
-	asker.Rules = pairRules(table, asker.App, wire.ConversationID(req.GetSendMessage().GetConversation()))
+	asker.Rules = pairRules(table, asker.App, wire.ConversationID(cmp.Or(
+		req.GetSendMessage().GetConversation(), req.GetEditMessage().GetConversation(), req.GetSetExtensions().GetConversation())))
 	if line := b.meta.gates.of(asker.App); line != nil {
 		gated{b.backend, line}.do(s, asker, req)
 		return
@@ -50,7 +52,7 @@ func (b chatting) ofSession(s *session.Session, asker native.Asker, req *pb.Requ
 	case *pb.Request_Unsubscribe:
 		b.unsubscribe(s, req, r.Unsubscribe)
 	case *pb.Request_EnterRoom, *pb.Request_LeaveRoom:
-		b.inRoom(s, asker, req)
+		b.wait(s, req, func(ctx context.Context) (*pb.Response, error) { return b.room(ctx, s, asker, req) })
 	case *pb.Request_WatchChats, *pb.Request_WatchPeople:
 		if err := b.sessions.watches.Change(b.client(asker), s.ID, s, req); err != nil {
 			s.Fail(req.GetId(), err)
@@ -63,10 +65,6 @@ func (b chatting) ofSession(s *session.Session, asker native.Asker, req *pb.Requ
 		return false
 	}
 	return true
-}
-
-func (b chatting) inRoom(s *session.Session, asker native.Asker, req *pb.Request) {
-	b.wait(s, req, func(ctx context.Context) (*pb.Response, error) { return b.room(ctx, s, asker, req) })
 }
 
 // profiled is a session that changes a profile. Its next message shows the new one.
@@ -114,6 +112,15 @@ func pairRules(apps *cluster.Table, app wire.AppID, id wire.ConversationID) stat
 		return 0
 	}
 	return chatSettings(apps, app).Pairs
+}
+
+// OnlineFor implements leanmessage.Host.
+func (d doorHost) OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
+	online, err := d.Online(ctx, app, users)
+	if err != nil || len(online) == 0 || !cluster.KnowsChats(d.meta.Table()) {
+		return online, err
+	}
+	return chatting{d.backend}.client(native.Asker{App: app, User: reader}).Visible(ctx, online)
 }
 
 // chatHost is the node as package chat sees it.

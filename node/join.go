@@ -37,6 +37,9 @@ func fit(apps *cluster.Table, app wire.AppID, c kernel.Command) {
 			send.More = &state.SendMore{Rules: rules}
 		}
 	}
+	if edit, ok := c.(*state.EditMessage); ok {
+		edit.More.Rules = pairRules(apps, app, edit.Conversation)
+	}
 	invite(apps, app, c)
 }
 

@@ -90,12 +90,9 @@ func (c Client) addFriend(ctx context.Context, req *pb.Request) (*pb.Response, e
 	return &pb.Response{Result: &pb.Response_Asked{Asked: &pb.Asked{Pending: result.More, Existed: result.Existed}}}, nil
 }
 
-// maxRemark is the state's limit of a remark, in bytes.
-const maxRemark = 256
-
 // mayAsk refuses a request to be friends before anything is changed, or returns the other's setting.
 func mayAsk(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (state.Befriend, error) {
-	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > maxRemark {
+	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > state.MaxPersonName {
 		return 0, wire.Errorf(wire.CodeLimit, "", "want a source of at most 64 bytes, and a remark of 256")
 	}
 	two, err := persons(ctx, c, []wire.UserID{c.User, other})

@@ -2,6 +2,7 @@ package chat
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/node/native"
@@ -23,6 +24,12 @@ func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserI
 		}
 		return err
 	})
+}
+
+// Visible leaves out the users whose presence is not for the client's.
+func (c Client) Visible(ctx context.Context, users []wire.UserID) ([]wire.UserID, error) {
+	found, err := persons(ctx, c, users)
+	return slices.DeleteFunc(users, func(u wire.UserID) bool { return found[u].GetPresence().GetOnline() == pb.Online_ONLINE_UNSPECIFIED }), err
 }
 
 func showPerson(p *state.Person, reader wire.UserID) *pb.Person {

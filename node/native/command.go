@@ -35,7 +35,7 @@ type Asker struct {
 
 	Key   string          // of who has no session: stands for the token
 	Face  *state.Face     // of their profile; nil: they have none
-	Rules state.PairRules // of the app, if the request is a send to a pair
+	Rules state.PairRules // of the app, if the request writes to a pair
 }
 
 // Change is a request that changes something, translated.
@@ -124,7 +124,7 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 		c, err = sendMessage(op, &a, r.SendMessage)
 	case *pb.Request_EditMessage:
 		op, root = "message.edit", r.EditMessage.GetConversation()
-		c, err = editMessage(op, r.EditMessage)
+		c, err = editMessage(op, &a, r.EditMessage)
 	case *pb.Request_RecallMessage:
 		op, root = "message.recall", r.RecallMessage.GetConversation()
 		c, err = recallMessage(op, r.RecallMessage)

@@ -49,8 +49,8 @@ func LogRef(log state.LogKey) *pb.LogRef { return &pb.LogRef{Conversation: strin
 func Message(m *state.Message) *pb.Message {
 	out := &pb.Message{
 		Id: string(m.ID), Seq: uint64(m.Seq), Offset: uint64(m.Offset), From: string(m.From), TimestampMillis: m.Sent(),
-		Body: m.Body, ContentType: ShownType(m.ContentType), Mentions: strs(m.Mentions), MentionAll: m.MentionAll, Targets: strs(m.Targets),
-		EditedMillis: m.Edited, Recalled: m.Recalled, Elements: elementsOf(ShownType(m.ContentType), m.Body),
+		Body: m.Body, ContentType: state.ShownType(m.ContentType), Mentions: strs(m.Mentions), MentionAll: m.MentionAll, Targets: strs(m.Targets),
+		EditedMillis: m.Edited, Recalled: m.Recalled, Elements: elementsOf(state.ShownType(m.ContentType), m.Body),
 	}
 	if m.More != nil {
 		showMore(out, m)

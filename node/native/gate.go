@@ -33,6 +33,9 @@ func Act(a Asker, req *pb.Request) *gate.Act {
 	case *pb.Request_CreateConversation:
 		c := r.CreateConversation
 		act.Kind, act.Conversation, act.Users = gate.Start, wire.ConversationID(c.GetId()), idsOf(slices.Concat(c.GetMembers(), c.GetManagers()))
+		if owner := wire.UserID(c.GetOwner()); owner != "" && !slices.Contains(act.Users, owner) {
+			act.Users = append(act.Users, owner)
+		}
 		act.Attributes = attributes(c.Name, c.GetProperties(), nil)
 	case *pb.Request_AddMembers:
 		act.Kind, act.Conversation, act.Users = gate.Add, wire.ConversationID(r.AddMembers.GetConversation()), idsOf(r.AddMembers.GetUsers())

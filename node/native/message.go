@@ -25,14 +25,6 @@ func StoredType(contentType string) string {
 	return contentType
 }
 
-// ShownType is the opposite of StoredType.
-func ShownType(contentType string) string {
-	if contentType == state.PlainContent {
-		return ""
-	}
-	return contentType
-}
-
 func sendMessage(op string, a *Asker, r *pb.SendMessage) (kernel.Command, error) {
 	if err := checkContent(op, r.GetConversation(), r.GetBody(), r.GetContentType()); err != nil {
 		return nil, err
@@ -55,7 +47,7 @@ func sendMessage(op string, a *Asker, r *pb.SendMessage) (kernel.Command, error)
 	}, err
 }
 
-func editMessage(op string, r *pb.EditMessage) (kernel.Command, error) {
+func editMessage(op string, a *Asker, r *pb.EditMessage) (kernel.Command, error) {
 	if err := checkContent(op, r.GetConversation(), r.GetBody(), r.GetContentType()); err != nil {
 		return nil, err
 	}
@@ -66,7 +58,7 @@ func editMessage(op string, r *pb.EditMessage) (kernel.Command, error) {
 	if err != nil {
 		return nil, err
 	}
-	more := state.EditMore{If: r.IfEditedMillis}
+	more := state.EditMore{If: r.IfEditedMillis, Rules: a.Rules}
 	if r.Custom != nil {
 		more.Custom = new(string(r.GetCustom()))
 	}

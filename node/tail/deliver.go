@@ -90,7 +90,9 @@ func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
 			continue
 		}
 		if shown := e.For(sub.set.user, &d.policy); shown != nil {
-			b.Entries = append(b.Entries, shown)
+			if b.Entries = append(b.Entries, shown); e.Kind == state.EntryCleared && sub.set.user != "" {
+				sub.from = e.Offset - 1
+			}
 		}
 	}
 	return b

@@ -216,6 +216,11 @@ func (l *lockedTail) pushed(p push) {
 	for _, sub := range slices.Backward(f.subs) { // backwards, since it may remove the one it is at
 		t.deliverLocked(sub, &d)
 	}
+	if slices.ContainsFunc(p.entries, (*state.Entry).EndsPast) {
+		for _, sub := range f.subs {
+			t.registerLocked(sub) // the answer says where the log begins for it now
+		}
+	}
 }
 
 // answered takes what the state says of a registration.

@@ -184,7 +184,11 @@ func (d *desk) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 			t.Put(now, marker())
 		}
 	}
-	t.Put(deskKey(d.scope, deskChat, id), encodeRow(&c))
+	if key := deskKey(d.scope, deskChat, id); c.Joined == 0 && c.Version == 0 && !c.stray() {
+		t.Delete(key) // else ids that a client makes up would fill the disk
+	} else {
+		t.Put(key, encodeRow(&c))
+	}
 }
 
 func (d *desk) setWarm(t *txn, id wire.ConversationID, warm bool) {

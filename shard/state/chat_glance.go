@@ -139,6 +139,9 @@ func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.Conversation
 	return all, v.Close()
 }
 
+// lastLook is among how many of its newest messages a chat's last one is sought.
+const lastLook = 2 * maxHidden
+
 // maxAvatarProperty bounds what of that property is an address.
 const maxAvatarProperty = 2 * maxAvatarBytes
 
@@ -153,12 +156,13 @@ func (g *Glance) fill(v *kernel.View, c *conversation, m *Member) {
 		_, other := b.sides(m.User)
 		g.Peer = other.User
 	}
-	hidden := loadHidden(v, c.scope, m, 0)
+	hidden, looked := loadHidden(v, c.scope, m, c.head.floorSeq), 0
 	listedBack(v, c, m, m.after(p), func(one *Message) bool {
 		if one != nil && !hidden[one.Seq] {
 			g.Last = one
 		}
-		return g.Last == nil
+		looked++
+		return g.Last == nil && looked < lastLook
 	})
 	if g.Unread > 0 {
 		g.Mentions = unreadMentions(v, c, m.User, max(g.Read, c.head.floorSeq), hidden)

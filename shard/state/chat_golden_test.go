@@ -68,7 +68,7 @@ func chatRows() []formed {
 	return []formed{
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&desk{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
-		full(&Contact{}), full(&noteVersion{}),
+		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}),
 	}
 }
 

@@ -49,7 +49,9 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 		case o.User == e.User && !o.Timer:
 			eraseUser(t, userScope(o.App, o.User))
 		case e.owns(&o, r.Value):
-			eraseIn(conv, e.User, r.Key)
+			if eraseIn(conv, e.User, r.Key); o.table == tableAside && conv.conversation != nil {
+				uncount(conv, readAside(o.rest, r.Value))
+			}
 		default:
 			e.unname(conv, &o, r)
 		}
@@ -106,6 +108,19 @@ func eraseIn(c roster, user wire.UserID, key []byte) {
 		c.t.Discard(key)
 	}
 	c.t.members.Drop(c.scope.Name(nil, tableMember, string(user)))
+}
+
+// uncount lowers the count of a reaction or a receipt that is erased.
+func uncount(c roster, a aside) {
+	switch m := loadMessage(c.t, c.scope, a.seq); {
+	case m == nil || m.More == nil:
+	case a.what == asideReaction:
+		forgetReaction(c.t, c.conversation, m, a.emoji)
+	case a.what == asideReceipt:
+		tally := loadTally(c.t, c.conversation, m)
+		tally.Read--
+		c.t.Put(asideKey(c.scope, m.Seq, asideTally), encodeRow(&tally))
+	}
 }
 
 // unname takes the user's id out of a row. Of a message that they have sent only the place is left.

@@ -45,7 +45,7 @@ func (e *Erasure) Concerns(key, value []byte) bool {
 func (e *Erasure) owns(o *RowOwner, value []byte) bool {
 	switch o.table {
 	case tableAside:
-		return asideUser(o.rest) == e.User
+		return readAside(o.rest, value).user == e.User
 	case tableBond:
 		var b bond
 		return decodeRow(value, &b) == nil && (b.Sides[0].User == e.User || b.Sides[1].User == e.User)
@@ -62,18 +62,29 @@ func (e *Erasure) owns(o *RowOwner, value []byte) bool {
 	}
 }
 
-// asideUser returns whose reaction or receipt a row is, by the end of its key.
-func asideUser(rest []byte) wire.UserID {
+// An aside is a row beside a message, as far as it is a user's.
+type aside struct {
+	seq   wire.Seq
+	what  byte
+	emoji string
+	user  wire.UserID // empty: nobody's
+}
+
+func readAside(rest, value []byte) aside {
 	in := bin.NewReader(rest)
-	in.Uint64()
-	switch in.Byte() {
+	a := aside{seq: wire.Seq(in.Uint64()), what: in.Byte()}
+	switch a.what {
 	case asideReaction:
-		in.Take(int(in.Byte()))
+		a.emoji = string(in.Take(int(in.Byte())))
+		a.user = wire.UserID(in.Rest())
 	case asideReceipt:
-	default:
-		return ""
+		a.user = wire.UserID(in.Rest())
+	case asideExtension:
+		if row := new(extensionRow); decodeRow(value, row) == nil {
+			a.user = row.By
+		}
 	}
-	return wire.UserID(in.Rest())
+	return a
 }
 
 // without returns a value with [Erased] for the user; nil: it does not name them.

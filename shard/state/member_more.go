@@ -48,7 +48,7 @@ func (m *Member) keeps(r kernel.Reader, c *conversation, seq wire.Seq) bool {
 
 // Limits of what is shown of one person, in bytes.
 const (
-	maxPersonName       = 256
+	MaxPersonName       = 256 // also of a nickname and a remark
 	maxMemberProperties = 2 << 10
 )
 
@@ -106,6 +106,11 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	if r := c.allowed(t, conv); r != kernel.None {
 		return kernel.Refuse(r, "may not change this member")
 	}
+	if r, silent := estranged(t, conv.scope, t.Header.Actor, 0); silent {
+		return kernel.Result{Existed: true}
+	} else if r != kernel.None {
+		return refuseEstranged(r)
+	}
 	if c.Title != nil && *c.Title != "" && conv.info.Policy.role(*c.Title) == nil {
 		return kernel.Refuse(kernel.NotFound, "the policy has no such role")
 	}
@@ -113,7 +118,7 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	more, nickname := m.more(), m.Nickname
 	var fits bool
 	more.Properties, fits = c.Properties.of(more.Properties, maxMemberProperties)
-	if !fits || !setText(&nickname, c.Nickname, maxPersonName) || !setText(&more.Title, c.Title, wire.MaxIDBytes) {
+	if !fits || !setText(&nickname, c.Nickname, MaxPersonName) || !setText(&more.Title, c.Title, wire.MaxIDBytes) {
 		return kernel.Refuse(kernel.Limit, "the nickname or the properties are too large")
 	}
 	m.More, m.Nickname = &more, nickname

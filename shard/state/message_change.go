@@ -25,9 +25,13 @@ type EditMessage struct {
 type EditMore struct {
 	If     *int64  // the [Message.Edited] that is replaced: another is a Conflict
 	Custom *string // nil: it stays
+	Rules  PairRules
 }
 
-func (m *EditMore) fields(f *form) { f.of(&m.If, &m.Custom) }
+func (m *EditMore) fields(f *form) {
+	f.of(&m.If, &m.Custom)
+	below(f, &m.Rules, pairRulesEnd)
+}
 
 func (*EditMessage) Kind() kernel.Kind { return kindEditMessage }
 
@@ -107,7 +111,7 @@ func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Resul
 	if r := conv.speechOf(t, actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	switch r, silent := estranged(t, conv.scope, actor, 0); {
+	switch r, silent := estranged(t, conv.scope, actor, c.More.Rules); {
 	case r != kernel.None && (!silent || !m.Is(TraitDropped)):
 		return refuseEstranged(r)
 	case c.More.If != nil && *c.More.If != m.Edited:
@@ -172,7 +176,7 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		unmention(t, conv.scope, m)
 	}
 	m.Recalled, m.Body, m.Push, m.Mentions, m.MentionAll = true, nil, nil, nil, false
-	strip(t, conv.scope, m)
+	strip(t, conv, m)
 	if m.Counted && conv.info.Policy.Lowered {
 		lower(t, conv.scope, m)
 	}

@@ -45,7 +45,7 @@ func takeAway(t *txn, conv *conversation, m *Message) {
 		lower(t, conv.scope, m)
 	}
 	m.Deleted, m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = true, nil, "", nil, nil, false
-	strip(t, conv.scope, m)
+	strip(t, conv, m)
 	m.More = nil
 	listing{conv, t}.stir()
 	conv.writeMessage(t, m)

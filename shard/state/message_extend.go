@@ -18,6 +18,14 @@ type Extension struct {
 
 func (e *Extension) fields(f *form) { f.of(&e.Key, &e.Value, &e.Version, &e.Removed, &e.Compare) }
 
+// extensionRow is one as it is stored: it is erased with who has set it.
+type extensionRow struct {
+	Extension
+	By wire.UserID
+}
+
+func (e *extensionRow) fields(f *form) { f.of(&e.Extension, &e.By) }
+
 type extensionList []Extension
 
 func (l *extensionList) fields(f *form) { several(f, (*[]Extension)(l)) }
@@ -44,6 +52,7 @@ type Extend struct {
 	ID           wire.MessageID
 	Changes      []Extension
 	Clear        bool // all are removed first
+	Rules        PairRules
 }
 
 func (*Extend) Kind() kernel.Kind         { return kindExtend }
@@ -54,10 +63,11 @@ func (c *Extend) Decode(in *bin.Reader)   { readForm(in, c) }
 func (c *Extend) fields(f *form) {
 	f.of(&c.Conversation, &c.ID, &c.Clear)
 	several(f, &c.Changes)
+	below(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := touchable(t, c.Conversation, c.ID)
+	conv, m, r := touchable(t, c.Conversation, c.ID, c.Rules)
 	if r.Refusal == kernel.None {
 		r = c.check(conv, m)
 	}
@@ -78,7 +88,7 @@ func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
 			t.Delete(key)
 		} else {
 			e.Version = uint64(conv.head.offset) + 1
-			t.Put(key, encodeRow(e))
+			t.Put(key, encodeRow(&extensionRow{*e, t.Header.Actor}))
 		}
 	}
 	if len(done) > 0 || c.Clear {
@@ -112,11 +122,11 @@ func (c *Extend) compare(t *txn, prefix []byte) (done, lost extensionList, count
 		count = countRows(t, prefix, maxExtensions)
 	}
 	for _, e := range c.Changes {
-		now := Extension{Key: e.Key}
+		now := extensionRow{Extension: Extension{Key: e.Key}}
 		there := !c.Clear && loadRow(t, append(slices.Clip(prefix), e.Key...), &now)
 		switch now.Removed = !there; {
 		case e.Compare && e.Version != now.Version:
-			lost = append(lost, now)
+			lost = append(lost, now.Extension)
 		case e.Removed && there:
 			done, count = append(done, Extension{Key: e.Key, Removed: true}), count-1
 		case !e.Removed:

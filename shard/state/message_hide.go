@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxHidden is how many messages a member hides one by one; then they have to clear.
-const maxHidden = 10_000
+// maxHidden is how many messages a member hides one by one; then they have to clear. Counting
+// their unread messages reads those.
+const maxHidden = 1000
 
 func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
 	return kernel.AppendShort(s.Key(nil, tableHidden), user)
@@ -60,6 +61,10 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	more := member.more()
+	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // those that were trimmed make room
+		deleteBetween(t, prefix, appendSeq(prefix, conv.head.floorSeq+1))
+		more.Hidden = uint32(countRows(t, prefix, maxHidden))
+	}
 	if int(more.Hidden)+len(c.IDs) > maxHidden {
 		return kernel.Refuse(kernel.Limit, "too many messages are hidden: clear the history")
 	}

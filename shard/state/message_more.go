@@ -1,8 +1,6 @@
 package state
 
 import (
-	"strings"
-
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -89,7 +87,7 @@ const (
 // check refuses what a message cannot carry in a conversation.
 func (c *Carried) check(p *Policy) kernel.Result {
 	switch {
-	case len(c.Custom) > maxCustomBytes, len(c.Quote) > maxQuoteBytes, len(c.Face.Name) > maxPersonName, len(c.Face.Avatar) > maxAvatarBytes:
+	case len(c.Custom) > maxCustomBytes, len(c.Quote) > maxQuoteBytes, len(c.Face.Name) > MaxPersonName, len(c.Face.Avatar) > maxAvatarBytes:
 		return kernel.Refuse(kernel.Limit, "the custom data or the quote are too large")
 	case c.Traits >= TraitDropped, c.Quote != "" && c.ReplyTo == "":
 		return kernel.Refuse(kernel.Invalid, "a quote is of the message that is replied to")
@@ -142,30 +140,6 @@ func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
 	}
 }
 
-// reply finds the message that is replied to.
-func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
-	if m.ReplyTo == "" {
-		return kernel.Result{}
-	}
-	_, to, r := changeable(t, t.Header, conv.id(), m.ReplyTo)
-	if r != kernel.None {
-		return kernel.Refuse(r, "the message that is replied to is not there")
-	}
-	// So nobody puts words into another's mouth, and a quote has passed the app's gates.
-	if text, _ := wire.TextOf(shownType(to.ContentType), to.Body); !strings.Contains(text, m.Quote) {
-		return kernel.Refuse(kernel.Invalid, "the quote is no part of the text that is replied to")
-	}
-	m.ReplySeq = to.Seq
-	return kernel.Result{}
-}
-
-func shownType(stored string) string {
-	if stored == PlainContent {
-		return ""
-	}
-	return stored
-}
-
 // audience counts for whom a new message is, without its sender.
 func audience(c *conversation, m *Message) uint32 {
 	n := c.head.members
@@ -188,6 +162,7 @@ const (
 	asideReaction  byte = 2 // | n, 1 | emoji, n | user |
 	asideTally     byte = 3 // -
 	asideReceipt   byte = 4 // | user |
+	asideQuote     byte = 5 // | sequence of the reply, 8 |
 )
 
 func asideKey(s kernel.Scope, seq wire.Seq, what byte) []byte {
@@ -195,10 +170,11 @@ func asideKey(s kernel.Scope, seq wire.Seq, what byte) []byte {
 }
 
 // strip takes from a message that is recalled or taken away what came with its content.
-func strip(t *txn, s kernel.Scope, m *Message) {
-	if m.More == nil {
+func strip(t *txn, c *conversation, m *Message) {
+	if unquote(t, c, m); m.More == nil {
 		return
 	}
+	s := c.scope
 	if m.Is(TraitPinned) {
 		t.Delete(s.Number(nil, tablePinned, uint64(m.Seq)))
 	}
@@ -210,7 +186,7 @@ func strip(t *txn, s kernel.Scope, m *Message) {
 
 // touchable finds a message to which the actor may add something, or refuses. Who may only
 // listen may, but not who is muted.
-func touchable(t *txn, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Result) {
+func touchable(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
 	conv, m, r := changeable(t, t.Header, id, message)
 	if r != kernel.None {
 		return nil, nil, kernel.Refuse(r, "")
@@ -222,7 +198,7 @@ func touchable(t *txn, id wire.ConversationID, message wire.MessageID) (*convers
 	if r := conv.speechOf(t, actor); r != kernel.None && (r != kernel.Forbidden || t.member(conv.scope, actor).mutedAt(t.Stamp)) {
 		return nil, nil, kernel.Refuse(r, "may not speak here")
 	}
-	if r, _ := estranged(t, conv.scope, actor, 0); r != kernel.None {
+	if r, silent := estranged(t, conv.scope, actor, rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
 		return nil, nil, kernel.Refuse(r, "")
 	}
 	return conv, m, kernel.Result{}

@@ -49,7 +49,7 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	if h.Actor == "" || c.Emoji == "" {
 		return kernel.Refuse(kernel.Invalid, "a reaction is a user's, and not empty")
 	}
-	conv, m, r := touchable(t, c.Conversation, c.ID)
+	conv, m, r := touchable(t, c.Conversation, c.ID, 0)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -78,6 +78,19 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	return appendAside(t, conv, e)
 }
 
+// forgetReaction counts one less, for a reaction whose row is erased.
+func forgetReaction(t *txn, c *conversation, m *Message, emoji string) {
+	more := m.changeMore()
+	more.Reactions = slices.Clone(more.Reactions)
+	for i := range more.Reactions {
+		if more.Reactions[i].Emoji == emoji {
+			more.Reactions[i].Count--
+		}
+	}
+	more.Reactions = slices.DeleteFunc(more.Reactions, func(r Reaction) bool { return r.Count == 0 })
+	c.writeMessage(t, m)
+}
+
 // Reaction returns what an entry of the kind [EntryReacted] has made of it.
 func (e *Entry) Reaction() (r Reaction) {
 	_ = decodeRow(e.Changed, &r) // apply has written it
@@ -101,7 +114,7 @@ func (c *Pin) Decode(in *bin.Reader)   { readForm(in, c) }
 func (c *Pin) fields(f *form)          { f.of(&c.Conversation, &c.ID, &c.Unpin) }
 
 func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, refused := touchable(t, c.Conversation, c.ID)
+	conv, m, refused := touchable(t, c.Conversation, c.ID, 0)
 	if refused.Refusal != kernel.None {
 		return refused
 	}
@@ -109,8 +122,10 @@ func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 	switch r := conv.may(t, h.Actor, MayPin); {
 	case r != kernel.None:
 		return kernel.Refuse(r, "may not pin messages")
-	case m.Is(TraitPinned) != c.Unpin:
+	case m.Is(TraitPinned) != c.Unpin, m.Is(TraitDropped):
 		return kernel.Result{Existed: true}
+	case len(m.Targets) > 0: // the others could not take the pin out
+		return kernel.Refuse(kernel.Invalid, "a message for some members is not pinned")
 	case c.Unpin:
 		t.Delete(key)
 	case countRows(t, conv.scope.Key(nil, tablePinned), maxPinned) == maxPinned:

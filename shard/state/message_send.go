@@ -260,6 +260,7 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	m.Count = h.count
 	c.touch(t)
 	c.writeMessage(t, m)
+	noteQuote(t, c.scope, m)
 	listing{c, t}.stir()
 	if m.Counted {
 		mention(t, c.scope, m)

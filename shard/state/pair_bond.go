@@ -157,7 +157,7 @@ func (c *Relate) do(own, other *Tie, stamp int64) kernel.Result {
 
 func (c *Relate) ask(own, other *Tie, stamp int64) kernel.Result {
 	switch {
-	case len(c.Text) > maxPersonName:
+	case len(c.Text) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the text is too long")
 	case own.Blocks:
 		return kernel.Refuse(kernel.Blocked, "unblock the user first")

@@ -192,6 +192,9 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
+	if old.Invite == WhoApp && policy.Invite != WhoApp && conv.may(t, h.Actor, MayConfigure) != kernel.None {
+		return kernel.Refuse(kernel.Forbidden, "may not let members invite, as this way of joining would")
+	}
 	conv.info.Policy = policy
 	if old.Charter == nil {
 		roster{conv, t}.findOfficers()
@@ -201,12 +204,15 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 		retainFromNow(t, conv)
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
-	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy})
+	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy, Expired: policy.Members && old.Past && !policy.Past})
 	if len(c.Change.Rights)+len(c.Change.Roles) > 0 {
 		applicants{conv, t}.remind(roster{conv, t}.officers()...)
 	}
 	return result
 }
+
+// EndsPast tells whether members read less after the entry: only what came since they joined.
+func (e *Entry) EndsPast() bool { return e.Kind == EntryPolicy && e.Expired }
 
 func (c *SetPolicy) allowed(t *txn, conv *conversation) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None {

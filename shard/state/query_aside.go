@@ -64,8 +64,10 @@ func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Ext
 	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
 		seq = m.Seq
 		scanAfter(c.v, asideKey(c.scope, m.Seq, asideExtension), "", func(_ string, value []byte) bool {
-			all = append(all, Extension{})
-			return readRow(c.v, value, &all[len(all)-1])
+			var row extensionRow
+			ok := readRow(c.v, value, &row)
+			all = append(all, row.Extension)
+			return ok
 		})
 		return kernel.None
 	})

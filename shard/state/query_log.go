@@ -257,7 +257,7 @@ func messageEntry(m *Message) Entry {
 // It is the one rule of who sees what in a log, for pages and for pushes.
 func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	switch {
-	case e.Message != nil && e.Message.Deleted:
+	case e.Message != nil && (e.Message.Deleted || e.Kind == EntryExtended && e.Message.Recalled):
 		return nil
 	case user == "":
 		return e
@@ -265,7 +265,7 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 		return nil
 	case e.Target != 0 && e.Message == nil:
 		return nil // the message was trimmed, and with it who may know of it
-	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.Kind == EntryExtended && e.Message.Recalled:
+	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user):
 		return nil
 	case !e.Kind.IsNotice(), p.Notices, user == e.Actor:
 		return e

@@ -96,7 +96,7 @@ func (c *SetProfile) apply(t *txn, h *kernel.Header) kernel.Result {
 	card := loadCard(t, t.Scope)
 	var fits bool
 	card.Properties, fits = c.Properties.of(card.Properties, maxProfileProperties)
-	if !fits || !setText(&card.Name, c.Name, maxPersonName) || !setText(&card.Avatar, c.Avatar, maxAvatarBytes) {
+	if !fits || !setText(&card.Name, c.Name, MaxPersonName) || !setText(&card.Avatar, c.Avatar, maxAvatarBytes) {
 		return kernel.Refuse(kernel.Limit, "want a name of at most 256 bytes, an avatar of 512, and properties of 4 KiB")
 	}
 	if c.Befriend != 0 {

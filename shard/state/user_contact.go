@@ -112,7 +112,7 @@ func (c *SetFriend) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	var fits bool
 	contact.Properties, fits = c.Properties.of(contact.Properties, maxMemberProperties)
-	if !fits || !setText(&contact.Remark, c.Remark, maxPersonName) {
+	if !fits || !setText(&contact.Remark, c.Remark, MaxPersonName) {
 		return kernel.Refuse(kernel.Limit, "want a remark of at most 256 bytes, and properties of 2 KiB")
 	}
 	if d, ok := loadDesk(t, t.Scope); ok && c.Remark != nil { // it is the chat's title

@@ -91,7 +91,7 @@ func (c *SetStatus) Decode(in *bin.Reader)   { readForm(in, c) }
 func (c *SetStatus) fields(f *form)          { f.of(&c.User, &c.Status) }
 
 func (c *SetStatus) apply(t *txn, _ *kernel.Header) kernel.Result {
-	if len(c.Status) > maxPersonName {
+	if len(c.Status) > MaxPersonName {
 		return kernel.Refuse(kernel.Limit, "the status is too long")
 	}
 	MoveCame.apply(t, t.Scope) // the leader may not have said it yet, and takes it back if it is wrong

@@ -110,6 +110,8 @@ type Host interface {
 	// there, for a device that comes back. If not, the session counts as lost, and the
 	// tag is free in a moment.
 	IsThere(ctx context.Context, h Holder) bool
+	// OnlineFor returns those of some users who are online, and let the reader know.
+	OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error)
 	// Link has a device get what a user is pushed who has signed in there, or not any more.
 	Link(ctx context.Context, l Link) error
 }

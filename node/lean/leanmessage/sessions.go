@@ -214,7 +214,7 @@ func onlineOf(ctx context.Context, c *client, peers []string) ([]string, error) 
 	if len(users) == 0 {
 		return nil, nil
 	}
-	there, err := c.host().Online(ctx, c.app, users)
+	there, err := c.host().OnlineFor(ctx, c.app, c.user, users)
 	if err != nil {
 		return nil, err
 	}

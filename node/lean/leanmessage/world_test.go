@@ -428,6 +428,10 @@ func (w *world) Online(_ context.Context, _ wire.AppID, users []wire.UserID) ([]
 }
 
 // IsThere implements Host.
+func (w *world) OnlineFor(ctx context.Context, app wire.AppID, _ wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
+	return w.Online(ctx, app, users)
+}
+
 func (w *world) IsThere(ctx context.Context, h Holder) bool {
 	w.mu.Lock()
 	s, known := w.sessions[h.Session]
