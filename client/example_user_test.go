@@ -100,3 +100,26 @@ func ExampleClient_Unread() {
 		}
 	}
 }
+
+// Keep a user's chats in their order, and show them whenever they change.
+func ExampleChatList() {
+	ctx := context.Background()
+	var list client.ChatList
+	tom, err := client.Dial(ctx, client.Options{
+		Servers: []string{"ws://127.0.0.1:7400"}, App: "the app's id", User: "tom", Key: "the app's key",
+		Handlers: client.Handlers{Chats: func(changed client.ChatsChanged) {
+			list.Apply(changed)
+			chats, totals := list.All()
+			fmt.Println(len(chats), "chats,", totals.Unread, "unread")
+		}},
+	})
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer tom.Close()
+	if err := tom.Chats().Watch(ctx, 20); err != nil {
+		log.Print(err)
+		return
+	}
+	<-tom.Done()
+}
