@@ -46,6 +46,8 @@ func TestCommands(t *testing.T) {
 		t.Errorf("the policy is %v", p)
 	}
 	refused("nobody", "conversation", "policy", club, "nobody=1")
+	refused("conversation retain", "conversation", "policy", club, "retention_seconds=1")
+	refused("want true or false", "conversation", "policy", club, "past=no")
 	c.await("jerry has both chats", func() bool {
 		out := c.Run(nil, "user", "chats", "jerry")
 		return strings.Contains(out, club+"  club   0 ") && strings.Contains(out, tea+"  tea    30 ")

@@ -37,8 +37,9 @@ func TestServerAPI(t *testing.T) {
 		for _, key := range []string{"a", "a", "b", ""} {
 			call("ann", "send_message", send, "Idempotency-Key", key)
 		}
+		call("ann", "send_message", about+`,"elements":[{"text":"ho"}]}`, "Idempotency-Key", "a")
 		got := tom.history(chats[0].ID)
-		s.says("3 ann Ann hi", len(got), got[0].From, got[0].Sender.Name, got[0].Elements[0].Text)
+		s.says("4 ann Ann hi", len(got), got[0].From, got[0].Sender.Name, got[0].Elements[0].Text)
 		s.says("not_member invalid invalid invalid", call("eve", "send_message", send), call("", "list_chats", ""), call("ann", "send_message", `{"chat":"x"}`), call("ann", "history", "[1"))
 		s.says("401 404", s.web(s.nodes[0], http.MethodPost, "/v1/list_chats", "", testKey).Code, s.web(s.nodes[0], http.MethodPost, "/v1/subscribe", "", testMaster).Code)
 		s.says("200", s.web(s.nodes[0], http.MethodGet, "/v1/openapi.json", "", "").Code)

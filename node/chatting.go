@@ -123,8 +123,16 @@ func (d doorHost) OnlineFor(ctx context.Context, app wire.AppID, reader wire.Use
 	return chatting{d.backend}.client(native.Asker{App: app, User: reader}).Visible(ctx, online)
 }
 
-// chatHost is the node as package chat sees it.
+// chatHost is the node as package chat sees it. Nothing waits longer than a client's request does: a
+// watch has no client that asks again, and would stand still behind a question that was lost.
 type chatHost struct{ doorHost }
+
+// Change implements chat.Host.
+func (h chatHost) Change(ctx context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	return h.doorHost.Change(ctx, header, c)
+}
 
 // Settings implements chat.Host.
 func (h chatHost) Settings(app wire.AppID) door.ChatSettings {
@@ -133,6 +141,8 @@ func (h chatHost) Settings(app wire.AppID) door.ChatSettings {
 
 // Question implements chat.Host.
 func (h chatHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, question []byte) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
 	return h.router.Query(ctx, route.Query{Slot: wire.SlotOf(app, root), App: app, User: user, Request: append([]byte{queryChat}, question...)})
 }
 

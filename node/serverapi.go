@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"fmt"
 	"io"
 	"net/http"
 
@@ -74,9 +75,11 @@ func (a serverAPI) do(op api.Operation, rw http.ResponseWriter, r *http.Request)
 // caller returns who asks, and adds to the request what a client would have.
 func (a serverAPI) caller(ctx context.Context, op api.Operation, r *http.Request, req *pb.Request) (native.Asker, error) {
 	key, err := newName() // the node itself may have to propose twice
+	// With another request a key is another one: else that would be answered, and not done.
+	asked, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // it was decoded
 	asker := native.Asker{
 		App: wire.AppID(r.Header.Get("X-Quorate-App")), User: wire.UserID(r.Header.Get("X-Quorate-User")), // master has found the app
-		Origin: kernel.Origin{Node: string(a.n.cfg.Node)}, Key: op.Name + " " + cmp.Or(r.Header.Get("Idempotency-Key"), key),
+		Origin: kernel.Origin{Node: string(a.n.cfg.Node)}, Key: fmt.Sprintf("%x %s", sha256.Sum256(asked), cmp.Or(r.Header.Get("Idempotency-Key"), key)),
 	}
 	if bad := wire.ValidID(string(asker.User)); asker.User != "" && bad != nil {
 		err = wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User %v", bad)

@@ -1,12 +1,17 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/wire/pb"
 )
 
 type conversationPolicyCmd struct {
@@ -18,7 +23,21 @@ type conversationPolicyCmd struct {
 
 // Help is what --help adds.
 func (conversationPolicyCmd) Help() string {
-	return `Who may is app, owner, manager or member. Join is anyone, invited, approval or nobody.
+	return `These name the lowest rank that may, as member, manager, owner or app:
+  invite remove speak mute ban pin mention_all destroy
+  change         the name and the properties
+  recall, edit   the messages of others
+  approve        requests to join
+  appoint        give ranks and titles
+  configure      change this policy
+
+These are true or false:
+  unread receipts extensions managers owner_leaves
+  past           newcomers read what was said before
+  findable       strangers read name, properties and policy
+  targets        messages for some members
+
+Join is anyone, invited, approval or nobody. member_limit and recall_seconds are numbers.
 
 Examples:
   quorate conversation policy $tea
@@ -56,16 +75,39 @@ func (c *conversationPolicyCmd) Run(ctx context.Context, e *env) error {
 func policyOf(changes []string) (map[string]any, error) {
 	policy := map[string]any{}
 	for _, change := range changes {
-		switch name, value, ok := strings.Cut(change, "="); {
-		case !ok || value == "":
+		name, text, _ := strings.Cut(change, "=")
+		if text == "" {
 			return nil, misused("%q is not NAME=VALUE, such as speak=manager", change)
-		case json.Valid([]byte(value)):
-			policy[name] = json.RawMessage(value)
-		case name == "join":
-			policy[name] = "JOIN_" + strings.ToUpper(value)
-		default:
-			policy[name] = "WHO_" + strings.ToUpper(value)
 		}
+		value, err := policyValue(name, text)
+		if err != nil {
+			return nil, err
+		}
+		policy[name] = value
 	}
 	return policy, nil
 }
+
+func policyValue(name, text string) (any, error) {
+	switch f := (&pb.Policy{}).ProtoReflect().Descriptor().Fields().ByName(protoreflect.Name(name)); {
+	case f == nil || name == "preset":
+		return nil, misused("a policy has no %q to change: --help lists the names", name)
+	case name == "retention_seconds": // that command asks before it deletes
+		return nil, misused(`"quorate conversation retain" changes how long messages are kept`)
+	case f.Enum() != nil:
+		var words []string
+		for i := 1; i < f.Enum().Values().Len(); i++ {
+			value := string(f.Enum().Values().Get(i).Name())
+			if words = append(words, word(value)); word(value) == text {
+				return value, nil
+			}
+		}
+		return nil, misused("%s is %q, want one of %s", name, text, strings.Join(words, ", "))
+	case !json.Valid([]byte(text)):
+		return nil, misused("%s is %q, want %s", name, text, cmp.Or(policyKinds[f.Kind()], "JSON"))
+	default:
+		return json.RawMessage(text), nil
+	}
+}
+
+var policyKinds = map[protoreflect.Kind]string{protoreflect.BoolKind: "true or false", protoreflect.Uint32Kind: "a number"}

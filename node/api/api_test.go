@@ -37,6 +37,21 @@ func TestDecode(t *testing.T) {
 	}
 }
 
+func TestAnErrorNamesItsField(t *testing.T) {
+	for body, want := range map[string]string{
+		`{"ask_receipts":"true"}`:               "ask_receipts wants true or false",
+		`{"body":"hello world"}`:                "body wants base64",
+		`{"elements":"hi"}`:                     "elements wants a list",
+		`{"elements":["hi"]}`:                   "elements wants an object",
+		`{"elements":[{"image":{"width":-1}}]}`: "elements.image.width wants a number (uint32)",
+		`{"elements":[{"picture":{}}]}`:         `there is no field "elements.picture"`,
+	} {
+		if _, err := operation("send_message").Decode([]byte(body)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %s", body, err, want)
+		}
+	}
+}
+
 func FuzzDecode(f *testing.F) {
 	all := Operations()
 	f.Add(uint8(0), []byte(`{"properties":{"a":[1]},"policy":{"roles":{"r":{"permissions":[1]}}}}`))

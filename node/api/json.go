@@ -2,9 +2,9 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/encoding/protojson"
@@ -30,16 +30,25 @@ func (o Operation) Decode(body []byte) (*pb.Request, error) {
 		body = []byte("{}")
 	}
 	req := &pb.Request{}
-	var err error
 	if !utf8.Valid(body) {
-		err = errors.New("it is not UTF-8")
-	} else if body, err = convert(body, o.request.Message(), wrap); err == nil {
-		err = protojson.Unmarshal(body, req.ProtoReflect().Mutable(o.request).Message().Interface())
+		return nil, wire.Errorf(wire.CodeInvalid, o.Name, "the body is not UTF-8")
 	}
-	if err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %v", err)
+	converted, err := convert(body, o.request.Message(), wrap)
+	if err == nil {
+		err = protojson.Unmarshal(converted, req.ProtoReflect().Mutable(o.request).Message().Interface())
 	}
-	return req, nil
+	if err == nil {
+		return req, nil
+	}
+	why := err.Error()
+	if body[0] == '{' && json.Valid(body) {
+		why = cmp.Or(blame("", body, o.request.Message()), why)
+	}
+	return nil, wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %s", why)
+}
+
+func fieldOf(m protoreflect.MessageDescriptor, name string) protoreflect.FieldDescriptor {
+	return cmp.Or(m.Fields().ByName(protoreflect.Name(name)), m.Fields().ByJSONName(name))
 }
 
 // Encode writes the operation's answer.
@@ -62,10 +71,7 @@ type converter func(json.RawMessage) (json.RawMessage, error)
 // convert converts the values of all properties in the JSON of a message.
 func convert(body json.RawMessage, m protoreflect.MessageDescriptor, property converter) (json.RawMessage, error) {
 	return eachValue(body, func(name string, value json.RawMessage) (json.RawMessage, error) {
-		f := m.Fields().ByName(protoreflect.Name(name))
-		if f == nil {
-			f = m.Fields().ByJSONName(name)
-		}
+		f := fieldOf(m, name)
 		inner := func(one json.RawMessage) (json.RawMessage, error) { return convert(one, f.Message(), property) }
 		switch {
 		case f != nil && holdsJSON(f):

@@ -78,7 +78,7 @@ func (h *chatter) postIn(ctx context.Context, in wire.ConversationID) {
 
 // sayAgain sends the last message as a new command: only the client's id makes it the same.
 func sayAgain(ctx context.Context, h *chatter) {
-	d, p := h.last.draft, post{in: h.last.in, from: h.user, traits: h.last.draft.Traits}
+	d, p := h.last.draft, post{in: h.last.in, from: h.user, traits: h.last.draft.Traits, aside: len(h.last.draft.Targets) > 0}
 	if p.in != "" && h.call(ctx, history.OpPost, p.about("", d.ClientID), func(ctx context.Context, e *history.Event) (err error) {
 		p.Sent, err = h.q.Conversation(p.in).Send(ctx, d)
 		e.Chat().Seq = p.Seq
@@ -144,7 +144,7 @@ func react(ctx context.Context, h *chatter) {
 }
 
 func pinPost(ctx context.Context, h *chatter) {
-	if p, ok := h.post(anyPost); ok {
+	if p, ok := h.post(func(p post) bool { return !p.aside }); ok {
 		on := h.rng.IntN(4) > 0
 		h.change(ctx, history.OpSet, p.about(history.KeyPin, onOff(on)), func(ctx context.Context) error { return h.ref(p).Pin(ctx, on) })
 	}

@@ -46,6 +46,7 @@ type post struct {
 	in     wire.ConversationID
 	from   wire.UserID
 	traits client.Trait
+	aside  bool // it is for some members
 }
 
 func newCircle(crew *Crew) *circle {
