@@ -200,6 +200,9 @@ func missing(where string, want, got any) string {
 	switch want := want.(type) {
 	case map[string]any:
 		got, _ := got.(map[string]any)
+		if strings.HasPrefix(where, ".Entries[") && strings.HasSuffix(where, "]") && want["Kind"] == float64(client.EntryOther) {
+			want = map[string]any{"Offset": want["Offset"], "Time": want["Time"]} // the protocol may have words for it now
+		}
 		for key, v := range want {
 			if diff := missing(where+"."+key, v, got[key]); diff != "" {
 				return diff
