@@ -104,10 +104,9 @@ func policyValue(name, text string) (any, error) {
 		}
 		return nil, misused("%s is %q, want one of %s", name, text, strings.Join(words, ", "))
 	case !json.Valid([]byte(text)):
-		return nil, misused("%s is %q, want %s", name, text, cmp.Or(policyKinds[f.Kind()], "JSON"))
+		kinds := map[protoreflect.Kind]string{protoreflect.BoolKind: "true or false", protoreflect.Uint32Kind: "a number"}
+		return nil, misused("%s is %q, want %s", name, text, cmp.Or(kinds[f.Kind()], "JSON"))
 	default:
 		return json.RawMessage(text), nil
 	}
 }
-
-var policyKinds = map[protoreflect.Kind]string{protoreflect.BoolKind: "true or false", protoreflect.Uint32Kind: "a number"}

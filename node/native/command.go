@@ -138,6 +138,9 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 	return op, root, c, err
 }
 
+// chatCommand is command for the requests of format level 8.
+//
+//nolint:revive // the results of command
 func chatCommand(a Asker, req *pb.Request) (op, root string, c kernel.Command, err error) {
 	k := &checker{op: Name(req)}
 	if c = k.groupCommand(&a, req); c == nil {

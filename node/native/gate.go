@@ -32,10 +32,7 @@ func Act(a Asker, req *pb.Request) *gate.Act {
 		act.Kind, act.Conversation, m.ID = gate.Recall, wire.ConversationID(r.RecallMessage.GetConversation()), wire.MessageID(r.RecallMessage.GetId())
 	case *pb.Request_CreateConversation:
 		c := r.CreateConversation
-		act.Kind, act.Conversation, act.Users = gate.Start, wire.ConversationID(c.GetId()), idsOf(slices.Concat(c.GetMembers(), c.GetManagers()))
-		if owner := wire.UserID(c.GetOwner()); owner != "" && !slices.Contains(act.Users, owner) {
-			act.Users = append(act.Users, owner)
-		}
+		act.Kind, act.Conversation, act.Users = gate.Start, wire.ConversationID(c.GetId()), firstMembers(c)
 		act.Attributes = attributes(c.Name, c.GetProperties(), nil)
 	case *pb.Request_AddMembers:
 		act.Kind, act.Conversation, act.Users = gate.Add, wire.ConversationID(r.AddMembers.GetConversation()), idsOf(r.AddMembers.GetUsers())
@@ -62,6 +59,14 @@ func Act(a Asker, req *pb.Request) *gate.Act {
 		return nil
 	}
 	return act
+}
+
+func firstMembers(c *pb.CreateConversation) []wire.UserID {
+	users := slices.Concat(c.GetMembers(), c.GetManagers())
+	if c.GetOwner() != "" && !slices.Contains(users, c.GetOwner()) {
+		users = append(users, c.GetOwner())
+	}
+	return idsOf(users)
 }
 
 // attributes are a conversation's name and properties as one JSON object, as SDKs of
