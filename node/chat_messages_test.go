@@ -117,7 +117,7 @@ func TestReceipts_TXM36_TXM66_TXM101_TXM102_TXM103_TXM104_TXM105_TXM106(t *testi
 		}
 		s.says("true [tea:2]", tom.history(id)[0].Traits == client.AskReceipts, tom.chats())
 		count := func(r client.Receipt) string { return fmt.Sprint(r.Read, "/", r.Audience) }
-		s.says("[1/250 2/250] []", pick(ann.receipts, count), tom.receipts)
+		s.says("[1/250 2/250] []", pick(heard(ann, &ann.receipts), count), heard(tom, &tom.receipts))
 		s.ok(joe.Leave(s.ctx, id))
 		s.says("[2/250]", pick(sure(ann.Conversation(id).Messages(asking.ID, plain.ID).Receipts(s.ctx)), count))
 		s.says("[joe tom]", sure(ann.message(id, asking).Readers(s.ctx, true, client.Paging{})).Items)

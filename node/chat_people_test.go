@@ -193,7 +193,7 @@ func TestBlocks_TXG90_TXG91_TXG92_TXG93_TXG94_TXG95(t *testing.T) {
 		}
 		eve.say(id, "dropped")
 		eve.send(id, client.Draft{Transient: true})
-		s.says("[before dropped] [] [before] [eve:1] 1 0", eve.texts(id), eve.history(id)[1].Targets, ann.texts(id), ann.chats(), len(log(client.EntryMessage)), len(ann.transients))
+		s.says("[before dropped] [] [before] [eve:1] 1 0", eve.texts(id), eve.history(id)[1].Targets, ann.texts(id), ann.chats(), len(log(client.EntryMessage)), len(heard(ann, &ann.transients)))
 		s.settings(`{"pair.blocked":"refused"}`)
 		s.refused(errOf(eve.Conversation(id).Send(s.ctx, client.Text("x"))), wire.CodeForbidden)
 		s.all(ann.People().Unblock(s.ctx, "eve"))

@@ -233,6 +233,13 @@ func (a *actor) totals() client.Totals {
 
 func (a *actor) person(user wire.UserID) client.Person { return sure(a.People().Get(a.s.ctx, user))[0] }
 
+// heard returns what an actor's handlers have put into one of its lists.
+func heard[T any](a *actor, list *[]T) []T {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return slices.Clone(*list)
+}
+
 // told waits, and returns what the actor was told of a user since the last call.
 func (a *actor) told(user wire.UserID, within time.Duration) (got []client.Person) {
 	a.s.after(within)

@@ -114,15 +114,6 @@ func pairRules(apps *cluster.Table, app wire.AppID, id wire.ConversationID) stat
 	return chatSettings(apps, app).Pairs
 }
 
-// OnlineFor implements leanmessage.Host.
-func (d doorHost) OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
-	online, err := d.Online(ctx, app, users)
-	if err != nil || len(online) == 0 || !cluster.KnowsChats(d.meta.Table()) {
-		return online, err
-	}
-	return chatting{d.backend}.client(native.Asker{App: app, User: reader}).Visible(ctx, online)
-}
-
 // chatHost is the node as package chat sees it. Nothing waits longer than a client's request does: a
 // watch has no client that asks again, and would stand still behind a question that was lost.
 type chatHost struct{ doorHost }

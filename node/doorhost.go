@@ -10,10 +10,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
@@ -30,8 +27,6 @@ type doorHost struct {
 
 	presence presence
 }
-
-var _ leanmessage.Host = doorHost{}
 
 // host is the node as doors see it, once it has a backend.
 func (n *Node) host() doorHost { return doorHost{n.backend, presence{n}} }
@@ -265,18 +260,6 @@ func (d doorHost) Online(ctx context.Context, app wire.AppID, users []wire.UserI
 // OnlineCount implements leanrest.Host.
 func (d doorHost) OnlineCount(ctx context.Context, app wire.AppID) (int, error) {
 	return d.presence.onlineCount(ctx, app)
-}
-
-// IsThere implements leanmessage.Host.
-func (d doorHost) IsThere(ctx context.Context, h leanmessage.Holder) bool {
-	return d.presence.isThere(ctx, holderQuestion{place: h.Node, app: h.App, user: h.User, tag: h.Tag, session: h.Session, device: h.ByWhom})
-}
-
-// Link implements leanmessage.Host.
-func (d doorHost) Link(ctx context.Context, l leanmessage.Link) error {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
-	return classes.NewDevices(d.Objects()).Link(ctx, data.Place{App: l.App, ID: string(l.User)}, l.Device, !l.Out)
 }
 
 // Present implements door.Presence.
