@@ -66,9 +66,15 @@ func TestAnEstrangedPairHasNoOtherWayToWrite(t *testing.T) {
 		s.all(ann.People().Block(s.ctx, "eve"))
 		dropped := eve.message(id, eve.say(id, "dropped"))
 		s.ok(dropped.React(s.ctx, "x", true))
-		s.ok(dropped.Pin(s.ctx, true))
+		for range 50 { // as many as a conversation pins
+			s.ok(eve.message(id, eve.say(id, "dropped")).Pin(s.ctx, true))
+		}
+		s.refused(dropped.Pin(s.ctx, true), wire.CodeLimit)
+		s.says("50 0", len(sure(v.Pinned(s.ctx))), len(sure(ann.Conversation(id).Pinned(s.ctx))))
 		s.ok(v.Group().SetMember(s.ctx, "eve", client.MemberChange{Nickname: new("x")}))
 		s.same(sure(ann.Conversation(id).Group().Find(s.ctx, "eve"))[0].Nickname, "")
+		s.all(ann.People().Unblock(s.ctx, "eve"))
+		s.ok(ann.message(id, old).Pin(s.ctx, true))
 	})
 }
 

@@ -122,13 +122,13 @@ func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 	switch r := conv.may(t, h.Actor, MayPin); {
 	case r != kernel.None:
 		return kernel.Refuse(r, "may not pin messages")
-	case m.Is(TraitPinned) != c.Unpin, m.Is(TraitDropped):
+	case m.Is(TraitPinned) != c.Unpin:
 		return kernel.Result{Existed: true}
-	case len(m.Targets) > 0: // the others could not take the pin out
+	case len(m.Targets) > 0 && !m.Is(TraitDropped): // the others could not take the pin out
 		return kernel.Refuse(kernel.Invalid, "a message for some members is not pinned")
 	case c.Unpin:
 		t.Delete(key)
-	case countRows(t, conv.scope.Key(nil, tablePinned), maxPinned) == maxPinned:
+	case countPins(t, conv, m.Is(TraitDropped)) == maxPinned:
 		return kernel.Refuse(kernel.Limit, "the conversation pins as many messages as it may")
 	default:
 		t.Put(key, marker())
@@ -136,4 +136,16 @@ func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 	m.changeMore().Traits ^= TraitPinned
 	conv.writeMessage(t, m)
 	return appendAside(t, conv, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: c.Unpin})
+}
+
+// countPins counts the pins of dropped messages, or the others. Only its sender sees a dropped one, so
+// it takes no room from the rest.
+func countPins(t *txn, c *conversation, dropped bool) (n int) {
+	prefix := c.scope.Key(nil, tablePinned)
+	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), 2*maxPinned) {
+		if m := loadMessage(t, c.scope, wire.Seq(kernel.LastNumber(key))); m != nil && m.Is(TraitDropped) == dropped {
+			n++
+		}
+	}
+	return n
 }
