@@ -305,9 +305,6 @@ func (b *backend) do(s requester, asker native.Asker, req *pb.Request) {
 			b.sendTransient(s, asker, req, r.SendMessage)
 			return
 		}
-		if r.SendMessage.GetPush() != "" && !cluster.KnowsOutlets(b.meta.Table()) {
-			r.SendMessage.Push = "" // some node would stop at it
-		}
 		b.submit(s, asker, req)
 	case *pb.Request_SetDevice, *pb.Request_RemoveDevice:
 		b.wait(s, req, func(ctx context.Context) (*pb.Response, error) {
@@ -326,7 +323,7 @@ func (b *backend) do(s requester, asker native.Asker, req *pb.Request) {
 
 // submit does a request that is one command, or else one query.
 func (b *backend) submit(s requester, asker native.Asker, req *pb.Request) {
-	change, ok, err := native.Translate(asker, req)
+	change, ok, err := translate(b.meta.Table(), asker, req)
 	if err != nil {
 		s.Fail(req.GetId(), err)
 		return

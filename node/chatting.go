@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 
 	"google.golang.org/protobuf/proto"
@@ -26,17 +25,14 @@ type chatting struct{ *backend }
 
 // begin begins a request: it passes the app's gates, and is done.
 func (b chatting) begin(s requester, asker native.Asker, req *pb.Request) {
-	table := b.meta.Table()
 	err := native.Prepare(req)
-	if err == nil && native.IsChat(req) && !cluster.KnowsChats(table) {
+	if err == nil && !cluster.KnowsChats(b.meta.Table()) && native.IsChat(req) {
 		err = wire.Errorf(wire.CodeUnavailable, native.Name(req), "%v", cluster.ErrOldNodes)
 	}
 	if err != nil {
 		s.Fail(req.GetId(), err)
 		return
 	}
-	asker.Rules = pairRules(table, asker.App, wire.ConversationID(cmp.Or(
-		req.GetSendMessage().GetConversation(), req.GetEditMessage().GetConversation(), req.GetSetExtensions().GetConversation())))
 	if line := b.meta.gates.of(asker.App); line != nil {
 		gated{b.backend, line}.do(s, asker, req)
 		return
@@ -104,14 +100,6 @@ func (b chatting) goodbye(s door.Session) {
 func chatSettings(apps *cluster.Table, id wire.AppID) door.ChatSettings {
 	app, _ := apps.App(id)
 	return door.ParseChatSettings(app.Settings)
-}
-
-// pairRules returns what an app wants of a conversation, if it is a pair.
-func pairRules(apps *cluster.Table, app wire.AppID, id wire.ConversationID) state.PairRules {
-	if !state.IsPair(id) || !cluster.KnowsChats(apps) {
-		return 0
-	}
-	return chatSettings(apps, app).Pairs
 }
 
 // chatHost is the node as package chat sees it. Nothing waits longer than a client's request does: a

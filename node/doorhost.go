@@ -11,7 +11,6 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard"
@@ -91,8 +90,7 @@ func (d doorHost) App(ctx context.Context, id wire.AppID) (cluster.App, bool, er
 
 // Submit implements door.Log.
 func (d doorHost) Submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
-	fit(d.meta.Table(), h.App, c)
-	change, err := native.Encode("", c.Subject().Root, h, c)
+	change, err := encodeOfDoor(d.meta.Table(), h, c)
 	if err != nil {
 		done(kernel.Result{}, err)
 		return
@@ -104,8 +102,7 @@ func (d doorHost) Submit(h kernel.Header, c kernel.Command, done func(kernel.Res
 
 // Change implements door.Log.
 func (d doorHost) Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error) {
-	fit(d.meta.Table(), h.App, c)
-	change, err := native.Encode("", c.Subject().Root, h, c)
+	change, err := encodeOfDoor(d.meta.Table(), h, c)
 	if err != nil {
 		return kernel.Result{}, err
 	}

@@ -17,30 +17,16 @@ import (
 // chooseJoin says what the app wants where a client has not said who may join, or for how long
 // senders can recall.
 func chooseJoin(apps *cluster.Table, app wire.AppID, r *pb.CreateConversation) {
-	if window := chatSettings(apps, app).RecallMillis; r.GetPreset() != 0 && window != nil && (r.Policy == nil || r.Policy.RecallSeconds == nil) {
-		r.Policy = cmp.Or(r.Policy, &pb.Policy{})
-		r.Policy.RecallSeconds = new(uint32(*window / 1000))
+	if r.GetPreset() != 0 && (r.Policy == nil || r.Policy.RecallSeconds == nil) {
+		if window := chatSettings(apps, app).RecallMillis; window != nil {
+			r.Policy = cmp.Or(r.Policy, &pb.Policy{})
+			r.Policy.RecallSeconds = new(uint32(*window / 1000))
+		}
 	}
 	basic := r.GetKind() == pb.Kind_KIND_BASIC || r.GetKind() == pb.Kind_KIND_UNSPECIFIED
 	if basic && r.GetPreset() == 0 && r.GetJoin() == pb.Join_JOIN_UNSPECIFIED && byInvitation(apps, app) {
 		r.Join = pb.Join_JOIN_INVITED
 	}
-}
-
-// fit makes of a command of a door what this cluster can take.
-func fit(apps *cluster.Table, app wire.AppID, c kernel.Command) {
-	if send, ok := c.(*state.SendMessage); ok && len(send.Push) > 0 && !cluster.KnowsOutlets(apps) {
-		send.Push = nil // some node would stop at it
-	}
-	if send, ok := c.(*state.SendMessage); ok {
-		if rules := pairRules(apps, app, send.Conversation); rules != 0 {
-			send.More = &state.SendMore{Rules: rules}
-		}
-	}
-	if edit, ok := c.(*state.EditMessage); ok {
-		edit.More.Rules = pairRules(apps, app, edit.Conversation)
-	}
-	invite(apps, app, c)
 }
 
 // invite does it for the doors of dialects in which nobody can say who may join.

@@ -149,11 +149,7 @@ func (d *hubDialer) follow(edge *tail.Edge, table *cluster.Table) {
 
 // Shard implements tail.Dialer.
 func (d *hubDialer) Shard(log state.LogKey) (wire.ShardID, bool) {
-	root := string(log.Conversation)
-	if root == "" {
-		root = string(log.User)
-	}
-	r, ok := d.slots.Route(wire.SlotOf(log.App, root))
+	r, ok := d.slots.Route(log.Slot())
 	return r.Shard, ok
 }
 

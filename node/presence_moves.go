@@ -38,9 +38,7 @@ func (c *chores) runPresence(ctx context.Context) {
 		}
 		moves, waiting := movers.Take()
 		// After a split an edge may still ask here for a user of the other half. Kept, they would fail all others' moves.
-		moves = slices.DeleteFunc(moves, func(m tail.Move) bool {
-			return !c.h.state.Slots().Contains(wire.SlotOf(m.User.App, string(m.User.User)))
-		})
+		moves = slices.DeleteFunc(moves, func(m tail.Move) bool { return !c.h.slots.Contains(m.User.Slot()) })
 		if len(moves) == 0 || !cluster.KnowsChats(c.table()) {
 			return waiting, nil
 		}

@@ -198,7 +198,7 @@ func (b *backend) createUnique(ctx context.Context, asker native.Asker, req *pb.
 			// Without a token: the client has counted it for its user, not for this
 			// conversation, and to find it again is harmless.
 			try = &pb.Request{Id: req.GetId(), Op: &pb.Request_CreateConversation{CreateConversation: create}}
-			change, _, err := native.Translate(asker, try)
+			change, _, err := translate(b.meta.Table(), asker, try)
 			if err != nil {
 				return kernel.Result{}, err
 			}

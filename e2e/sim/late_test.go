@@ -72,6 +72,6 @@ func (s *stage) strand(edge *machine) (heal func()) {
 	})
 	return func() {
 		s.links.cut(append(peers, clients...), false)
-		time.Sleep(12 * time.Second)
+		time.Sleep(12 * time.Second) // more than a node tries a request
 	}
 }

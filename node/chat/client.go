@@ -43,12 +43,11 @@ func (c Client) Work(req *pb.Request) func(context.Context) (*pb.Response, error
 	if do == nil {
 		return nil
 	}
-	return func(ctx context.Context) (resp *pb.Response, err error) {
+	return func(ctx context.Context) (*pb.Response, error) {
 		if c.User == "" && !ofApp {
-			err = errNoUser
-		} else {
-			resp, err = do(ctx, req)
+			return nil, native.ForUsers(native.Name(req))
 		}
+		resp, err := do(ctx, req)
 		if err != nil {
 			return nil, named(native.Name(req), err)
 		}
@@ -56,8 +55,6 @@ func (c Client) Work(req *pb.Request) func(context.Context) (*pb.Response, error
 		return resp, nil
 	}
 }
-
-var errNoUser = wire.Errorf(wire.CodeInvalid, "", "this is for a user: sign in as one, or name one in the header X-Quorate-User")
 
 // handler is the table of the requests, which also says whether the app itself can ask.
 func (c Client) handler(req *pb.Request) (do func(context.Context, *pb.Request) (*pb.Response, error), ofApp bool) {

@@ -37,7 +37,7 @@ type Watches struct {
 // Change does a session's request to watch chats or people.
 func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) error {
 	if c.User == "" {
-		return named(native.Name(req), errNoUser)
+		return native.ForUsers(native.Name(req))
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -169,7 +169,8 @@ func (w *worker) follow(r tail.Request, heard func(*tail.Batch), granted func(ta
 
 func always(tail.Started) bool { return true }
 
-// lives tells whether there is a tap, and it is still told something.
+// lives tells whether there is a tap, and it is still told something. That of a conversation ends
+// with the membership. That of a pulse never does: it is not refused, and begins at the end.
 func (t *tap) lives() bool { return t != nil && !t.ended.Load() }
 
 func (t *tap) close() {

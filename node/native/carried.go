@@ -22,11 +22,11 @@ func carries(r *pb.SendMessage) bool {
 
 // sendMore translates that, and adds what the node knows; nil: there is nothing.
 func sendMore(op string, a *Asker, r *pb.SendMessage) (*state.SendMore, error) {
-	if !carries(r) && a.Face == nil && a.Rules == 0 {
+	if !carries(r) && a.Face == nil {
 		return nil, nil
 	}
 	k := checker{op: op}
-	more := &state.SendMore{Rules: a.Rules, Carried: state.Carried{
+	more := &state.SendMore{Carried: state.Carried{
 		Traits: traitsOf(r), ClientID: k.optional("client id", r.GetClientId()), Custom: r.GetCustom(), Quote: r.GetQuote(),
 		ReplyTo: wire.MessageID(k.optional("message id", r.GetReplyTo())), Platform: k.optional("platform", r.GetPlatform()),
 	}}

@@ -48,10 +48,15 @@ func (k *checker) conversation(id string) wire.ConversationID {
 func (k *checker) user(id string) wire.UserID       { return wire.UserID(k.id("user", id)) }
 func (k *checker) message(id string) wire.MessageID { return wire.MessageID(k.id("message id", id)) }
 
+// ForUsers is the refusal of the app that asks what only a user can.
+func ForUsers(op string) error {
+	return wire.Errorf(wire.CodeInvalid, op, "this is for a user: sign in as one, or name one in the header X-Quorate-User")
+}
+
 // self returns the asker, and refuses the app.
 func (k *checker) self(a *Asker) wire.UserID {
 	if a.User == "" {
-		k.fail(wire.CodeInvalid, "this is for a user: sign in as one, or name one in the header X-Quorate-User")
+		k.note(ForUsers(k.op))
 	}
 	return a.User
 }

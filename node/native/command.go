@@ -33,9 +33,8 @@ type Asker struct {
 	Instance [16]byte
 	Origin   kernel.Origin
 
-	Key   string          // of who has no session: stands for the token
-	Face  *state.Face     // of their profile; nil: they have none
-	Rules state.PairRules // of the app, if the request writes to a pair
+	Key  string      // of who has no session: stands for the token
+	Face *state.Face // of their profile; nil: they have none
 }
 
 // Change is a request that changes something, translated.
@@ -72,8 +71,9 @@ func Encode(op, root string, h kernel.Header, c kernel.Command) (Change, error) 
 }
 
 // Translate turns a request into a command. It returns false for a request that
-// is not one command. The error is a *wire.Error.
-func Translate(a Asker, req *pb.Request) (change Change, ok bool, err error) {
+// is not one command. Fit adds what only the node knows, before the command is
+// encoded. The error is a *wire.Error.
+func Translate(a Asker, req *pb.Request, fit func(kernel.Command)) (change Change, ok bool, err error) {
 	op, root, command, err := command(a, req)
 	if command == nil || err != nil {
 		return Change{}, err != nil, err
@@ -81,6 +81,7 @@ func Translate(a Asker, req *pb.Request) (change Change, ok bool, err error) {
 	if req.GetN() == 0 && a.Key == "" && !req.GetCreateConversation().GetUnique() && req.GetSendReceipts() == nil {
 		return Change{}, true, wire.Errorf(wire.CodeInvalid, op, "a command wants a token: n counts from 1")
 	}
+	fit(command)
 	change, err = Encode(op, root, header(a, req), command)
 	return change, true, err
 }

@@ -44,7 +44,7 @@ func (k *checker) messageCommand(a *Asker, req *pb.Request) kernel.Command {
 		return &state.React{Conversation: k.conversation(r.GetConversation()), ID: k.message(r.GetId()), Emoji: k.id("emoji", r.GetEmoji()), Remove: r.GetRemove()}
 	case *pb.Request_SetExtensions:
 		r := op.SetExtensions
-		c := &state.Extend{Conversation: k.conversation(r.GetConversation()), ID: k.message(r.GetId()), Clear: r.GetClear(), Rules: a.Rules}
+		c := &state.Extend{Conversation: k.conversation(r.GetConversation()), ID: k.message(r.GetId()), Clear: r.GetClear()}
 		k.count("changes", len(r.GetChanges()), 0)
 		for _, e := range r.GetChanges() {
 			c.Changes = append(c.Changes, state.Extension{Key: e.GetKey(), Value: e.GetValue(), Version: e.GetVersion(), Compare: e.Version != nil, Removed: e.GetRemoved()})

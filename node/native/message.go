@@ -58,7 +58,7 @@ func editMessage(op string, a *Asker, r *pb.EditMessage) (kernel.Command, error)
 	if err != nil {
 		return nil, err
 	}
-	more := state.EditMore{If: r.IfEditedMillis, Rules: a.Rules}
+	more := state.EditMore{If: r.IfEditedMillis}
 	if r.Custom != nil {
 		more.Custom = new(string(r.GetCustom()))
 	}

@@ -19,6 +19,8 @@ var asker = Asker{
 	App: "app", User: "ann", Instance: [16]byte{1, 2, 3}, Origin: kernel.Origin{Node: "n1", Session: 7, Request: 9},
 }
 
+func asItIs(kernel.Command) {}
+
 // TestTranslate has one case for every request that is one command.
 func TestTranslate(t *testing.T) {
 	for _, c := range []struct {
@@ -78,7 +80,7 @@ func TestTranslate(t *testing.T) {
 		}}}, &state.BlockConversation{User: "ann", Conversation: "tea", Unblock: true}},
 	} {
 		c.req.Id, c.req.N, c.req.AgeMillis = 9, 4, 33
-		change, ok, err := Translate(asker, c.req)
+		change, ok, err := Translate(asker, c.req, asItIs)
 		if err != nil || !ok {
 			t.Errorf("%s: %v, %v", c.op, ok, err)
 			continue
@@ -98,7 +100,7 @@ func TestTranslate(t *testing.T) {
 			t.Errorf("%s: op %s, root %s, slot %d", c.op, change.Op, change.Root, change.Slot)
 		}
 		c.req.N = 0
-		if _, _, err := Translate(asker, c.req); wire.CodeOf(err) != wire.CodeInvalid {
+		if _, _, err := Translate(asker, c.req, asItIs); wire.CodeOf(err) != wire.CodeInvalid {
 			t.Errorf("%s without a token: %v", c.op, err)
 		}
 	}
@@ -113,7 +115,7 @@ func TestNoCommand(t *testing.T) {
 		{Op: &pb.Request_MoveCursor{}},
 		{Op: &pb.Request_SendMessage{SendMessage: &pb.SendMessage{Conversation: "tea", Transient: true}}},
 	} {
-		if c, ok, err := Translate(asker, req); ok || err != nil {
+		if c, ok, err := Translate(asker, req, asItIs); ok || err != nil {
 			t.Errorf("%v is %+v, %v", req, c, err)
 		}
 	}
@@ -274,13 +276,13 @@ func TestLimits(t *testing.T) {
 			&pb.Request{N: 1, Op: &pb.Request_BlockConversation{}}, wire.CodeInvalid,
 		},
 	} {
-		change, ok, err := Translate(asker, c.at)
+		change, ok, err := Translate(asker, c.at, asItIs)
 		if !ok || err != nil {
 			t.Errorf("%s, at the limit: %v, %v", c.name, ok, err)
 		} else if _, _, err := state.DecodeCommand(change.Encoded); err != nil {
 			t.Errorf("%s, at the limit: %v", c.name, err)
 		}
-		if _, ok, err := Translate(asker, c.beyond); !ok || wire.CodeOf(err) != c.want {
+		if _, ok, err := Translate(asker, c.beyond, asItIs); !ok || wire.CodeOf(err) != c.want {
 			t.Errorf("%s, past the limit: %v, %v, want %v", c.name, ok, err, c.want)
 		}
 	}
@@ -291,7 +293,7 @@ func TestCommandsOfTheApp(t *testing.T) {
 	app := asker
 	app.User = ""
 	req := &pb.Request{N: 1, Op: &pb.Request_BlockConversation{BlockConversation: &pb.BlockConversation{Conversation: "tea"}}}
-	if c, _, err := Translate(app, req); wire.CodeOf(err) != wire.CodeInvalid {
+	if c, _, err := Translate(app, req, asItIs); wire.CodeOf(err) != wire.CodeInvalid {
 		t.Errorf("the app blocks: %+v, %v", c, err)
 	}
 	c, err := Resolve(app, &pb.CreateConversation{Unique: true, Members: []string{"ben", "eve"}})

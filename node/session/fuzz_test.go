@@ -35,7 +35,7 @@ func (translator) Ended(*Session, bool) {}
 
 func (b translator) Do(s *Session, req *pb.Request) {
 	asker := native.Asker{App: "app", User: "ann", Origin: kernel.Origin{Node: "n1", Session: 1, Request: req.GetId()}}
-	change, ok, err := native.Translate(asker, req)
+	change, ok, err := native.Translate(asker, req, func(kernel.Command) {})
 	if err == nil && ok {
 		h, c, decodeErr := state.DecodeCommand(change.Encoded)
 		switch {

@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 
 	"github.com/quorate/quorate/shard/document"
@@ -190,6 +191,11 @@ type LogKey struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
 	Pulse        Pulse `json:",omitempty"` // not the user log, but this one of the user
+}
+
+// Slot returns where the log lies.
+func (k LogKey) Slot() wire.Slot {
+	return wire.SlotOf(k.App, cmp.Or(string(k.Conversation), string(k.User)))
 }
 
 func (k LogKey) scope() kernel.Scope {
