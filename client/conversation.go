@@ -100,6 +100,9 @@ func (c *Client) Create(ctx context.Context, n NewConversation) (*Info, error) {
 		// Chosen here, so that asking again makes no second one.
 		n.ID = wire.NewConversationID(c.link.opts.Wall().Unix(), rand.Uint64())
 	}
+	if err := n.Policy.check(op); err != nil {
+		return nil, err
+	}
 	resp, err := c.link.change(ctx, op, n.ID, &pb.Request{Op: &pb.Request_CreateConversation{CreateConversation: &pb.CreateConversation{
 		Kind: pb.Kind(n.Kind), Name: n.Name, Members: texts(n.Members), Unique: n.Unique, Id: string(n.ID),
 		Properties: n.Properties, TtlSeconds: uint32(n.TTL / time.Second), Join: pb.Join(n.Join),

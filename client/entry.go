@@ -59,8 +59,13 @@ type Entry struct {
 // size is what an entry weighs in a queue, about.
 func (e *Entry) size() int {
 	size := 200 + 24*len(e.Users)
-	if e.Message != nil {
-		size += len(e.Message.Body)
+	if m := e.Message; m != nil {
+		size += len(m.Body)*(1+min(len(m.Elements), 1)) + len(m.Custom) // elements say the body again
+	}
+	if e.Detail != nil {
+		for _, x := range e.Detail.Extensions {
+			size += len(x.Key) + len(x.Value)
+		}
 	}
 	return size
 }

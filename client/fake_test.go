@@ -347,7 +347,7 @@ func (s *nodeSession) signIn(h *pb.Hello) *pb.Error {
 	s.n.sessions[s] = true
 	w := &pb.Welcome{
 		Session: fmt.Sprintf("s%d", len(c.mu.logins)), Node: s.n.name, User: user, MaxInFlight: c.maxInFlight,
-		SessionToken: "session of " + user, MaxFrameBytes: wire.MaxFrameBytes, HeartbeatMillis: 30_000, Cluster: "test",
+		SessionToken: "session of " + user, MaxFrameBytes: wire.MaxFrameBytes, HeartbeatMillis: 30_000, Cluster: "test", Chats: s.n.name != "old",
 	}
 	for name := range c.mu.nodes {
 		w.Nodes = append(w.Nodes, &pb.NodeInfo{Name: name, Http: "http://" + name + ":7400", Quic: name + ":7400"})

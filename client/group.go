@@ -24,8 +24,12 @@ func (c *Client) Describe(ctx context.Context, ids ...wire.ConversationID) ([]*I
 	return each(p.GetConversations(), infoOf), each(p.GetSkipped(), refusalOf), err
 }
 
-// SetPolicy changes what is not left out of a policy.
+// SetPolicy changes what is not left out of a policy. Name only what is to change: a policy that was
+// read names everything, also the retention, which only the app may.
 func (g Group) SetPolicy(ctx context.Context, p Policy) error {
+	if err := p.check("set_policy"); err != nil {
+		return err
+	}
 	return onlyError(write(ctx, g.link, g.id, &pb.SetPolicy{Conversation: string(g.id), Policy: p.encode()}))
 }
 
@@ -87,6 +91,9 @@ func (c *Client) MarkJoinRequestsRead(ctx context.Context) error {
 
 // Ban removes users and keeps them out, for a time or, with 0, until Unban.
 func (g Group) Ban(ctx context.Context, d time.Duration, reason string, users ...wire.UserID) ([]Refusal, error) {
+	if err := checkDurations("ban", &d); err != nil {
+		return nil, err
+	}
 	return refusals(write(ctx, g.link, g.id, &pb.Ban{Conversation: string(g.id), Users: texts(users), Seconds: secondsOf(d), Reason: reason}))
 }
 

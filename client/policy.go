@@ -1,8 +1,10 @@
 package client
 
 import (
+	"math"
 	"time"
 
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -120,8 +122,27 @@ func (p *Policy) encode() *pb.Policy {
 	return out
 }
 
+func (p *Policy) check(op string) error {
+	if p == nil {
+		return nil
+	}
+	return checkDurations(op, p.Recall, p.Retention)
+}
+
+// checkDurations refuses negative ones: as 0 they would mean for ever.
+func checkDurations(op string, all ...*time.Duration) error {
+	for _, d := range all {
+		if d != nil && *d < 0 {
+			return wire.Errorf(wire.CodeInvalid, op, "the time %v is negative", *d)
+		}
+	}
+	return nil
+}
+
 // secondsOf rounds up, so that a short time is not taken for none.
-func secondsOf(d time.Duration) uint32 { return uint32((max(d, 0) + time.Second - 1) / time.Second) }
+func secondsOf(d time.Duration) uint32 {
+	return uint32((min(d, math.MaxUint32*time.Second) + time.Second - 1) / time.Second)
+}
 
 func policyOf(p *pb.Policy) *Policy {
 	if p == nil {

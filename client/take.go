@@ -3,7 +3,10 @@ package client
 import (
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -38,7 +41,7 @@ func (l *link) take(s *session, now time.Time) (paused time.Time) {
 	if len(l.mu.paused) > 0 {
 		paused = l.mu.paused[0].due
 	}
-	s.owed, s.follows = len(l.mu.flight) > 0, len(l.mu.following.subs) > 0
+	s.owed, s.follows = len(l.mu.flight) > 0, len(l.mu.following.subs) > 0 || l.mu.watching.chats != nil || l.mu.watching.people != nil
 	return paused
 }
 
@@ -52,8 +55,20 @@ func (l *link) takeCallsLocked(s *session, now time.Time) {
 			c.lane.held = append(c.lane.held, c)
 			continue
 		}
+		if !s.welcome.GetChats() && !c.bound && isChat(c.payload) {
+			l.refusedLocked(c, errOldNode, 0)
+			continue
+		}
 		l.launchLocked(s, c, now)
 	}
+}
+
+// errOldNode holds back what an older node would do without the fields that it does not know.
+var errOldNode = &wire.Error{Code: wire.CodeUnavailable, Text: "the node runs an older program: this waits until all are upgraded"}
+
+func isChat(payload []byte) bool {
+	req := &pb.Request{}
+	return proto.Unmarshal(payload, req) == nil && req.IsChat()
 }
 
 // launchLocked puts a call in flight and its frame into the outbox. Each time a

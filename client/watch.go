@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -18,7 +19,6 @@ type watching struct {
 	chats   *pb.WatchChats
 	people  map[wire.UserID]bool // nil: not even the user's own
 	friends bool
-	changes int // counts them
 }
 
 // ChatsChanged tells of chats as they are now. [ChatList] makes a list of these.
@@ -45,11 +45,17 @@ func (c Chats) Unwatch(ctx context.Context) error {
 // Watch has [Handlers.Person] told of users: first as they are, then whenever they are otherwise.
 // The user is always among them. A client watches up to 1,000, and names up to 200 in one call.
 func (p People) Watch(ctx context.Context, users ...wire.UserID) error {
+	if err := checkWatched(users); err != nil {
+		return err
+	}
 	return watch(ctx, p.link, &pb.WatchPeople{Add: texts(users)}, func(w *watching) { w.person(users, true) })
 }
 
 // Unwatch ends that for some users; without any, for all.
 func (p People) Unwatch(ctx context.Context, users ...wire.UserID) error {
+	if err := checkWatched(users); err != nil {
+		return err
+	}
 	return watch(ctx, p.link, &pb.WatchPeople{Remove: texts(users), Clear: len(users) == 0}, func(w *watching) {
 		if w.person(users, false); len(users) == 0 {
 			clear(w.people)
@@ -77,24 +83,40 @@ func (w *watching) person(users []wire.UserID, wanted bool) {
 	w.people = people
 }
 
-// watch notes a wish before it asks: the session may be another one before the answer.
+// watch notes a wish before it asks: the session may be another one before the answer. So it
+// notes none that a node would refuse, and that would spoil the others.
 func watch(ctx context.Context, l *link, op proto.Message, note func(*watching)) error {
-	l.mu.Lock()
-	before := l.mu.watching
-	note(&l.mu.watching)
-	l.mu.watching.changes++
-	l.mu.Unlock()
-	_, err := read(ctx, l, op)
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if code := wire.CodeOf(err); (code == wire.CodeInvalid || code == wire.CodeLimit) && l.mu.watching.changes == before.changes+1 {
-		l.mu.watching = before
+	name, _ := requestOf(op)
+	if ctx.Err() != nil {
+		return fmt.Errorf("%s: %w", name, context.Cause(ctx))
 	}
-	return err
+	l.mu.Lock()
+	next := l.mu.watching
+	note(&next)
+	if len(next.people) > wire.MaxWatched {
+		l.mu.Unlock()
+		return wire.Errorf(wire.CodeLimit, name, "a client watches up to %d users beside its friends", wire.MaxWatched)
+	}
+	l.mu.watching = next
+	l.mu.Unlock()
+	return onlyError(read(ctx, l, op))
 }
 
 // watchedAtOnce is how many users fit into a request, however long their ids are.
 const watchedAtOnce = 200
+
+func checkWatched(users []wire.UserID) error {
+	const op = "watch_people"
+	if len(users) > watchedAtOnce {
+		return wire.Errorf(wire.CodeLimit, op, "%d users, want at most %d in one call", len(users), watchedAtOnce)
+	}
+	for _, user := range users {
+		if err := wire.ValidID(string(user)); err != nil {
+			return wire.Errorf(wire.CodeInvalid, op, "user %v", err)
+		}
+	}
+	return nil
+}
 
 // watchAgainLocked asks a new session.
 func watchAgainLocked(l *link) {

@@ -106,7 +106,7 @@ func (b *backend) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	}
 	return session.Grant{Identity: id, Face: held.face, Welcome: &pb.Welcome{
 		Session: name, Node: string(b.self), User: string(id.User), SessionToken: token, Nodes: b.nodes(),
-		ServerMillis: b.wall.Millis(), Cluster: b.cluster,
+		ServerMillis: b.wall.Millis(), Cluster: b.cluster, Chats: true,
 	}}, nil
 }
 

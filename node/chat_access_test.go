@@ -18,7 +18,10 @@ import (
 // call asks the server API as a user, and returns "ok" or the code, with the answer.
 func (s *stage) call(app AppInfo, user, op, body string, headers ...string) (outcome, answer string) {
 	r := httptest.NewRequest(http.MethodPost, "/v1/"+op, strings.NewReader(body))
-	headers = append(headers, "X-Quorate-App", string(cmp.Or(app.ID, testApp)), "Authorization", "Bearer "+cmp.Or(app.MasterKey, testMaster), "X-Quorate-User", user)
+	headers = append(headers, "X-Quorate-App", string(cmp.Or(app.ID, testApp)), "Authorization", "Bearer "+cmp.Or(app.MasterKey, testMaster))
+	if user != "" {
+		headers = append(headers, "X-Quorate-User", user)
+	}
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
 	}

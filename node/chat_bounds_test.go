@@ -105,3 +105,23 @@ func TestErasureLowersCounts(t *testing.T) {
 		s.says("[{x 1 true}] 1 0", sure(m.Get(s.ctx)).Reactions, len(sure(m.Extensions(s.ctx))), sure(ann.Conversation("tea").Messages(sent.ID).Receipts(s.ctx))[0].Read)
 	})
 }
+
+func TestAnEmptyUserIsNotTheApp(t *testing.T) {
+	play(t, func(s *stage) {
+		s.user("josé %").group("tea", client.Work)
+		for user, want := range map[string]string{"": "invalid", "josé %": "invalid", "jos%C3%A9%20%25": "ok", "eve": "not_member"} {
+			got, _ := s.call(AppInfo{}, "", "history", `{"conversation":"tea"}`, "X-Quorate-User", user)
+			s.says(user+" "+want, user, got)
+		}
+	})
+}
+
+func TestANegativeTimeIsNotForEver(t *testing.T) {
+	play(t, func(s *stage) {
+		app := s.user("")
+		g := app.Conversation(app.group("tea", client.Public, "tom")).Group()
+		s.refused(errOf(g.Ban(s.ctx, -time.Second, "", "tom")), wire.CodeInvalid)
+		s.refused(g.SetPolicy(s.ctx, client.Policy{Retention: new(-time.Second)}), wire.CodeInvalid)
+		s.refused(errOf(app.Create(s.ctx, client.NewConversation{Policy: &client.Policy{Recall: new(-time.Second)}})), wire.CodeInvalid)
+	})
+}

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -56,5 +57,22 @@ func TestAWatchWaitsNoLongerThanAClient(t *testing.T) {
 		for _, n := range s.nodes {
 			s.net.Heal(string(n.id), string(edge.id))
 		}
+	})
+}
+
+// A client that only watches finds its node dead as soon as one that subscribes, and the next node
+// is asked for all that was not refused.
+func TestWatchesGoOnAtTheNextNode(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, tom := s.user("ann"), s.user("tom")
+		s.ok(ann.People().Watch(s.ctx, "tom"))
+		s.refused(ann.People().Watch(s.ctx, "joe", ""), wire.CodeInvalid)
+		over, cancel := context.WithCancel(s.ctx)
+		cancel()
+		s.says("true", errors.Is(ann.People().Unwatch(over, "tom"), context.Canceled))
+		ann.told("tom", time.Second)
+		s.doors.Cut(string(ann.Node())+":2", "client ann")
+		s.ok(tom.People().SetStatus(s.ctx, "!"))
+		s.says("[online!] []", presences(ann.told("tom", 8*time.Second)), ann.told("joe", 0))
 	})
 }

@@ -26,8 +26,8 @@ type chatting struct{ *backend }
 // begin begins a request: it passes the app's gates, and is done.
 func (b chatting) begin(s requester, asker native.Asker, req *pb.Request) {
 	err := native.Prepare(req)
-	if err == nil && !cluster.KnowsChats(b.meta.Table()) && native.IsChat(req) {
-		err = wire.Errorf(wire.CodeUnavailable, native.Name(req), "%v", cluster.ErrOldNodes)
+	if err == nil && !cluster.KnowsChats(b.meta.Table()) && req.IsChat() {
+		err = wire.Errorf(wire.CodeUnavailable, req.ChatName(), "%v", cluster.ErrOldNodes)
 	}
 	if err != nil {
 		s.Fail(req.GetId(), err)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
 )
 
 // clusterWeb answers the operator's requests that change the cluster.
@@ -42,7 +43,7 @@ func (w clusterWeb) upgraded(next http.HandlerFunc) http.HandlerFunc {
 // notHere says that another node may be asked, or this one later.
 func notHere(rw http.ResponseWriter, err error) {
 	rw.Header().Set(HeaderDone, "no")
-	refuseWeb(rw, http.StatusServiceUnavailable, err)
+	answer(rw, http.StatusServiceUnavailable, map[string]string{"error": err.Error(), "code": wire.CodeUnavailable.String()})
 }
 
 // Invitation asks for a token, and is the answer.

@@ -131,7 +131,9 @@ func (w *web) master(next http.HandlerFunc) http.HandlerFunc {
 		case wire.CodeOf(err) == wire.CodeUnavailable:
 			notHere(rw, err)
 		default:
-			answer(rw, http.StatusUnauthorized, map[string]string{"error": "send X-Quorate-App and Authorization: Bearer with its master key"})
+			answer(rw, http.StatusUnauthorized, map[string]string{
+				"error": "send X-Quorate-App and Authorization: Bearer with its master key", "code": wire.CodeUnauthenticated.String(),
+			})
 		}
 	}
 }

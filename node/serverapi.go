@@ -5,9 +5,11 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 
 	"google.golang.org/protobuf/proto"
 
@@ -74,15 +76,16 @@ func (a serverAPI) do(op api.Operation, rw http.ResponseWriter, r *http.Request)
 
 // caller returns who asks, and adds to the request what a client would have.
 func (a serverAPI) caller(ctx context.Context, op api.Operation, r *http.Request, req *pb.Request) (native.Asker, error) {
+	user, err := userOf(op, r.Header)
+	if err != nil {
+		return native.Asker{}, err
+	}
 	key, err := newName() // the node itself may have to propose twice
 	// With another request a key is another one: else that would be answered, and not done.
 	asked, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // it was decoded
 	asker := native.Asker{
-		App: wire.AppID(r.Header.Get("X-Quorate-App")), User: wire.UserID(r.Header.Get("X-Quorate-User")), // master has found the app
+		App: wire.AppID(r.Header.Get("X-Quorate-App")), User: user, // master has found the app
 		Origin: kernel.Origin{Node: string(a.n.cfg.Node)}, Key: fmt.Sprintf("%x %s", sha256.Sum256(asked), cmp.Or(r.Header.Get("Idempotency-Key"), key)),
-	}
-	if bad := wire.ValidID(string(asker.User)); asker.User != "" && bad != nil {
-		err = wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User %v", bad)
 	}
 	if c := req.GetCreateConversation(); c != nil && c.GetId() == "" && !c.GetUnique() { // the same one for a retry
 		sum := sha256.Sum256([]byte(string(asker.User) + "\x00" + asker.Key))
@@ -96,6 +99,23 @@ func (a serverAPI) caller(ctx context.Context, op api.Operation, r *http.Request
 		asker.Face = &held.face.Face
 	}
 	return asker, err
+}
+
+// userOf returns as whom the app asks. Only a request without the header is the app's own: a back
+// end that hands on an empty name must not get the app's rights for it.
+func userOf(op api.Operation, h http.Header) (wire.UserID, error) {
+	named := h.Values("X-Quorate-User")
+	if len(named) == 0 {
+		return "", nil
+	}
+	user, err := url.PathUnescape(named[0])
+	if err = cmp.Or(err, wire.ValidID(user)); err == nil && len(named) > 1 {
+		err = errors.New("is there twice")
+	}
+	if err != nil {
+		return "", wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User %v: want one id, percent-encoded, or no such header to ask as the app", err)
+	}
+	return wire.UserID(user), nil
 }
 
 // apiCall is a requester that waits for its one answer.

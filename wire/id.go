@@ -47,6 +47,7 @@ const (
 	MaxMembersAdded = 500      // users named in one command
 	MaxTargets      = 100      // users one targeted message is for
 	MaxPageEntries  = 1000     // entries or messages in one page
+	MaxWatched      = 1000     // users that a session watches beside its friends
 	TokenWindow     = 256      // native tokens remembered for each (conversation or user, client instance)
 )
 

@@ -144,7 +144,7 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q quest
 	req.Header.Set("X-Quorate-App", p.App)
 	req.Header.Set("Authorization", "Bearer "+p.MasterKey)
 	if q.user != "" {
-		req.Header.Set("X-Quorate-User", q.user)
+		req.Header.Set("X-Quorate-User", url.PathEscape(q.user))
 	}
 	if strings.HasPrefix(q.path, "/1.") { // the REST API has headers of its own
 		req.Header.Set("X-LC-Id", p.App)

@@ -35,7 +35,7 @@ func Document() []byte {
 		"components": object{
 			"schemas": d.schemas,
 			"parameters": object{
-				"user": header("X-Quorate-User", "as whom the app asks, with their rights; absent: as itself"),
+				"user": header("X-Quorate-User", "as whom the app asks, percent-encoded, with their rights; absent: as itself"),
 				"key":  header("Idempotency-Key", "for a day, the same request with the same key is the first one again"),
 			},
 			"securitySchemes": object{

@@ -45,11 +45,11 @@ func (c Client) Work(req *pb.Request) func(context.Context) (*pb.Response, error
 	}
 	return func(ctx context.Context) (*pb.Response, error) {
 		if c.User == "" && !ofApp {
-			return nil, native.ForUsers(native.Name(req))
+			return nil, native.ForUsers(req.ChatName())
 		}
 		resp, err := do(ctx, req)
 		if err != nil {
-			return nil, named(native.Name(req), err)
+			return nil, named(req.ChatName(), err)
 		}
 		resp.Id = req.GetId()
 		return resp, nil

@@ -37,7 +37,7 @@ type Watches struct {
 // Change does a session's request to watch chats or people.
 func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) error {
 	if c.User == "" {
-		return native.ForUsers(native.Name(req))
+		return native.ForUsers(req.ChatName())
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -50,7 +50,7 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 		if w.people[session] == nil {
 			w.people[session] = newPeopleWatch(c, to)
 		}
-		return named(native.Name(req), w.people[session].change(req.GetWatchPeople()))
+		return named(req.ChatName(), w.people[session].change(req.GetWatchPeople()))
 	case r.GetStop() && had != nil:
 		had.end()
 		delete(w.chats, session)

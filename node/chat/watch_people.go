@@ -16,9 +16,6 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// maxWatched is how many users a session watches beside its friends.
-const maxWatched = 1000
-
 // peopleWatch follows the pulses of users' cards. It tells only what has changed for its user:
 // so a pulse betrays nothing.
 type peopleWatch struct {
@@ -63,8 +60,8 @@ func (w *peopleWatch) change(r *pb.WatchPeople) (err error) {
 		for _, user := range r.GetAdd() {
 			asked[wire.UserID(user)] = true
 		}
-		if len(asked) > maxWatched {
-			err = wire.Errorf(wire.CodeLimit, "", "a session watches up to %d users beside its friends", maxWatched)
+		if len(asked) > wire.MaxWatched {
+			err = wire.Errorf(wire.CodeLimit, "", "a session watches up to %d users beside its friends", wire.MaxWatched)
 			return
 		}
 		for _, user := range r.GetAdd() {

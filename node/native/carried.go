@@ -15,14 +15,9 @@ func traitsOf(r *pb.SendMessage) (traits state.Trait) {
 	return traits
 }
 
-// carries tells whether a message is to have more than its content.
-func carries(r *pb.SendMessage) bool {
-	return traitsOf(r) != 0 || len(r.GetClientId())+len(r.GetCustom())+len(r.GetReplyTo())+len(r.GetQuote())+len(r.GetPlatform()) > 0
-}
-
 // sendMore translates that, and adds what the node knows; nil: there is nothing.
 func sendMore(op string, a *Asker, r *pb.SendMessage) (*state.SendMore, error) {
-	if !carries(r) && a.Face == nil {
+	if !r.Carries() && a.Face == nil {
 		return nil, nil
 	}
 	k := checker{op: op}

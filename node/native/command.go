@@ -81,6 +81,9 @@ func Translate(a Asker, req *pb.Request, fit func(kernel.Command)) (change Chang
 	if req.GetN() == 0 && a.Key == "" && !req.GetCreateConversation().GetUnique() && req.GetSendReceipts() == nil {
 		return Change{}, true, wire.Errorf(wire.CodeInvalid, op, "a command wants a token: n counts from 1")
 	}
+	if req.GetSendMessage().GetClientId() != "" && req.GetAgeMillis() >= kernel.MaxNativeAge {
+		return Change{}, true, wire.Errorf(wire.CodeTooOld, op, "whether the message has arrived is not known any more")
+	}
 	fit(command)
 	change, err = Encode(op, root, header(a, req), command)
 	return change, true, err
@@ -143,7 +146,7 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 //
 //nolint:revive // the results of command
 func chatCommand(a Asker, req *pb.Request) (op, root string, c kernel.Command, err error) {
-	k := &checker{op: Name(req)}
+	k := &checker{op: req.ChatName()}
 	if c = k.groupCommand(&a, req); c == nil {
 		return "", "", nil, nil
 	}

@@ -92,7 +92,7 @@ func Transient(a Asker, r *pb.SendMessage, nowMillis int64) (*state.Message, err
 	if err := checkContent(op, r.GetConversation(), r.GetBody(), r.GetContentType()); err != nil {
 		return nil, err
 	}
-	if len(r.GetTargets())+len(r.GetMentions()) > 0 || r.GetMentionAll() || carries(r) {
+	if len(r.GetTargets())+len(r.GetMentions()) > 0 || r.GetMentionAll() || r.Carries() {
 		return nil, wire.Errorf(wire.CodeInvalid, op, "a transient message has nothing but its content")
 	}
 	return &state.Message{From: a.User, Timestamp: nowMillis, Body: r.GetBody(), ContentType: StoredType(r.GetContentType())}, nil

@@ -89,14 +89,9 @@ func millis(seconds *uint32) *int64 {
 	return new(int64(*seconds) * 1000)
 }
 
-// founds tells whether a new conversation is to have more than its kind.
-func founds(r *pb.CreateConversation) bool {
-	return r.GetPreset() != 0 || r.GetPolicy() != nil || len(r.GetManagers()) > 0 || r.GetOwner() != ""
-}
-
-// found adds that to its command.
+// found adds the policy and the officers of a new conversation to its command.
 func found(r *pb.CreateConversation, c *state.CreateConversation) error {
-	if !founds(r) {
+	if !r.Founds() {
 		return nil
 	}
 	k := &checker{op: "conversation.create"}

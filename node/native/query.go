@@ -78,7 +78,7 @@ func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error
 }
 
 func chatQueryOf(req *pb.Request) (chatQuery, *checker) {
-	k := &checker{op: cmp.Or(Name(req), "member.list")}
+	k := &checker{op: cmp.Or(req.ChatName(), "member.list")}
 	q := k.groupQuery(req)
 	if q.answer == nil {
 		k.note(wire.Errorf(wire.CodeInvalid, "request", "this node does not know the request"))

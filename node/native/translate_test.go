@@ -384,3 +384,14 @@ func TestNumbersAgree(t *testing.T) {
 		}
 	}
 }
+
+// The cluster knows a client id for a day: a later retry could be a second message.
+func TestAnOldRetryWithAClientIDIsRefused(t *testing.T) {
+	req := &pb.Request{N: 1, Op: &pb.Request_SendMessage{SendMessage: &pb.SendMessage{Conversation: "tea", ClientId: "one"}}}
+	for hours, refused := range map[uint32]bool{22: false, 23: true} {
+		req.AgeMillis = hours * 3600_000
+		if _, _, err := Translate(asker, req, asItIs); (err != nil) != refused || refused && wire.CodeOf(err) != wire.CodeTooOld {
+			t.Errorf("after %d hours: %v", hours, err)
+		}
+	}
+}

@@ -20,10 +20,10 @@ func tokenLife() int64 {
 	return tokenMillis
 }
 
-// maxNativeAge is the age in milliseconds from which a retry of a native token
+// MaxNativeAge is the age in milliseconds from which a retry of a native token
 // is refused if its answer is not remembered: its ring may have been removed. It
 // is less than tokenMillis by more than a command can wait on its way.
-const maxNativeAge = tokenMillis - 60*60*1000
+const MaxNativeAge = tokenMillis - 60*60*1000
 
 // tokenRing is what apply keeps in memory of one client instance's native
 // tokens: the highest n that was done. A command with a higher one cannot be a
@@ -97,7 +97,7 @@ func (m *tokenMemory) recallNative() (Result, bool) {
 // unknown decides about a token that has no row. Within the window its command
 // was refused or has not come yet, and is done now; below it nobody knows.
 func (m *tokenMemory) unknown() (Result, bool) {
-	if m.h.Token.N+wire.TokenWindow <= m.ring.highest || m.h.Age >= maxNativeAge {
+	if m.h.Token.N+wire.TokenWindow <= m.ring.highest || m.h.Age >= MaxNativeAge {
 		return Refuse(TooOld, "the token is older than the window"), true
 	}
 	return Result{}, false

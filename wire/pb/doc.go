@@ -1,3 +1,3 @@
-// Package pb is generated from wire/quorate.proto: the frames of the native
-// protocol. Run "make generate" after a change of the schema.
+// Package pb has the frames of the native protocol. All but chats.go is generated from
+// wire/quorate.proto: run "make generate" after a change of the schema.
 package pb

@@ -1417,6 +1417,7 @@ type Welcome struct {
 	HeartbeatMillis uint32                 `protobuf:"varint,8,opt,name=heartbeat_millis,json=heartbeatMillis,proto3" json:"heartbeat_millis,omitempty"` // send something at least this often
 	ServerMillis    int64                  `protobuf:"varint,9,opt,name=server_millis,json=serverMillis,proto3" json:"server_millis,omitempty"`          // the node's wall time
 	Cluster         string                 `protobuf:"bytes,10,opt,name=cluster,proto3" json:"cluster,omitempty"`                                        // the cluster's id
+	Chats           bool                   `protobuf:"varint,11,opt,name=chats,proto3" json:"chats,omitempty"`                                           // false: an older node, which ignores the fields that came with chats
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -1519,6 +1520,13 @@ func (x *Welcome) GetCluster() string {
 		return x.Cluster
 	}
 	return ""
+}
+
+func (x *Welcome) GetChats() bool {
+	if x != nil {
+		return x.Chats
+	}
+	return false
 }
 
 type NodeInfo struct {
@@ -13163,7 +13171,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04Will\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
 	"\x04body\x18\x02 \x01(\fR\x04body\x12!\n" +
-	"\fcontent_type\x18\x03 \x01(\tR\vcontentType\"\xd2\x02\n" +
+	"\fcontent_type\x18\x03 \x01(\tR\vcontentType\"\xe8\x02\n" +
 	"\aWelcome\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\tR\x04node\x12\x12\n" +
@@ -13175,7 +13183,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x10heartbeat_millis\x18\b \x01(\rR\x0fheartbeatMillis\x12#\n" +
 	"\rserver_millis\x18\t \x01(\x03R\fserverMillis\x12\x18\n" +
 	"\acluster\x18\n" +
-	" \x01(\tR\acluster\"F\n" +
+	" \x01(\tR\acluster\x12\x14\n" +
+	"\x05chats\x18\v \x01(\bR\x05chats\"F\n" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +

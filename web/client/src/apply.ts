@@ -24,8 +24,12 @@ export function applyEntry(
         reactions,
         pinned,
       }));
-    case "recalled":
-      return change(what.value.seq, () => what.value);
+    case "recalled": // its quotes go with it, without an entry of their own
+      return change(what.value.seq, () => what.value).map((message) =>
+        message.reply?.seq === what.value.seq
+          ? { ...message, reply: { ...message.reply, quote: "" } }
+          : message,
+      );
     case "reacted":
       return change(what.value.seq, ({ reactions }) => ({
         reactions: react(reactions, what.value, actor === user),

@@ -48,10 +48,11 @@ export class ChatList extends Live {
     this.#store = store;
     this.#limit = pageSize;
     this.listen("chats", (event) => this.#take(event));
-    this.listen("disconnected", () => {
-      this.current = false;
-      this.emit("change", undefined);
-    });
+    for (const event of ["disconnected", "ended"] as const)
+      this.listen(event, () => {
+        this.current = false;
+        this.emit("change", undefined);
+      });
     void this.attempt(this.#restore());
     void this.attempt(client.call("watchChats", { limit: pageSize }));
   }

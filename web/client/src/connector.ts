@@ -38,7 +38,8 @@ export class Connector {
   readonly #instance = crypto.getRandomValues(new Uint8Array(16));
   /** The session token of the last welcome, until it is refused. */
   #token = "";
-  #again = false;
+  /** Who was signed in first. What the client holds is theirs. */
+  #user?: string;
   #failures = 0;
 
   /** @param closed Aborts when the client is closed. */
@@ -115,7 +116,7 @@ export class Connector {
         will,
         instance: this.#instance,
         agent: "quorate-ts",
-        reconnect: this.#again && !!tag, // who has taken the tag meanwhile keeps it
+        reconnect: this.#user !== undefined && !!tag, // who has taken the tag meanwhile keeps it
       },
     );
     const late = setTimeout(
@@ -127,7 +128,16 @@ export class Connector {
     );
     try {
       const welcome = await abortable(session.welcomed.promise, this.closed);
-      this.#again = true;
+      if (!welcome.chats)
+        throw new QuorateError(
+          "unavailable",
+          `${server} runs an older program: upgrade it`,
+        );
+      if (welcome.user !== (this.#user ??= welcome.user))
+        throw new QuorateError(
+          "unauthenticated",
+          "the token is another user's: make a new client for them",
+        );
       this.#token = welcome.sessionToken;
       this.#servers.learn(server, welcome.nodes);
       return { session, welcome, began: Date.now() };

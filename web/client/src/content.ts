@@ -11,8 +11,10 @@ export type Draft = Omit<
 export const typingType = "application/x-quorate-typing";
 
 /** Returns the draft of a plain text. */
-export function text(text: string): Draft {
-  return { body: new TextEncoder().encode(text) };
+export function text(text: string): Pick<Draft, "body" | "elements"> {
+  return text.startsWith("{") // as a body it could be read as elements
+    ? { elements: [{ what: { case: "text", value: text } }] }
+    : { body: new TextEncoder().encode(text) };
 }
 
 /** Returns the text of a message or draft, also if an SDK of LeanMessage has sent it; undefined if it has none. */

@@ -63,8 +63,7 @@ export class Conversation {
       string | Omit<ConversationParams<"editMessage">, "id" | "ifEditedMillis">,
     options?: CallOptions,
   ): Promise<void> {
-    const fields =
-      typeof content === "string" ? { body: text(content).body } : content;
+    const fields = typeof content === "string" ? text(content) : content;
     await this.call(
       "editMessage",
       { ...fields, id: message.id, ifEditedMillis: message.editedMillis },

@@ -2,6 +2,16 @@ import type { Store, Tables } from "./store.js";
 
 const tables: (keyof Tables)[] = ["chats", "timelines", "unsent"];
 
+/** Copies bytes out of the frames they came in: of a view the browser stores the whole frame, with all other messages in it. */
+function detached(value: unknown): unknown {
+  if (value instanceof Uint8Array) return new Uint8Array(value);
+  if (Array.isArray(value)) return value.map(detached);
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [key, detached(field)]),
+  );
+}
+
 /** A store in the browser's IndexedDB. Several tabs may share it. */
 export class IndexedDBStore implements Store {
   #database?: Promise<IDBDatabase>;
@@ -33,7 +43,9 @@ export class IndexedDBStore implements Store {
     key: string,
     record: Tables[T],
   ): Promise<void> {
-    await this.#run(table, "readwrite", (rows) => rows.put(record, key));
+    await this.#run(table, "readwrite", (rows) =>
+      rows.put(detached(record), key),
+    );
   }
 
   async delete(table: keyof Tables, key: string): Promise<void> {
@@ -72,8 +84,10 @@ export class IndexedDBStore implements Store {
       request.onupgradeneeded = () => {
         for (const table of tables) request.result.createObjectStore(table);
       };
-      request.onerror = () =>
+      request.onerror = () => {
+        this.#database = undefined; // the next call tries again
         reject(request.error ?? new Error(`open the database ${this.name}`));
+      };
       request.onsuccess = () => {
         const database = request.result;
         // Another tab deletes the database, or the browser has closed it: the next call opens it anew.

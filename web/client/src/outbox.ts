@@ -20,6 +20,8 @@ export class Outbox extends Live {
   /** Resolves when all earlier messages are stored and started. */
   #turn: Promise<unknown>;
   #lastMillis = 0;
+  /** What is on its way, and ends that. */
+  readonly #sending = new Map<Unsent, AbortController>();
 
   constructor(
     client: Client,
@@ -27,6 +29,8 @@ export class Outbox extends Live {
   ) {
     super(client);
     this.#turn = this.attempt(this.#restore());
+    // This comes before anything is written to the new session.
+    this.listen("connected", () => this.#expire());
   }
 
   /**
@@ -62,25 +66,31 @@ export class Outbox extends Live {
   async #restore(): Promise<void> {
     const left = await this.store.all("unsent");
     this.#show([...left, ...this.unsent]);
-    // Their age counts when they can be sent, which may be much later.
-    await this.client.ready({ signal: this.signal });
-    for (const item of left)
-      if (!item.failure)
-        void this.#deliver(item, Date.now() - item.millis > maxAgeMillis);
+    for (const item of left) if (!item.failure) void this.#deliver(item);
+    this.#expire();
   }
 
-  async #deliver(item: Unsent, tooOld = false): Promise<Sent | undefined> {
-    const { clientId, conversation, draft } = item;
-    try {
-      if (tooOld)
-        throw new QuorateError(
-          "too_old",
-          "whether the message has arrived is not known any more",
+  /** Gives up what the cluster may have and not know any more: it would be there twice. */
+  #expire(): void {
+    for (const [{ millis }, sending] of this.#sending)
+      if (Date.now() - millis > maxAgeMillis)
+        sending.abort(
+          new QuorateError(
+            "too_old",
+            "whether the message has arrived is not known any more",
+          ),
         );
+  }
+
+  async #deliver(item: Unsent): Promise<Sent | undefined> {
+    const { clientId, conversation, draft } = item;
+    const sending = new AbortController();
+    this.#sending.set(item, sending);
+    try {
       const sent = await this.client.call(
         "sendMessage",
         { ...draft, conversation, clientId },
-        { signal: this.signal },
+        { signal: AbortSignal.any([this.signal, sending.signal]) },
       );
       await this.discard(clientId);
       return sent;
@@ -98,6 +108,8 @@ export class Outbox extends Live {
       );
       await this.attempt(this.store.put("unsent", clientId, failed));
       return undefined;
+    } finally {
+      this.#sending.delete(item);
     }
   }
 

@@ -26,13 +26,20 @@ export class People extends Live {
   /** Watches these users too, up to 1,000 in all. Naming one again costs nothing. */
   watch(users: Iterable<string>): void {
     const fresh = [...new Set(users)].filter(
-      (user) => !this.#watched.has(user),
+      (user) => user !== "" && !this.#watched.has(user),
     );
     for (const user of fresh) this.#watched.add(user);
     while (fresh.length > 0)
-      void this.attempt(
-        this.client.call("watchPeople", { add: fresh.splice(0, usersAtOnce) }),
-      );
+      void this.attempt(this.#add(fresh.splice(0, usersAtOnce)));
+  }
+
+  async #add(add: string[]): Promise<void> {
+    try {
+      await this.client.call("watchPeople", { add });
+    } catch (error) {
+      for (const user of add) this.#watched.delete(user); // they can be named again
+      throw error;
+    }
   }
 
   /** Stops watching these users, and forgets them. */

@@ -5,9 +5,10 @@ import type { Operation, Params } from "./requests.js";
 /** How many users one request names, so that it fits into a frame. */
 export const usersAtOnce = 100;
 
-/** What belongs to a session and is asked again of each new one: rooms and watches. */
+/** What belongs to a session and is asked again of each new one: its room and its watches. */
 export class Standing {
-  readonly #rooms = new Set<string>();
+  /** A user is in one room at a time. */
+  #room?: string;
   readonly #users = new Set<string>();
   #chats?: Params<"watchChats">;
   /** Undefined: people are not watched at all. */
@@ -17,10 +18,10 @@ export class Standing {
   note({ name, params }: Operation): void {
     switch (name) {
       case "enterRoom":
-        this.#rooms.add(params.conversation ?? "");
+        this.#room = params.conversation ?? "";
         break;
       case "leaveRoom":
-        this.#rooms.delete(params.conversation ?? "");
+        if (this.#room === params.conversation) this.#room = undefined;
         break;
       case "watchChats":
         this.#chats = params.stop ? undefined : { limit: params.limit };
@@ -42,9 +43,10 @@ export class Standing {
         failed(error);
       });
     };
-    for (const conversation of this.#rooms) {
+    const conversation = this.#room;
+    if (conversation !== undefined) {
       ask({ name: "enterRoom", params: { conversation } }, () =>
-        this.#rooms.delete(conversation),
+        this.note({ name: "leaveRoom", params: { conversation } }),
       );
     }
     if (this.#chats) ask({ name: "watchChats", params: this.#chats });

@@ -18,8 +18,8 @@ export interface Unsent {
 export interface Tables {
   /** The top of the list of chats, under the key "list". */
   chats: { chats: Chat[]; totals?: Totals };
-  /** The newest messages of a conversation and the position in its log that they show, by conversation. */
-  timelines: { messages: Message[]; position: bigint; more: boolean };
+  /** The newest messages of a conversation, by conversation. */
+  timelines: { messages: Message[]; more: boolean };
   /** By `clientId`. */
   unsent: Unsent;
 }

@@ -11,8 +11,8 @@ import type { Store } from "./store.js";
 const maxSaved = 200;
 /** How many messages one request asks about. */
 const idsAtOnce = 100;
-/** A stored position that is more entries behind than this is given up: the newest page is read sooner. */
-const maxBehind = 1000n;
+/** How many messages may come on top of those that were loaded, before the oldest are dropped. */
+const maxGrowth = 1000;
 
 /** The messages of a conversation as they are now. It takes the client's one subscription to that log. */
 export class Timeline extends Live {
@@ -28,6 +28,7 @@ export class Timeline extends Live {
   readonly #receipts = new Map<string, Receipt>();
   /** The messages show the log up to here. Undefined: they must be read. */
   #position?: bigint;
+  #maxMessages = maxGrowth;
   /** While an older page is asked for: the entries since then, which it may not know. */
   #loading?: { missed: LogEntry[] };
 
@@ -51,9 +52,9 @@ export class Timeline extends Live {
     return this.#receipts.get(id);
   }
 
-  /** Adds a page of older messages. It does nothing while another is on its way. */
+  /** Adds a page of older messages. It does nothing while another is on its way, or before the newest are read. */
   async loadOlder(options?: CallOptions): Promise<void> {
-    if (!this.more || this.#loading) return;
+    if (!this.more || this.#loading || this.#position === undefined) return;
     const loading = (this.#loading = { missed: [] as LogEntry[] });
     try {
       const before = this.messages[0]?.seq;
@@ -75,6 +76,7 @@ export class Timeline extends Live {
           older = applyEntry(older, entry, this.client.user);
       this.more = page.more;
       this.#show([...older, ...this.messages]);
+      this.#maxMessages = this.messages.length + maxGrowth;
       void this.#askReceipts(older);
     } finally {
       if (this.#loading === loading) this.#loading = undefined;
@@ -86,11 +88,8 @@ export class Timeline extends Live {
       this.#store?.get("timelines", this.conversation.id),
     );
     if (saved) {
-      ({
-        messages: this.messages,
-        position: this.#position,
-        more: this.more,
-      } = saved);
+      this.messages = saved.messages;
+      this.more = saved.more;
       this.emit("change", undefined);
     }
     try {
@@ -107,16 +106,9 @@ export class Timeline extends Live {
     }
   }
 
-  /** Reads the newest page, unless the stored messages will do. */
+  /** Reads the newest page. Stored messages will not do: no entry tells of those that the app has deleted. */
   async #load(): Promise<void> {
     const { signal } = this;
-    if (this.#position !== undefined) {
-      const { lastOffset } = await this.conversation.history(
-        { limit: 1 },
-        { signal },
-      );
-      if (lastOffset - this.#position <= maxBehind) return;
-    }
     const page = await this.conversation.history(
       { limit: this.#limit, atLeastOffset: 0n },
       { signal },
@@ -148,18 +140,23 @@ export class Timeline extends Live {
     this.#position = entry.offset;
     this.#loading?.missed.push(entry);
     if (entry.what.case === "cleared") this.more = false;
-    this.#show(applyEntry(this.messages, entry, this.client.user));
+    const messages = applyEntry(this.messages, entry, this.client.user);
+    // An older page that is on its way must join the oldest message.
+    const over = this.#loading ? 0 : messages.length - this.#maxMessages;
+    if (over <= 0) return this.#show(messages);
+    for (const { id } of messages.slice(0, over)) this.#receipts.delete(id);
+    this.more = true;
+    this.#show(messages.slice(over));
   }
 
   #show(messages: readonly Message[]): void {
     this.messages = messages;
-    const [store, position] = [this.#store, this.#position];
-    if (store && position !== undefined) {
+    const store = this.#store;
+    if (store) {
       const more = this.more || messages.length > maxSaved;
       void this.save(() =>
         store.put("timelines", this.conversation.id, {
           messages: messages.slice(-maxSaved),
-          position,
           more,
         }),
       );

@@ -88,7 +88,7 @@ export class FakeNode extends EventTarget {
     await pass();
   }
 
-  async welcome(maxInFlight = 64): Promise<this> {
+  async welcome(maxInFlight = 64, other = {}): Promise<this> {
     const nodes = [{ http: "http://a" }, { http: "http://b" }];
     await this.say({
       case: "welcome",
@@ -98,6 +98,8 @@ export class FakeNode extends EventTarget {
         sessionToken: "session",
         maxInFlight,
         nodes,
+        chats: true,
+        ...other,
       },
     });
     return this;

@@ -1,4 +1,10 @@
-import { ChatList, MemoryStore, Outbox, Timeline } from "@quorate/client";
+import {
+  ChatList,
+  MemoryStore,
+  Outbox,
+  People,
+  Timeline,
+} from "@quorate/client";
 import { expect, test, vi } from "vitest";
 import {
   batch,
@@ -151,23 +157,67 @@ test("an older page gets the entries that came while it was on its way", async (
   ]);
 });
 
-test("a timeline goes on at its stored position, and starts over if that is not kept", async () => {
+test("a timeline shows what is stored until it is read, and starts over if its position is not kept", async () => {
   const store = new MemoryStore();
   await (await reading(store)).node.push({ logs: [batch(4, 5)] });
   const { node, tea } = await signedIn();
   const timeline = new Timeline(tea, { store });
-  await node.answer(await node.one("history"), page(9, 9));
-  expect(timeline.messages).toMatchObject([
-    { seq: 3n },
-    { seq: 4n },
-    { seq: 5n },
-  ]);
-  const request = await node.one("subscribe");
-  expect(request.op.value).toMatchObject({ positions: [{ after: 5n }] });
-  await node.refuse(request, codes.startOver);
+  const seqs = () => timeline.messages.map((message) => Number(message.seq));
+  const first = await node.one("history");
+  expect(seqs()).toEqual([3, 4, 5]);
+  await node.answer(first, page(4, 3, 5)); // the app has deleted one
+  expect(seqs()).toEqual([3, 4]);
+  await node.refuse(await node.one("subscribe"), codes.startOver);
   await pass(20);
   await node.answer(await node.one("history"), page(9, 8));
-  expect(timeline.messages).toMatchObject([{ seq: 8n }, { seq: 9n }]);
+  expect(seqs()).toEqual([8, 9]);
+});
+
+test("a timeline that stays open drops its oldest messages", async () => {
+  const { node, timeline, seqs } = await reading();
+  for (let at = 4; at < 1204; at += 100)
+    await node.push({ logs: [batch(at, at + 100)] });
+  expect([seqs().length, seqs()[0], timeline.more]).toEqual([1000, 205, true]);
+});
+
+test("a quote goes with its message", async () => {
+  const { node, timeline } = await reading();
+  const reply = { seq: 5n, reply: { seq: 4n, quote: "oops" } };
+  const entries = [
+    { offset: 5n, what: { case: "message" as const, value: reply } },
+    { offset: 6n, what: { case: "recalled" as const, value: { seq: 4n } } },
+  ];
+  await node.push({ logs: [{ ...batch(4, 6), entries }] });
+  expect(timeline.messages.at(-1)?.reply).toMatchObject({ seq: 4n, quote: "" });
+});
+
+test("users whose watch was refused can be named again", async () => {
+  const { client, node } = await signedIn();
+  const people = new People(client);
+  await node.answer(await node.one("watchPeople"));
+  people.watch(["ann", ""]);
+  await node.refuse(await node.one("watchPeople"), codes.forbidden);
+  people.watch(["ann", ""]);
+  expect((await node.one("watchPeople")).op.value).toMatchObject({
+    add: ["ann"],
+  });
+});
+
+test("a list is not current when its client has ended", async () => {
+  const { node, list } = await listing();
+  await node.die(4009);
+  expect(list.current).toBe(false);
+});
+
+test("a message that has waited a day for a node is not sent again", async () => {
+  const { client, node, dialled } = await signedIn();
+  const outbox = new Outbox(client, new MemoryStore());
+  void outbox.send("tea", "a");
+  await node.one("sendMessage");
+  await node.die();
+  vi.setSystemTime(Date.now() + 24 * 3600_000);
+  expect(await (await (await dialled()).welcome()).take()).toEqual([]);
+  expect(outbox.unsent).toMatchObject([{ failure: { code: "too_old" } }]);
 });
 
 test("the next outbox sends what is left, in order and before anything new", async () => {

@@ -21,6 +21,45 @@ test("the callback is asked for a token at first, and when the session's is refu
   expect(client.error).toMatchObject({ code: "unauthenticated" });
 });
 
+test("another user's token ends the client, and nothing is sent as them", async () => {
+  const { client, node, tea, dialled } = await signedIn();
+  const sent = outcome(tea.send("a"));
+  await node.die();
+  await (await dialled()).say(closing(codes.unauthenticated));
+  const next = await (await dialled()).welcome(64, { user: "ann" });
+  expect(await sent).toMatchObject({ code: "unauthenticated" });
+  expect([client.user, await next.take()]).toEqual(["tom", []]);
+});
+
+test("an older node is left", async () => {
+  const { client, dialled } = fakeClient({ servers: ["ws://a", "ws://b"] });
+  const old = await (await dialled()).welcome(64, { chats: false });
+  const next = await (await dialled()).welcome();
+  expect([old.closed, client.node]).toEqual([true, next.url]);
+});
+
+test("a new session enters the last room only", async () => {
+  const { client, node, failOver } = await signedIn();
+  for (const conversation of ["a", "b"]) {
+    void client.call("enterRoom", { conversation });
+    await node.answer(await node.one("enterRoom"));
+  }
+  const next = await failOver();
+  const request = await next.one("enterRoom");
+  expect(request.op.value).toMatchObject({ conversation: "b" });
+  await next.answer(request);
+  expect(await next.take()).toEqual([]);
+});
+
+test("a text that looks like elements stays a text", async () => {
+  const { node, tea } = await signedIn();
+  const value = '{"_lctype":-2}';
+  void tea.send(value);
+  expect((await node.one("sendMessage")).op.value).toMatchObject({
+    elements: [{ what: { case: "text", value } }],
+  });
+});
+
 test("a callback that fails is asked again", async () => {
   const token = vi
     .fn<() => Promise<string>>()
