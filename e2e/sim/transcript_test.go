@@ -96,7 +96,7 @@ func readPost(s *state.State, app state.Reader, m *state.Message) (p history.Pos
 	for _, r := range m.More.Reactions {
 		p.Reactions += int(r.Count)
 	}
-	all := state.Paging{Limit: 100}
+	all := state.Paging{Limit: wire.MaxPageEntries}
 	if p.Reactors, _, err = s.Asides.Reactors(app, m.ID, history.KeyReaction, all); err != nil {
 		return p, err
 	}
@@ -118,13 +118,13 @@ func readPost(s *state.State, app state.Reader, m *state.Message) (p history.Pos
 }
 
 func readSeats(s *state.State, t *history.Transcript) error {
-	members, err := s.Members(theApp, t.Conversation, "", 100)
+	members, err := s.Members(theApp, t.Conversation, "", wire.MaxPageEntries)
 	if err != nil {
 		return err
 	}
-	cursors, err := s.Cursors(theApp, t.Conversation, "", 100)
+	cursors, err := s.Cursors(theApp, t.Conversation, "", wire.MaxPageEntries)
 	for _, m := range members.Members {
-		seat := history.Seat{User: m.User, Joined: m.Joined}
+		seat := history.Seat{User: m.User, Joined: m.Joined, Nickname: m.Nickname}
 		if i := slices.IndexFunc(cursors, func(c state.Cursor) bool { return c.User == m.User }); i >= 0 {
 			seat.Read = cursors[i].Read
 		}
@@ -132,6 +132,7 @@ func readSeats(s *state.State, t *history.Transcript) error {
 			seat.Notify = history.Quiet
 		}
 		if m.More != nil {
+			seat.Title = m.More.Title
 			if seat.Ignored, seat.Dismissed = m.More.IgnoredSeq, m.More.Dismissed; m.More.Ignores {
 				seat.Notify = history.Ignored
 			}

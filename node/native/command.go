@@ -128,7 +128,7 @@ func command(a Asker, req *pb.Request) (op, root string, c kernel.Command, err e
 		c, err = sendMessage(op, &a, r.SendMessage)
 	case *pb.Request_EditMessage:
 		op, root = "message.edit", r.EditMessage.GetConversation()
-		c, err = editMessage(op, &a, r.EditMessage)
+		c, err = editMessage(op, r.EditMessage)
 	case *pb.Request_RecallMessage:
 		op, root = "message.recall", r.RecallMessage.GetConversation()
 		c, err = recallMessage(op, r.RecallMessage)

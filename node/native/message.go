@@ -47,7 +47,7 @@ func sendMessage(op string, a *Asker, r *pb.SendMessage) (kernel.Command, error)
 	}, err
 }
 
-func editMessage(op string, a *Asker, r *pb.EditMessage) (kernel.Command, error) {
+func editMessage(op string, r *pb.EditMessage) (kernel.Command, error) {
 	if err := checkContent(op, r.GetConversation(), r.GetBody(), r.GetContentType()); err != nil {
 		return nil, err
 	}

@@ -23,6 +23,7 @@ type setting struct {
 	user wire.UserID
 	in   wire.ConversationID
 	seq  wire.Seq
+	of   wire.UserID // another user
 }
 
 // chats checks what chatters were told, A18 to A21, and for their conversations A1, A3, A8, A12 and A14.
@@ -45,12 +46,13 @@ func chats(x *index) {
 		}
 	}
 	friends(c)
+	friendLists(c)
 	presence(c)
 	watchedLists(c)
 	if len(x.h.Replicas) == 0 {
 		return
 	}
-	for _, checker := range []func(*circle){posts, browsing, receipts, counts, reactions, swaps, lists} {
+	for _, checker := range []func(*circle){posts, browsing, receipts, counts, reactions, swaps, seats, lists} {
 		checker(c)
 	}
 }
@@ -66,8 +68,8 @@ func (c *circle) add(i int, e *history.Event) {
 		c.views[e.Chat().User] = i
 	}
 	if e.Op == history.OpSet && e.Outcome != history.Refused {
-		s := setting{e.Chat().Key, e.Chat().User, e.Chat().Conversation, e.Chat().Seq}
-		if s.key == history.KeyPin {
+		s := setting{e.Chat().Key, e.Chat().User, e.Chat().Conversation, e.Chat().Seq, e.Chat().Other}
+		if s.key == history.KeyPin || s.key == history.KeyTitle {
 			s.user = ""
 		}
 		c.sets[s] = append(c.sets[s], i)
@@ -191,6 +193,17 @@ func posts(c *circle) {
 				c.report("A3", nil, "%s has two messages with the client's id %q", t.Conversation, id)
 			}
 			seen[id] = true
+		}
+	}
+}
+
+// seats checks that the last nickname and the last title of a member hold.
+func seats(c *circle) {
+	for _, t := range c.transcripts {
+		for _, seat := range t.Seats {
+			left := t.outlook(seat.User, theEnd).memberships > 1
+			c.holds("A18", setting{key: history.KeyNickname, user: seat.User, in: t.Conversation}, seat.Nickname, left)
+			c.holds("A18", setting{key: history.KeyTitle, of: seat.User, in: t.Conversation}, seat.Title, left)
 		}
 	}
 }

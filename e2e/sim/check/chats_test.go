@@ -125,6 +125,11 @@ func TestChatMessages(t *testing.T) {
 		{"a client's id is there twice", "A3", func(s *salon) {
 			s.group.Posts = append(s.group.Posts, history.Post{Message: history.Message{Seq: 4, Offset: 7}, ClientID: "one", Unlisted: true})
 		}},
+		{"a nickname is lost", "A18", func(s *salon) { s.call(20, history.OpSet, about(ben, 0, history.KeyNickname, "B")) }},
+		{"a title that nobody gave", "A18", func(s *salon) { s.group.Seats[1].Title = "host" }},
+		{"a friend is not in the list", "A19", func(s *salon) {
+			s.call(20, history.OpSet, history.Chat{User: ann, Other: ben, Key: history.KeyList, Value: history.On})
+		}},
 		{"replicas differ", "A12", func(s *salon) { s.other = &history.Transcript{Conversation: group} }},
 		{"a call is taken for invalid", "A14", func(s *salon) {
 			e := s.call(20, history.OpChatter, history.Chat{User: ann})

@@ -58,7 +58,7 @@ func list(c *circle, event int, user wire.UserID, got *history.List) {
 		if unread += want.Unread; want.Notify == "" {
 			loud += want.Unread
 		}
-		c.holds("A20", setting{history.KeyNotify, user, t.Conversation, 0}, want.Notify, s.memberships > 1)
+		c.holds("A20", setting{key: history.KeyNotify, user: user, in: t.Conversation}, want.Notify, s.memberships > 1)
 		switch at := slices.IndexFunc(rest, func(row history.Row) bool { return row.Conversation == t.Conversation }); {
 		case !listed:
 		case at < 0:
@@ -77,7 +77,7 @@ func list(c *circle, event int, user wire.UserID, got *history.List) {
 }
 
 func row(c *circle, event int, s *outlook, got, want *history.Row) {
-	of := func(key string) setting { return setting{key, s.user, got.Conversation, 0} }
+	of := func(key string) setting { return setting{key: key, user: s.user, in: got.Conversation} }
 	// A chat never moves down: a draft that is gone, or an earlier membership, may have left it higher.
 	higher := s.memberships > 1 || got.Draft == "" && slices.ContainsFunc(c.sets[of(history.KeyDraft)], func(i int) bool { return c.h.Events[i].Chat().Value != "" })
 	if active := max(want.Active, got.Drafted); got.Shown != want.Shown || got.Active < active || got.Active > active && !higher {

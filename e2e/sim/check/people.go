@@ -45,6 +45,27 @@ func friends(c *circle) {
 	}
 }
 
+// friendLists checks A19: only friends are in a user's list, and the last change of it holds unless
+// the two may have parted.
+func friendLists(c *circle) {
+	for _, user := range slices.Sorted(maps.Keys(c.views)) {
+		for _, p := range c.h.Events[c.views[user]].Chat().View.People {
+			if p.Contact.Listed != "" && !p.Contact.Friend {
+				c.report("A19", []int{c.views[user]}, "%s has %s in a list, and not as a friend", user, p.User)
+			}
+			parted := slices.ContainsFunc(c.calls[history.OpRelate], func(i int) bool {
+				call := c.h.Events[i].Chat()
+				return between(call, user, p.User) && (call.Key == history.DeedPart || call.Key == history.DeedBlock)
+			})
+			c.holds("A19", setting{key: history.KeyList, user: user, of: p.User}, p.Contact.Listed, parted)
+		}
+	}
+}
+
+func between(call *history.Chat, a, b wire.UserID) bool {
+	return call.User == a && call.Other == b || call.User == b && call.Other == a
+}
+
 // bond is how two users stand to each other, the one with the lower id first.
 type bond [2]tie
 
@@ -55,7 +76,7 @@ func explain(c *circle, a, b wire.UserID, end bond) (events []int, ok bool) {
 	ops := []porcupine.Operation{{Call: math.MaxInt64 - 1, Return: math.MaxInt64}}
 	for _, i := range c.calls[history.OpRelate] {
 		e := &c.h.Events[i]
-		if min(e.Chat().User, e.Chat().Other) != a || max(e.Chat().User, e.Chat().Other) != b {
+		if !between(e.Chat(), a, b) {
 			continue
 		}
 		op := porcupine.Operation{Input: e, Call: int64(e.At), Return: int64(e.Until)}

@@ -115,9 +115,9 @@ func reactions(c *circle) {
 			if p.Reactions != len(p.Reactors) || p.Recalled && (p.Reactions > 0 || p.Pinned) {
 				c.report("A18", nil, "message %d of %s counts %d reactions, and lists %v (recalled: %t)", p.Seq, t.Conversation, p.Reactions, p.Reactors, p.Recalled)
 			}
-			c.holds("A18", setting{history.KeyPin, "", t.Conversation, p.Seq}, onOff(p.Pinned), p.Recalled)
+			c.holds("A18", setting{key: history.KeyPin, in: t.Conversation, seq: p.Seq}, onOff(p.Pinned), p.Recalled)
 			for _, u := range users {
-				c.holds("A18", setting{history.KeyReaction, u, t.Conversation, p.Seq}, onOff(slices.Contains(p.Reactors, u)), p.Recalled)
+				c.holds("A18", setting{key: history.KeyReaction, user: u, in: t.Conversation, seq: p.Seq}, onOff(slices.Contains(p.Reactors, u)), p.Recalled)
 			}
 		}
 	}
@@ -148,7 +148,7 @@ func swaps(c *circle) {
 		if e.Outcome != history.OK && value != call.Value {
 			continue
 		}
-		v := version{setting{call.Key, "", call.Conversation, call.Seq}, call.Version}
+		v := version{setting{key: call.Key, in: call.Conversation, seq: call.Seq}, call.Version}
 		if first, taken := winners[v]; taken {
 			c.report("A18", both(first, i), "version %d of the %s of message %d was replaced twice", v.n, v.key, p.Seq)
 		}

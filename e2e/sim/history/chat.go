@@ -7,7 +7,7 @@ import "github.com/quorate/quorate/wire"
 const (
 	OpPost    Op = "post"    // Conversation, Value: the text and the client's id; with OK Seq
 	OpSwap    Op = "swap"    // Conversation, Seq, Key: KeyBody or KeyExtension, Version: what is replaced, Value
-	OpSet     Op = "set"     // Key, Value; Conversation and Seq where the key has them
+	OpSet     Op = "set"     // Key, Value; Conversation, Seq and Other where the key has them
 	OpReceipt Op = "receipt" // Conversation, Seq
 	OpTally   Op = "tally"   // Conversation, Seq; with OK Tally, without Others; Strong: nothing changes any more
 	OpHide    Op = "hide"    // Conversation, Seq: a message that is hidden, or cleared with all others
@@ -29,6 +29,9 @@ const (
 	KeyFolder    = "folder"    // the same
 	KeyDraft     = "draft"     // of a user's chat
 	KeyNotify    = "notify"    // of a user's chat: Quiet, Ignored or empty
+	KeyNickname  = "nickname"  // of a member of a group
+	KeyTitle     = "title"     // of Other, a member of a group
+	KeyList      = "list"      // of a user's friend Other: On or empty
 	KeyName      = "name"      // of a user
 	KeyAudience  = "audience"  // of a user's presence: Friends, Nobody or empty
 	KeyStatus    = "status"    // of a user
@@ -141,11 +144,12 @@ type Person struct {
 
 // Contact is what a user has to do with another.
 type Contact struct {
-	Friend   bool `json:"friend,omitempty"`
-	Reverse  bool `json:"reverse,omitempty"`
-	Blocked  bool `json:"blocked,omitempty"`
-	Sent     bool `json:"sent,omitempty"`
-	Received bool `json:"received,omitempty"`
+	Friend   bool   `json:"friend,omitempty"`
+	Reverse  bool   `json:"reverse,omitempty"`
+	Blocked  bool   `json:"blocked,omitempty"`
+	Sent     bool   `json:"sent,omitempty"`
+	Received bool   `json:"received,omitempty"`
+	Listed   string `json:"listed,omitempty"` // On: in the user's list of KeyList
 }
 
 // Transcript is a conversation of chatters as one replica has it at the end.
@@ -195,6 +199,8 @@ type Seat struct {
 	Joined    int64       `json:"joined"` // milliseconds, of the cluster
 	Read      wire.Seq    `json:"read,omitempty"`
 	Notify    string      `json:"notify,omitempty"`
+	Nickname  string      `json:"nickname,omitempty"`
+	Title     string      `json:"title,omitempty"`
 	Ignored   wire.Seq    `json:"ignored,omitempty"`   // the last message when they began or ceased to ignore it
 	Dismissed bool        `json:"dismissed,omitempty"` // they have deleted the chat
 }

@@ -267,6 +267,8 @@ func personOf(p *client.Person) history.Person {
 	return history.Person{
 		User: p.User, Name: p.Profile.Name, Audience: audienceOf(p.Profile.Presence), Status: p.Presence.Status,
 		Private: p.Presence.State == client.Private, Online: p.Presence.State == client.Online, Seen: millisOf(p.Presence.Seen),
-		Contact: history.Contact{Friend: c.Friend, Reverse: c.Reverse, Blocked: c.Blocked, Sent: c.Sent != nil, Received: c.Received != nil},
+		Contact: history.Contact{
+			Friend: c.Friend, Reverse: c.Reverse, Blocked: c.Blocked, Sent: c.Sent != nil, Received: c.Received != nil, Listed: onOff(len(c.Lists) > 0),
+		},
 	}
 }

@@ -2,8 +2,6 @@ package load
 
 import (
 	"context"
-	"slices"
-	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/e2e/sim/history"
@@ -30,8 +28,11 @@ func chatterActs() (acts []func(context.Context, *chatter)) {
 		{5, markChats},
 		{8, arrange},
 		{9, comeOrGo},
-		{3, govern},
+		{4, govern},
+		{2, perform},
+		{2, peek},
 		{12, relate},
+		{4, sortFriend},
 		{2, openPair},
 		{3, present},
 		{1, func(_ context.Context, h *chatter) { h.signOut() }},
@@ -253,119 +254,21 @@ func arrange(ctx context.Context, h *chatter) {
 	}
 }
 
-// comeOrGo changes who is in the groups, each in the way that its policy has.
-func comeOrGo(ctx context.Context, h *chatter) {
-	c, other := h.circle, h.other()
-	club, officer := h.q.Conversation(c.talk(groupClub)).Group(), slices.Index(c.users, h.user) < 2
-	switch n := h.rng.IntN(8); {
-	case n < 2:
-		h.try(ctx, "invite", func(ctx context.Context) error {
-			return errorOf(h.q.Conversation(c.talk(oneOf(h.rng, groupWork, groupAttic))).Add(ctx, c.users...))
-		})
-	case n == 2:
-		h.try(ctx, "join", func(ctx context.Context) error { return h.q.Join(ctx, c.talk(oneOf(h.rng, groupTown, groupPlain))) })
-	case n == 3 && officer:
-		h.try(ctx, "ban", func(ctx context.Context) error { return refused(club.Ban(ctx, 5*time.Second, "rest", other)) })
-	case n < 5 && !officer:
-		h.try(ctx, "leave", func(ctx context.Context) error { return h.q.Leave(ctx, c.talk(h.rng.IntN(groups))) })
-	case officer:
-		h.try(ctx, "decide", func(ctx context.Context) error {
-			waiting, err := h.q.JoinRequests(ctx, client.Paging{})
-			if err != nil || len(waiting.Items) == 0 {
-				return err
-			}
-			return club.Decide(ctx, waiting.Items[0].User, h.rng.IntN(4) > 0, "so")
-		})
-	default:
-		h.try(ctx, "ask", func(ctx context.Context) error { return errorOf(club.Ask(ctx, "may I")) })
-	}
-}
-
-// govern changes a group's policy or name, or the user's nickname in it.
-func govern(ctx context.Context, h *chatter) {
-	v, text := h.q.Conversation(h.chat(true)), h.text()
-	switch h.rng.IntN(3) {
-	case 0:
-		v = h.q.Conversation(h.circle.talk(slices.Index(h.circle.chatters, h))) // its own
-		h.try(ctx, "policy", func(ctx context.Context) error {
-			return v.Group().SetPolicy(ctx, client.Policy{
-				Who:      map[client.Permission]client.Who{client.MayPin: oneOf(h.rng, client.WhoMember, client.WhoOwner)},
-				Features: map[client.Feature]bool{client.HasUnread: h.rng.IntN(3) > 0},
-			})
-		})
-	case 1:
-		h.try(ctx, "rename", func(ctx context.Context) error { return v.Update(ctx, client.Update{Name: &text}) })
-	default:
-		h.try(ctx, "nickname", func(ctx context.Context) error {
-			return v.Group().SetMember(ctx, h.user, client.MemberChange{Nickname: &text})
-		})
-	}
-}
-
-func relate(ctx context.Context, h *chatter) {
-	c := history.Chat{Other: h.other(), OneWay: h.rng.IntN(5) == 0, Key: oneOf(h.rng,
-		history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAccept, history.DeedAccept, history.DeedRefuse,
-		history.DeedPart, history.DeedPart, history.DeedBlock, history.DeedUnblock, history.DeedUnblock)}
-	people := h.q.People()
-	if c.Key == history.DeedAccept || c.Key == history.DeedRefuse {
-		h.try(ctx, "requests", func(ctx context.Context) error {
-			waiting, err := people.Requests(ctx, client.Paging{})
-			if i := slices.IndexFunc(waiting.Items, func(p client.Person) bool { return p.Contact.Received != nil }); i >= 0 {
-				c.Other = waiting.Items[i].User
-			}
-			return err
-		})
-	}
-	h.call(ctx, history.OpRelate, c, func(ctx context.Context, e *history.Event) error {
-		switch c.Key {
-		case history.DeedAsk:
-			asked, err := people.AddFriend(ctx, c.Other, client.NewFriend{OneWay: c.OneWay, Remark: oneOf(h.rng, "", "pal")})
-			e.Chat().Pending = asked.Pending
-			return err
-		case history.DeedAccept:
-			return people.Accept(ctx, c.Other, c.OneWay)
-		case history.DeedRefuse:
-			return people.Refuse(ctx, c.Other)
-		case history.DeedPart:
-			return refused(people.RemoveFriends(ctx, c.OneWay, c.Other))
-		case history.DeedBlock:
-			return refused(people.Block(ctx, c.Other))
-		default:
-			return refused(people.Unblock(ctx, c.Other))
-		}
-	})
-}
-
-// openPair opens the chat with another user, and writes to it.
-func openPair(ctx context.Context, h *chatter) {
-	var id wire.ConversationID
-	if !h.try(ctx, "pair", func(ctx context.Context) (err error) {
-		id, err = h.q.People().Pair(ctx, h.other())
-		return err
-	}) {
-		return
-	}
-	c := h.circle
-	c.mu.Lock()
-	if !slices.Contains(c.talks, id) {
-		c.talks = append(c.talks, id)
-	}
-	c.mu.Unlock()
-	h.postIn(ctx, id)
-}
-
-// present changes the user's profile or status.
-func present(ctx context.Context, h *chatter) {
-	c, to := history.Chat{Key: oneOf(h.rng, history.KeyName, history.KeyAudience, history.KeyStatus), Value: h.text()}, client.ProfileChange{}
-	switch c.Key {
-	case history.KeyStatus:
-		h.change(ctx, history.OpSet, c, func(ctx context.Context) error { return h.q.People().SetStatus(ctx, c.Value) })
-		return
-	case history.KeyName:
-		to.Name, to.Befriend = &c.Value, oneOf(h.rng, client.BefriendApproval, client.BefriendAnyone)
-	default:
-		to.Presence = oneOf(h.rng, client.ToEverybody, client.ToEverybody, client.ToFriends, client.ToNobody)
-		c.Value = audienceOf(to.Presence)
-	}
-	h.change(ctx, history.OpSet, c, func(ctx context.Context) error { return h.q.People().SetProfile(ctx, to) })
+// peek makes one of the other calls. Its answer is not judged, but it must get one.
+func peek(ctx context.Context, h *chatter) {
+	v, people, all := h.q.Conversation(h.chat(false)), h.q.People(), client.Paging{}
+	h.try(ctx, "peek", oneOf(h.rng,
+		func(ctx context.Context) error { return errorOf(v.Group().Members(ctx, 0, all)) },
+		func(ctx context.Context) error { return errorOf(v.Group().Find(ctx, h.circle.users...)) },
+		func(ctx context.Context) error { return errorOf(v.Group().Bans(ctx, all)) },
+		func(ctx context.Context) error { return errorOf(v.Pinned(ctx)) },
+		func(ctx context.Context) error { return errorOf(people.Friends(ctx, "", all)) },
+		func(ctx context.Context) error { return errorOf(people.Blocked(ctx, all)) },
+		func(ctx context.Context) error { return errorOf(people.Lists().Names(ctx)) },
+		func(ctx context.Context) error {
+			_, skipped, err := h.q.Describe(ctx, v.ID())
+			return refused(skipped, err)
+		},
+		people.MarkRequestsRead, h.q.MarkJoinRequestsRead,
+	))
 }

@@ -117,6 +117,11 @@ func (c *circle) found(ctx context.Context, h *chatter) {
 		groupPlain: {Name: "plain", Members: u}, // is listed when somebody first looks
 		groupAttic: {Name: "attic", Preset: client.Work, Members: u},
 	}[place]
+	if place == groupTown && h.rng.IntN(8) == 0 { // whoever joins makes it one that stays warm
+		for len(n.Members) < wire.MaxMembersAdded {
+			n.Members = append(slices.Clip(n.Members), wire.UserID(fmt.Sprintf("silent%d", len(n.Members))))
+		}
+	}
 	for c.talk(place) == "" && clock.Sleep(ctx, 20*time.Millisecond) == nil {
 		var info *client.Info
 		if h.signIn(ctx) && h.call(ctx, history.OpChatter, history.Chat{Key: "create"}, func(ctx context.Context, e *history.Event) (err error) {
