@@ -45,17 +45,17 @@ func friends(c *circle) {
 	}
 }
 
-// friendLists checks A19: only friends are in a user's list, and the last change of it holds unless
-// the two may have parted.
+// friendLists checks A19: a user's list has only friends and those whom they have asked, and its last
+// change holds unless that may have ended.
 func friendLists(c *circle) {
 	for _, user := range slices.Sorted(maps.Keys(c.views)) {
 		for _, p := range c.h.Events[c.views[user]].Chat().View.People {
-			if p.Contact.Listed != "" && !p.Contact.Friend {
+			if p.Contact.Listed != "" && !p.Contact.Friend && !p.Contact.Sent {
 				c.report("A19", []int{c.views[user]}, "%s has %s in a list, and not as a friend", user, p.User)
 			}
 			parted := slices.ContainsFunc(c.calls[history.OpRelate], func(i int) bool {
 				call := c.h.Events[i].Chat()
-				return between(call, user, p.User) && (call.Key == history.DeedPart || call.Key == history.DeedBlock)
+				return between(call, user, p.User) && slices.Contains([]string{history.DeedPart, history.DeedBlock, history.DeedRefuse}, call.Key)
 			})
 			c.holds("A19", setting{key: history.KeyList, user: user, of: p.User}, p.Contact.Listed, parted)
 		}
