@@ -274,8 +274,12 @@ func (n marking) write(change func(*identity.Marks)) error {
 }
 
 // answer hears another node's mark, and returns what was heard before. It is written down with
-// this node's next own one, if not at once.
+// this node's next own one, if not at once. A process without the node's data cannot say what the
+// node has heard: an old copy would take that for "nothing later", and count past it.
 func (n marking) answer(from wire.NodeID, said identity.Answer) ([]byte, error) {
+	if !n.early.whole.Load() {
+		return nil, wire.Errorf(wire.CodeUnavailable, "", "node %s does not have its data yet", n.cfg.Node)
+	}
 	m := &n.early.marks
 	if !m.whom()[from] {
 		m.call(from)

@@ -88,6 +88,28 @@ func TestOldCopyStartsAlone(t *testing.T) {
 	})
 }
 
+// TestOldCopyMeetsAnEmptyDirectory: the old copy first reaches only a process of another node that
+// lacks its disk, and so has heard of nothing. That one's real disk still shows it up.
+func TestOldCopyMeetsAnEmptyDirectory(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n2, n3 := c.nodes[1], c.nodes[2]
+		old := n3.fs.CrashClone(vfs.CrashCloneCfg{})
+		time.Sleep(2 * markEvery) // of the bubble's clock
+		c.crashAll()
+		newest := n2.fs
+		n2.fs, n2.start, n3.fs = vfs.NewCrashableMem(), Start{DiskLost: true}, old // so that n2 waits
+		c.start(n2)
+		c.start(n3)
+		time.Sleep(5 * markEvery) // of the bubble's clock
+		c.crash(n2)
+		n2.fs, n2.start = newest, Start{}
+		c.start(n2)
+		c.refuses(n3, oldCopyOf(n3))
+		c.start(c.nodes[0])
+		c.awaitServing(n2)
+	})
+}
+
 // island is a network on which nobody is reached for a while.
 type island struct {
 	PeerNetwork
