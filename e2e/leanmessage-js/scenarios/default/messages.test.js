@@ -212,7 +212,7 @@ area('messages', () => {
     await there.send(text(tablet, 'back'));
     await tom.next(Event.MESSAGE, says('back'));
     assert.deepEqual(tom.all(Event.MESSAGE, says('to all of mine')), []);
-  });
+  }, { fleeting: true }); // what one's own user has sent is not unread, so a device that was away is not told
 
   scenario('LM-71 mentions of some, and of all', async (world) => {
     const { devices: [tom, jerry, mary], rooms: [made, jerrys] } = await world.chat(['tom', 'jerry', 'mary']);
