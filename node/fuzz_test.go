@@ -2,9 +2,11 @@ package node
 
 import (
 	"bytes"
+	"reflect"
 	"testing"
 
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -67,12 +69,13 @@ func FuzzHolder(f *testing.F) {
 // FuzzUserAnswer hands a node anything in place of an answer about a user.
 func FuzzUserAnswer(f *testing.F) {
 	f.Add(userAnswer{validAfter: -5, session: "s1", banned: true}.encode())
+	f.Add(userAnswer{face: &session.Face{Updated: 7, Face: state.Face{Name: "Ann", Avatar: "ann.png"}}}.encode())
 	f.Fuzz(func(t *testing.T, b []byte) {
 		a, err := decodeUserAnswer(b)
 		if err != nil {
 			return
 		}
-		if again, err := decodeUserAnswer(a.encode()); err != nil || again != a {
+		if again, err := decodeUserAnswer(a.encode()); err != nil || !reflect.DeepEqual(again, a) {
 			t.Errorf("%x became %+v, and that %+v, %v", b, a, again, err)
 		}
 	})

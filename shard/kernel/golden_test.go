@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/quorate/quorate/wire"
 )
@@ -116,7 +117,7 @@ func FuzzForms(f *testing.F) {
 		if err != nil {
 			t.Fatalf("%s: decoded %x to %+v, which encodes to %x: %v", form.name, b, got, again, err)
 		}
-		if diff := cmp.Diff(got, back, cmp.AllowUnexported(tokenRow{}, laterAnswer{}, outboxValue{})); diff != "" {
+		if diff := cmp.Diff(got, back, cmp.AllowUnexported(tokenRow{}, laterAnswer{}, outboxValue{}), cmpopts.EquateEmpty()); diff != "" {
 			t.Fatalf("%s (-first +second):\n%s", form.name, diff)
 		}
 	})
