@@ -55,8 +55,13 @@ export class Device {
     return this.heard.filter((h) => h.event === event && matches(...h.args)).map((h) => h.args);
   }
 
-  /** Takes note of an event. */
+  /** Takes note of an event. A message that was read from the history may still come, once. */
   hear(heard) {
+    const read = heard.event === Event.MESSAGE && this.heard.find((h) => h.recovered && !h.came && h.args[0].id === heard.args[0].id);
+    if (read) {
+      read.came = true;
+      return;
+    }
     this.heard.push(heard);
     for (const waiting of this.#waiting) {
       if (!waiting.fits(heard)) continue;

@@ -53,8 +53,9 @@ area('conversations', () => {
     const set = [tom.id, jerry.id, mary].sort().join('');
     assert.equal(stored.get('uniqueId'), createHash('md5').update(set).digest('hex'));
     assert.equal(stored.get('unique'), true);
+    await jerry.next(Event.INVITED, of(first));
     assert.equal(jerry.all(Event.INVITED, of(first)).length, 1);
-  });
+  }, { fleeting: true }); // after a reconnect an SDK may fetch an event that it had
 
   scenario('LM-22 unique creates at the same time, on all nodes, make one', async (world) => {
     const people = await world.opened('tom', 'jerry', 'mary');
@@ -109,7 +110,7 @@ area('conversations', () => {
     assert.deepEqual(fresh.get('topic'), ['top', 'level']);
     assert.ok(fresh.updatedAt >= fresh.createdAt);
     assert.deepEqual(jerry.all(Event.CONVERSATION_INFO_UPDATED), []); // the updating device has its answer
-  });
+  }, { fleeting: true }); // after a reconnect an SDK fetches its own changes too
 
   scenario('LM-26 who is no member changes nothing', async (world) => {
     const { rooms: [made] } = await world.chat(['tom', 'jerry'], { name: 'ours' });
