@@ -4,10 +4,13 @@
 GO       ?= go
 BIN      := bin
 TOOLS    := $(CURDIR)/$(BIN)/tools
+
+# Of a part that runs alone, or in "FULL=1 make test". The smaller numbers of "make test" are in .ci/test.
 FUZZTIME ?= 1s
 SEEDS    ?= 101-120
-FUZZED   ?= 4
-RACED    ?= ./client ./cluster ./raftlog ./raftnet ./shard ./transport ./transport/mux
+FUZZED   ?= 1
+MUTATED  ?= 1
+RACED    ?= all
 
 # What is built to be thrown away needs nothing for a debugger.
 BRIEF := -gcflags=all=-dwarf=false
@@ -61,9 +64,9 @@ raced    = $(if $(filter all,$(RACED)),$(parallel),$(RACED))
 # Otherwise each process of a test sleeps a second at its end.
 race: export GORACE := atexit_sleep_ms=0
 race: # vet is in lint; the compiler is faster with more memory, which tests must not inherit
-	GOGC=400 $(GO) build -race $(BRIEF) ./shard ./transport
+	GOGC=400 $(GO) build -race $(BRIEF) ./transport $(filter ./shard,$(raced))
 	$(GO) test -vet=off -race $(BRIEF) -timeout=30m $(raced)
-	$(GO) test -vet=off -race $(BRIEF) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
+	$(if $(filter ./shard,$(raced)),$(GO) test -vet=off -race $(BRIEF) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state)
 	$(GO) test -vet=off -timeout=30m $(filter-out $(raced),$(tested))
 
 # Real processes on loopback.
@@ -86,7 +89,7 @@ upgrade: build
 
 # The published LeanMessage SDKs for JavaScript against a cluster, in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is left out). ARGS=rooms runs files of that name
-# only, ONLY=LM-22 scenarios of that name, and KILL=1 kills nodes meanwhile.
+# only, ONLY=LM-22 scenarios of that name, TURNS=1 each with one version of the SDK, and KILL=1 kills nodes meanwhile.
 leanmessage: build e2e/leanmessage-js/node_modules/.package-lock.json
 	cd e2e/leanmessage-js && node run.js $(ARGS)
 
@@ -127,11 +130,11 @@ web/node_modules/.package-lock.json: web/package-lock.json
 sim:
 	$(GO) run ./e2e/sim/run --seeds $(SEEDS) --twice 3
 
-# Plants bugs, one at a time, and fails if one is not found.
+# Plants bugs, one at a time, and fails if one is not found. Each MUTATED-th only: the next commit has the next ones.
 mutants:
-	$(GO) run ./e2e/sim/mutants
+	$(GO) run ./e2e/sim/mutants --each $(MUTATED) --turn $$(git rev-list --count HEAD)
 
-# The fuzz targets of each FUZZED-th package for a moment; FUZZED=1 FUZZTIME=10m looks at all, and longer.
+# The fuzz targets of each FUZZED-th package for a moment; FUZZTIME=10m looks longer.
 fuzz:
 	@GO="$(GO)" FUZZED=$(FUZZED) FUZZTIME=$(FUZZTIME) .ci/fuzz
 

@@ -13,6 +13,7 @@ export { assert, insist, patience };
 
 const { nodes, app, control } = JSON.parse(process.env.QUORATE_E2E ?? '{"nodes":[]}');
 const killing = Boolean(process.env.KILL);
+const inTurns = killing || Boolean(process.env.TURNS);
 let turn = 0;
 let scenarios = 0;
 
@@ -36,13 +37,13 @@ export function area(name, body, { together = 6, lasting = false } = {}) {
  * A scenario, named by the ids that it proves. A fleeting one has tries in any area.
  * One that is timed has an outcome that depends on seconds, and a call that meets a
  * killed node takes many: it is left out while nodes are killed. Then the versions
- * of the SDK take turns, since each scenario takes longer.
+ * of the SDK take turns, since each scenario takes longer; with TURNS=1 they always do.
  */
 export function scenario(name, body, { sdks = Object.keys(versions), timeout = 150_000, fleeting = false, timed = false } = {}) {
   if (killing && timed) return;
   const limit = killing ? 240_000 : timeout;
   const tries = killing && (fleeting || !lastingHere) ? 3 : 1;
-  for (const sdk of killing ? [sdks[scenarios++ % sdks.length]] : sdks) {
+  for (const sdk of inTurns ? [sdks[scenarios++ % sdks.length]] : sdks) {
     test(`${name} (${sdk})`, { timeout: limit }, async () => {
       for (let left = tries; ; left--) {
         const world = new World(versions[sdk]);

@@ -56,15 +56,20 @@ func parse(args []string, stderr io.Writer) (wanted []proof, jobs int, err error
 	f := flag.NewFlagSet("mutants", flag.ContinueOnError)
 	f.SetOutput(stderr)
 	only := f.String("only", "", "which mutants, as M1,M2; default: all")
+	each := f.Int("each", 1, "only one mutant of so many")
+	turn := f.Int("turn", 0, "with --each, which ones: the next number has the next ones")
 	f.IntVar(&jobs, "jobs", runtime.GOMAXPROCS(0), "how many at once")
 	if err := f.Parse(args); err != nil {
 		return nil, 0, err
 	}
-	if f.NArg() > 0 || jobs < 1 {
-		return nil, 0, errors.New("usage: mutants [--only M1,M2] [--jobs 2]")
+	if f.NArg() > 0 || jobs < 1 || *each < 1 || *each > len(proofs) || *turn < 0 {
+		return nil, 0, errors.New("usage: mutants [--only M1,M2 | --each 4 --turn 0] [--jobs 2]")
 	}
 	if *only == "" {
-		return proofs, jobs, nil
+		for i := *turn % *each; i < len(proofs); i += *each {
+			wanted = append(wanted, proofs[i])
+		}
+		return wanted, jobs, nil
 	}
 	for name := range strings.SplitSeq(*only, ",") {
 		m, ok := mutant.Parse(name)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"testing"
 
 	"github.com/quorate/quorate/mutant"
@@ -25,6 +26,25 @@ func TestEveryMutantHasAProof(t *testing.T) {
 	for _, m := range mutant.All() {
 		if proved[m] != 1 {
 			t.Errorf("%v has %d proofs, want 1", m, proved[m])
+		}
+	}
+}
+
+// TestTurns: turns that follow each other have every mutant once.
+func TestTurns(t *testing.T) {
+	chosen := map[mutant.Mutant]int{}
+	for _, turn := range []string{"7", "8", "9"} {
+		wanted, _, err := parse([]string{"--each", "3", "--turn", turn}, io.Discard)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range wanted {
+			chosen[wanted[i].mutant]++
+		}
+	}
+	for _, m := range mutant.All() {
+		if chosen[m] != 1 {
+			t.Errorf("%v is in %d turns of three, want 1", m, chosen[m])
 		}
 	}
 }

@@ -130,7 +130,7 @@ func TestReplay(t *testing.T) {
 		}
 	}
 
-	with := build("with", "-overlay", path)
+	with := build("with", "-gcflags=all=-dwarf=false", "-overlay", path) // the runtime of BuildTests, built once
 	first := with(1)
 	for range 5 {
 		if again := with(1); again != first {
