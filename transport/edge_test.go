@@ -216,11 +216,12 @@ func TestStrangersBudget(t *testing.T) {
 func TestSignInIsLate(t *testing.T) {
 	forEachDial(t, func(t *testing.T, dial func(*door, testing.TB) Conn) {
 		d := openDoor(t, EdgeOptions{SignInTimeout: 4 * time.Second})
-		late, timely := dial(d, t), dial(d, t)
+		late := dial(d, t)
 		begin := time.Now()
 		mustWrite(t, late, "hello")
 		lateServer := <-d.conns
 		wantFrame(t, lateServer, "hello")
+		timely := dial(d, t) // only now: two that wait are served in any order
 		mustWrite(t, timely, "hello")
 		timelyServer := <-d.conns
 		timelyServer.SignedIn()
