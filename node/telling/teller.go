@@ -149,15 +149,21 @@ func (t *teller) work(ctx context.Context) (more bool, err error) {
 		}
 		tasks = t.tasks(wanted)
 		if n := len(events); n > 0 {
-			m.Upto, m.Time, m.Edge, more = events[n-1].index, events[n-1].stamp, edge(events), true
+			m.Upto, m.Time, m.Edge, more = events[n-1].index, events[n-1].stamp, edge(events, &t.place), true
 		}
 	}
 	return more, t.do(ctx, tasks, m)
 }
 
-// edge says how far the conversations are that had something in the last millisecond.
-func edge(events []event) []outlet.Reached {
+// edge says how far the conversations are that had something in the last millisecond, which
+// may have begun in the round before.
+func edge(events []event, before *outlet.Place) []outlet.Reached {
 	of := map[wire.ConversationID]wire.Offset{}
+	if before.Time == events[len(events)-1].stamp {
+		for _, r := range before.Edge {
+			of[r.Conversation] = r.Offset
+		}
+	}
 	for last := len(events) - 1; last >= 0 && events[last].stamp == events[len(events)-1].stamp; last-- {
 		if e := &events[last]; e.offset > of[e.id] {
 			of[e.id] = e.offset

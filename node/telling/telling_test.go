@@ -240,6 +240,21 @@ func TestWhatWasNotNoted(t *testing.T) {
 	})
 }
 
+// TestOneMillisecondInTwoRounds: the next leader repeats nothing that was noted.
+func TestOneMillisecondInTwoRounds(t *testing.T) {
+	test(t, func(w *world) {
+		w.create("a")
+		w.want("a", created)
+		w.create("b")
+		w.want("b", created)
+		w.r.Close()
+		w.send("a", "1") // nobody hears that
+		w.restart()
+		w.want("a", created, "1")
+		w.want("b", created)
+	})
+}
+
 // TestLetters: an entry that is refused again and again does not hold up those behind it,
 // and an operator decides about it.
 func TestLetters(t *testing.T) {
