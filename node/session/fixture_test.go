@@ -187,18 +187,23 @@ func goodHello() *pb.Hello {
 	return &pb.Hello{Version: Version, App: "app", Token: "token", Instance: make([]byte, 16)}
 }
 
-func (p *peer) send(f *pb.ClientFrame) {
+// send writes the frames at once: the session cannot end between two of them.
+func (p *peer) send(frames ...*pb.ClientFrame) {
 	p.t.Helper()
-	b, err := proto.Marshal(f)
-	if err != nil {
-		p.t.Fatal(err)
+	var all [][]byte
+	for _, f := range frames {
+		b, err := proto.Marshal(f)
+		if err != nil {
+			p.t.Fatal(err)
+		}
+		all = append(all, b)
 	}
-	p.write(b)
+	p.write(all...)
 }
 
-func (p *peer) write(b []byte) {
+func (p *peer) write(frames ...[]byte) {
 	p.t.Helper()
-	if err := p.conn.WriteFrames([][]byte{b}); err != nil {
+	if err := p.conn.WriteFrames(frames); err != nil {
 		p.t.Errorf("write: %v", err)
 	}
 }

@@ -346,8 +346,7 @@ func TestCloseCodes(t *testing.T) {
 		ended   string
 	}{
 		{"signed out by the client", func(_ *node, p *peer) {
-			p.send(&pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: &pb.Request{Id: 9, Op: &pb.Request_CloseSession{}}}})
-			p.ask(10, "too late")
+			p.send(&pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: &pb.Request{Id: 9, Op: &pb.Request_CloseSession{}}}}, request(10, "too late"))
 		}, transport.CloseNormal, 0, "[clean]"},
 		{"replaced", func(n *node, _ *peer) {
 			n.session().Close(transport.CloseReplaced, wire.Errorf(wire.CodeConflict, "session", "another one"))
