@@ -329,7 +329,8 @@ func TestQueryUntilTheDeadline(t *testing.T) {
 		defer cancel()
 		began := time.Now()
 		_, err := w.a.router.Query(ctx, Query{App: "app", User: "ann", Request: []byte("q")})
-		if wire.CodeOf(err) != wire.CodeUnavailable || time.Since(began) != 2*time.Second {
+		late := time.Since(began) - 2*time.Second // a call that is under way takes its millisecond
+		if wire.CodeOf(err) != wire.CodeUnavailable || late < 0 || late > time.Millisecond {
 			t.Errorf("%v after %v", err, time.Since(began))
 		}
 		w.lead("b")
