@@ -238,6 +238,20 @@ func TestTakenChangesStay(t *testing.T) {
 	}
 }
 
+// TestBuiltMeanwhile: a search learns of the index that it has begun, also if that was faster.
+func TestBuiltMeanwhile(t *testing.T) {
+	w := newWorld(t)
+	w.create(rand.New(rand.NewPCG(11, 12)))
+	if w.x.Built(t.Context(), "app") {
+		t.Error("built before any search")
+	}
+	w.candidates(parse(t, `{}`, "createdAt"))
+	w.x.Await()
+	if !w.x.Built(t.Context(), "app") {
+		t.Error("not built after the first search")
+	}
+}
+
 // TestFewOfMany: who wants one conversation of those that most are like has not all
 // of them looked at.
 func TestFewOfMany(t *testing.T) {

@@ -182,16 +182,18 @@ func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f fun
 	return t != nil && a.visit(t, f) // else it had to make room for another group
 }
 
-// Built waits until nothing is being built for a group, and tells whether that was worth it.
+// Built waits until nothing is being built for a group, and tells whether it may have an index now.
 func (x *Index) Built(ctx context.Context, g Group) bool {
 	x.mu.RLock()
 	var built chan struct{}
-	if t := x.apps[g]; t != nil && t.building {
+	t := x.apps[g]
+	if t != nil && t.building {
 		built = t.built
 	}
+	there := t != nil && len(t.columns) > 0
 	x.mu.RUnlock()
 	if built == nil {
-		return false
+		return there
 	}
 	select {
 	case <-built:
