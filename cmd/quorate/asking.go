@@ -70,8 +70,8 @@ func hint(err error) string {
 		return `Only those in a conversation read it, write to it, and can be removed from it: --as names one of them, and "quorate conversation add" adds somebody.`
 	case errors.Is(err, backup.ErrEncrypted):
 		return "Say --passphrase-file FILE, or set QUORATE_PASSPHRASE_FILE."
-	case errors.Is(err, syscall.ECONNREFUSED):
-		return `No node listens there. "quorate dev" starts a cluster on this machine, "quorate serve --config FILE" one node.`
+	case errors.Is(err, syscall.ECONNREFUSED): // other nodes may run, and lack a majority
+		return `A node that refuses connections is not running, and two of three must be. "quorate serve --config FILE" starts it. If you have no cluster yet, "quorate dev" starts one on this machine.`
 	case errors.Is(err, context.DeadlineExceeded):
 		return `Is the cluster up? "quorate cluster status" says which nodes are; two of three must be.`
 	default:

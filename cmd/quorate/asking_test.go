@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -21,6 +22,7 @@ func TestHint(t *testing.T) {
 		{"no such conversation", failed("read the history of", "c1", wire.Errorf(wire.CodeNotFound, "message.history", "")), "conversation list"},
 		{"no passphrase", fmt.Errorf("/mnt/backups: %w", backup.ErrEncrypted), "--passphrase-file"},
 		{"no node", fmt.Errorf("connect: %w", syscall.ECONNREFUSED), "quorate dev"},
+		{"no majority", errors.Join(context.DeadlineExceeded, syscall.ECONNREFUSED), "two of three must be"},
 	} {
 		if got := hint(test.err); !strings.Contains(got, test.want) {
 			t.Errorf("%s: the hint is %q, want one with %q", test.name, got, test.want)
