@@ -249,7 +249,7 @@ const (
 	// theyWait is in the answer of a node that waits.
 	theyWait = " waits: "
 	// wantsMajority is what an operator does when the cluster cannot hear of a new store.
-	wantsMajority = "a majority must have their data. If one alone has not lost its disk, stop that and start it with --accept-loss"
+	wantsMajority = "a majority must have their data. First look for the missing disks. If all but one are gone for ever, stop the node that has it and start it with --accept-loss, which gives up what it lacks"
 )
 
 func (n admission) others() []wire.NodeID { return company(n).others() }

@@ -107,7 +107,7 @@ func (d *diagnosis) note(so bool, f Finding) {
 }
 
 func (d *diagnosis) node(o *ProcessStatus) {
-	d.note(!o.Up, Finding{FindingProblem, "nodes", o.ID, "it does not serve: " + o.Error, fmt.Sprintf(`start it; if it is gone for good, let a new node join and run "quorate node replace %s --with NEW"; where most disks are lost, see --accept-loss in "quorate serve --help"`, o.ID)})
+	d.note(!o.Up, Finding{FindingProblem, "nodes", o.ID, "it does not serve: " + o.Error, fmt.Sprintf(`start it, or read in its log what it waits for; if it is gone for good, let a new node join and run "quorate node replace %s --with NEW"; where most disks are missing, first look for them, then see --accept-loss in "quorate serve --help"`, o.ID)})
 	d.note(o.StorageFull, Finding{FindingProblem, "disks", o.ID, "its disk is full, so it takes no commands", "make room, or let another node join"})
 	d.note(!o.StorageFull && o.DiskFree < o.DiskSize/8, Finding{FindingWarning, "disks", o.ID, fmt.Sprintf("%d MiB of its disk are free", o.DiskFree>>20), "make room, or let another node join"})
 	d.note(o.Files.Lost > 0, Finding{FindingProblem, "disks", o.ID, fmt.Sprintf("%d files that people have sent are on no node", o.Files.Lost), "its log names them"})

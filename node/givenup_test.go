@@ -158,7 +158,7 @@ func TestTwoDisksLostBesideARunningNode(t *testing.T) {
 		}
 		time.Sleep(time.Minute) // of the bubble's clock
 		for _, log := range logs {
-			if said := log.take(); !strings.Contains(said, "--accept-loss") || strings.Contains(said, "internal error") {
+			if said := log.take(); !strings.Contains(said, "look for the missing disks") || !strings.Contains(said, "--accept-loss") || strings.Contains(said, "internal error") {
 				t.Errorf("a node without its disk says:\n%s", said)
 			}
 		}
