@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
@@ -184,7 +185,9 @@ func (n *fakeNode) CallAsync(to wire.NodeID, method uint8, body []byte, done fun
 
 // Call implements Caller.
 func (n *fakeNode) Call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
-	time.Sleep(time.Millisecond)
+	if err := clock.Sleep(ctx, time.Millisecond); err != nil {
+		return nil, fmt.Errorf("call node %s: %w", to, err)
+	}
 	other := n.trio.nodes[to]
 	if other.isDown() {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "cannot be reached")

@@ -329,8 +329,7 @@ func TestQueryUntilTheDeadline(t *testing.T) {
 		defer cancel()
 		began := time.Now()
 		_, err := w.a.router.Query(ctx, Query{App: "app", User: "ann", Request: []byte("q")})
-		late := time.Since(began) - 2*time.Second // a call that is under way takes its millisecond
-		if wire.CodeOf(err) != wire.CodeUnavailable || late < 0 || late > time.Millisecond {
+		if wire.CodeOf(err) != wire.CodeUnavailable || time.Since(began) != 2*time.Second {
 			t.Errorf("%v after %v", err, time.Since(began))
 		}
 		w.lead("b")
