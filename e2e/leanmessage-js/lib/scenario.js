@@ -4,6 +4,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { describe, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { Device, patience } from './device.js';
+import './first-fetch.js';
 import { Front, place } from './front.js';
 import { Event, versions, typedMessages } from './sdk.js';
 import { insist } from './steadfast.js';
