@@ -112,7 +112,12 @@ func (t *txn) except(c *conversation, user wire.UserID, delta int64) {
 	e := &t.member(s, user).exceptions
 	// Rows at or below the floor may be gone: a direct chat can be destroyed and opened again.
 	if !e.known || e.last <= c.head.floorSeq && !e.bundle.Open() {
-		*e = exceptions{known: true, sum: exceptionSum(t, s, user, seq)}
+		*e = exceptions{known: true}
+		// A scan reads a block of every level. At the first message only one key is possible, and
+		// Bloom filters answer for it.
+		if seq != 1 || t.Get(s.NameNumber(nil, tableException, string(user), 1)) != nil {
+			e.sum = exceptionSum(t, s, user, seq)
+		}
 	}
 	e.sum += delta
 	if e.bundle.Open() && delta == -1 {
