@@ -22,6 +22,7 @@ type batch struct {
 	rng    wire.SlotRange
 	own    overlay
 	it     *pebble.Iterator // of the store as it was before the batch; opened by the first scan
+	point  *pebble.Iterator // the same for Get, which needs other bounds
 	err    error
 	chain  xxhash.Digest
 	record []byte // scratch
@@ -96,19 +97,23 @@ func (b *batch) Get(key []byte) []byte {
 	if b.err != nil || b.own.cut(key) {
 		return nil
 	}
-	v, closer, err := b.db.Get(key)
-	if errors.Is(err, pebble.ErrNotFound) {
+	// DB.Get would open a table of every level for each row. An iterator keeps them open.
+	if b.point == nil {
+		it, err := b.db.NewIter(nil)
+		if err != nil {
+			b.Fail(fmt.Errorf("open an iterator of the state: %w", err))
+			return nil
+		}
+		b.point = it
+	}
+	if !b.point.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
+		b.checkIterator(b.point)
 		return nil
 	}
-	if err != nil {
-		b.Fail(fmt.Errorf("read a row: %w", err))
-		return nil
+	if v := b.value(b.point); b.err == nil {
+		return b.own.arena.keep(v)
 	}
-	v = b.own.arena.keep(v)
-	if err := closer.Close(); err != nil {
-		b.Fail(fmt.Errorf("read a row: %w", err))
-	}
-	return v
+	return nil
 }
 
 // Scan implements [Reader].
@@ -278,13 +283,14 @@ func (b *batch) reset() error {
 	return b.pause()
 }
 
-// pause lets go of the store's files until the next scan.
-func (b *batch) pause() error {
-	if b.it == nil {
-		return nil
+// pause lets go of the store's files until the next read.
+func (b *batch) pause() (err error) {
+	for _, it := range [...]*pebble.Iterator{b.it, b.point} {
+		if it != nil {
+			err = errors.Join(err, it.Close())
+		}
 	}
-	err := b.it.Close()
-	b.it = nil
+	b.it, b.point = nil, nil
 	return err
 }
 

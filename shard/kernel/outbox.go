@@ -122,14 +122,21 @@ const maxBatchRows = 500
 // answer, so that one of them does not hold up the others.
 func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]OutboxBatch, error) {
 	slots, before := c.pending.slots(pendingOutbox, 0)
+	if len(slots) == 0 {
+		return nil, nil
+	}
+	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
+	if err != nil {
+		return nil, err
+	}
 	byTarget := map[wire.Slot][]OutboxRow{}
 	for i, slot := range slots {
 		if limit <= 0 {
 			break
 		}
-		rows, some, err := c.outboxOf(slot, limit, skip)
-		if err != nil {
-			return nil, err
+		rows, some := outboxOf(v, slot, limit, skip)
+		if v.Failed() != nil {
+			return nil, v.Close()
 		}
 		for _, o := range rows {
 			byTarget[o.Target()] = append(byTarget[o.Target()], o)
@@ -143,16 +150,12 @@ func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]Out
 	for _, target := range slices.Sorted(maps.Keys(byTarget)) {
 		batches = append(batches, OutboxBatch{Target: target, Rows: byTarget[target]})
 	}
-	return batches, nil
+	return batches, v.Close()
 }
 
 // outboxOf returns rows of one source slot, and whether there are any, skipped
 // ones too. Each target's rows are a range of their own.
-func (c *Core) outboxOf(slot wire.Slot, limit int, skip func(wire.Slot) bool) (rows []OutboxRow, some bool, err error) {
-	v, err := c.View()
-	if err != nil {
-		return nil, false, err
-	}
+func outboxOf(v *View, slot wire.Slot, limit int, skip func(wire.Slot) bool) (rows []OutboxRow, some bool) {
 	lo := AppendTable(nil, slot, tableOutbox)
 	end := PrefixEnd(lo)
 	for lo != nil && len(rows) < limit {
@@ -181,7 +184,7 @@ func (c *Core) outboxOf(slot wire.Slot, limit int, skip func(wire.Slot) bool) (r
 			break
 		}
 	}
-	return rows, some, v.Close()
+	return rows, some
 }
 
 func decodeOutboxRow(key, value []byte) (OutboxRow, error) {

@@ -166,28 +166,30 @@ func (w Timer) sweep(t *Txn) Refusal {
 // limit of them. Give them to [Sweep].
 func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
 	slots, before := c.pending.slots(pendingTimers, now)
+	if len(slots) == 0 {
+		return nil, nil
+	}
+	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
+	if err != nil {
+		return nil, err
+	}
 	var due []Timer
 	for i, slot := range slots {
-		if len(due) >= limit {
+		found, first := dueTimersOf(v, slot, now, limit-len(due))
+		if v.Failed() != nil {
+			return nil, v.Close()
+		}
+		c.pending.looked(pendingTimers, slot, before[i], first)
+		if due = append(due, found...); len(due) >= limit {
 			break
 		}
-		found, first, err := c.dueTimersOf(slot, now, limit-len(due))
-		if err != nil {
-			return nil, err
-		}
-		due = append(due, found...)
-		c.pending.looked(pendingTimers, slot, before[i], first)
 	}
-	return due, nil
+	return due, v.Close()
 }
 
 // dueTimersOf returns a slot's timers that are due, and when its first one is,
 // or has been; never, when it has none.
-func (c *Core) dueTimersOf(slot wire.Slot, now int64, limit int) (due []Timer, first int64, err error) {
-	v, err := c.View()
-	if err != nil {
-		return nil, 0, err
-	}
+func dueTimersOf(v *View, slot wire.Slot, now int64, limit int) (due []Timer, first int64) {
 	first = never
 	prefix := AppendTable(nil, slot, tableTimer)
 	v.Scan(prefix, PrefixEnd(prefix), func(key, _ []byte) bool {
@@ -203,5 +205,5 @@ func (c *Core) dueTimersOf(slot wire.Slot, now int64, limit int) (due []Timer, f
 		due = append(due, w)
 		return true
 	})
-	return due, first, v.Close()
+	return due, first
 }

@@ -198,12 +198,19 @@ func TestBatchLargerThanKept(t *testing.T) {
 			if v := txn.Get(key(1)); v != nil {
 				t.Errorf("%s: the deleted row is %q", when, v)
 			}
+			// This reads the store, which the reads after the commit must see anew.
+			if v := txn.Get(key(3 * keptRows)); v != nil {
+				t.Errorf("%s: a row that was never written is %q", when, v)
+			}
 		}
 		check("before the commit")
 		if err := txn.commit(Record{Applied: uint64(round + 1)}); err != nil {
 			t.Fatal(err)
 		}
 		check("after the commit")
+		if err := txn.pause(); err != nil { // as at the end of Apply
+			t.Fatal(err)
+		}
 	}
 }
 
