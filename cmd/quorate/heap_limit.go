@@ -12,8 +12,8 @@ func limitHeap(memory uint64) (undo func()) {
 	if memory == 0 {
 		return func() {}
 	}
-	const maxOutsideHeap = 1 << 30
+	const maxOutsideHeap, rowCacheShare = 1 << 30, 32
 	all := int64(min(memory, math.MaxInt64))
-	before := debug.SetMemoryLimit(all - min(all/4, maxOutsideHeap))
+	before := debug.SetMemoryLimit(all - min(all/4, maxOutsideHeap) - all/rowCacheShare)
 	return func() { debug.SetMemoryLimit(before) }
 }

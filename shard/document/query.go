@@ -36,7 +36,7 @@ func (q Queries) EachOf(app wire.AppID, class string, ids []string, f func(*Docu
 		return err
 	}
 	for _, id := range ids {
-		if d := load(kernel.Scattered{View: v}, Key{app, class, id}); d != nil && !f(d) {
+		if d := load(v, Key{app, class, id}); d != nil && !f(d) {
 			break
 		}
 	}

@@ -131,8 +131,12 @@ func (b *applyBatch) end() (tell func(), err error) {
 	if err := b.t.pause(); err != nil {
 		return nil, c.fail(err)
 	}
+	if changed, err := c.memory.load(c.db); err != nil {
+		return nil, c.fail(err)
+	} else if changed {
+		c.shareMemory()
+	}
 	c.show()
-	c.pending.committed()
 	c.rings.Rotate()
 	c.halves.Rotate()
 	return c.subjects.Done(), nil

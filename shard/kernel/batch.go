@@ -21,11 +21,14 @@ type batch struct {
 	db     *pebble.DB
 	rng    wire.SlotRange
 	own    overlay
+	memory *rowMemory
+	queues *pending
 	it     *pebble.Iterator // of the store as it was before the batch; opened by the first scan
 	point  *pebble.Iterator // the same for Get, which needs other bounds
 	err    error
 	chain  xxhash.Digest
 	record []byte // scratch
+	cached []byte // scratch
 }
 
 // begin starts the hash chain of an entry. The chain's link is
@@ -75,6 +78,9 @@ func (b *batch) Delete(key []byte) {
 
 // DeleteRange removes the rows in [lo, hi), which are of one slot and table.
 func (b *batch) DeleteRange(lo, hi []byte) {
+	if _, ok := pendingIn(lo); ok {
+		b.Fail(errors.New("bug: timers and outbox rows are deleted one by one"))
+	}
 	b.link(writeDeleteRange, lo, hi)
 	b.own.cutOut(lo, hi)
 }
@@ -97,6 +103,42 @@ func (b *batch) Get(key []byte) []byte {
 	if b.err != nil || b.own.cut(key) {
 		return nil
 	}
+	if value, known := b.queues.get(key); known {
+		return value
+	}
+	value, known := b.memory.get(b.cached[:0], key)
+	switch {
+	case value != nil:
+		b.cached = value
+		return b.own.arena.keep(value)
+	case known:
+		return nil
+	case b.memory.hints[KeyTable(key)].Recent:
+		value = b.getNewest(key)
+	default:
+		value = b.seek(key)
+	}
+	if b.err == nil {
+		b.memory.read(key, value)
+	}
+	return value
+}
+
+// getNewest reads a row from the store level by level, until one has it.
+func (b *batch) getNewest(key []byte) (value []byte) {
+	v, closer, err := b.db.Get(key)
+	if err == nil {
+		value, err = b.own.arena.keep(v), closer.Close()
+	}
+	if err != nil && !errors.Is(err, pebble.ErrNotFound) {
+		b.Fail(fmt.Errorf("read a row: %w", err))
+		return nil
+	}
+	return value
+}
+
+// seek reads a row from the store.
+func (b *batch) seek(key []byte) []byte {
 	// DB.Get would open a table of every level for each row. An iterator keeps them open.
 	if b.point == nil {
 		it, err := b.db.NewIter(nil)
@@ -119,6 +161,9 @@ func (b *batch) Get(key []byte) []byte {
 // Scan implements [Reader].
 func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 	own := b.own.written(lo, hi)
+	if len(own) == 0 && b.memory.isEmpty(lo, hi) {
+		return
+	}
 	it := b.iterator(lo, hi)
 	if it == nil {
 		return
@@ -149,6 +194,9 @@ func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 // ScanBack implements [Reader].
 func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 	own := b.own.written(lo, hi)
+	if len(own) == 0 && b.memory.isEmpty(lo, hi) {
+		return
+	}
 	it := b.iterator(lo, hi)
 	if it == nil {
 		return
@@ -240,11 +288,13 @@ func (b *batch) commit(key []byte, r Record) error {
 	}
 	if err == nil {
 		b.record = AppendRecord(b.record[:0], r)
-		err = b.write(key, b.record)
+		err = b.write(key, &r)
 	}
 	if err != nil {
 		return fmt.Errorf("commit entry %d: %w", r.Applied, err)
 	}
+	b.memory.applied, b.memory.chain = r.Applied, r.Chain
+	b.queues.committed()
 	return b.reset()
 }
 
@@ -252,19 +302,22 @@ func (b *batch) commit(key []byte, r Record) error {
 // keys: in the memtable a row is found from the one before it. Ranges are
 // deleted first: rows that were written into one after that lie over it, and
 // those from before are deleted one by one, too.
-func (b *batch) write(recordKey, record []byte) error {
+func (b *batch) write(recordKey []byte, at *Record) error {
 	w := b.db.NewBatch() // of Pebble's pool, with the room that it had
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
-		err = w.Set(recordKey, record, nil)
+		err = w.Set(recordKey, b.record, nil)
 	}
 	for _, c := range b.own.cuts {
+		b.memory.deleteRange(at.Applied, c.lo)
 		err = errors.Join(err, w.DeleteRange(c.lo, c.hi, nil))
 	}
 	for r := range b.own.inOrder {
 		if err != nil {
 			break
 		}
+		b.memory.write(at.Applied, r.key, r.value)
+		b.queues.write(r.key, r.value, at.Stamp)
 		if r.value == nil {
 			err = w.Delete(r.key, nil)
 		} else {

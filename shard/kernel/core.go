@@ -34,6 +34,7 @@ type Core struct {
 	broken   error // why Apply must not go on
 	subjects Subjects
 
+	memory  rowMemory
 	rings   *Cache[tokenRing]
 	halves  *Cache[tokenHalf]
 	pending pending
@@ -51,11 +52,16 @@ type Options struct {
 
 	// Tokens bounds how many instances of clients and halves of days are kept in
 	// memory with their tokens; up to twice as many are held between two calls of
-	// Apply. Default 8192.
+	// Apply. Default 1024.
 	Tokens int
 
-	// Packed takes the values that leave the caches of decoded rows. Default: they are read again.
+	// Packed takes the cached rows, and values that leave the caches of decoded rows. Keys takes the
+	// filtered keys. The shards of a node share both. Default: the store is read.
 	Packed *PackedCache
+	Keys   *KeyFilter
+
+	// Hints says which of the subjects' rows are cached and filtered. Default: none.
+	Hints *TableHints
 
 	// BatchBytes is how much is gathered before it goes to the store, at the
 	// next border of entries. Default 64 KiB.
@@ -72,7 +78,7 @@ func (o Options) withDefaults() Options {
 	for _, one := range []struct {
 		option *int
 		usual  int
-	}{{&o.Tokens, 8192}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}} {
+	}{{&o.Tokens, 1024}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}} {
 		if *one.option <= 0 {
 			*one.option = one.usual
 		}
@@ -95,6 +101,7 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 	c := &Core{
 		Source: newSource(db, slots),
 		opts:   opts,
+		memory: newRowMemory(slots, &opts),
 		halves: NewCache[tokenHalf](opts.Tokens),
 	}
 	c.txn = newTxn(c)
@@ -134,6 +141,11 @@ func (c *Core) Reload() error {
 	if err := errors.Join(c.pending.load(c.db, c.slots), c.tokens.load(c.db, c.slots, c.opts.Answers, c.record.Stamp)); err != nil {
 		return err
 	}
+	c.memory.applied, c.memory.chain = c.record.Applied, c.record.Chain
+	if _, err := c.memory.load(c.db); err != nil {
+		return err
+	}
+	c.shareMemory()
 	c.broken = nil
 	c.show()
 	c.reloads.Add(1) // again: whoever looked since the first time has seen the old record
@@ -149,6 +161,13 @@ func (c *Core) forget() {
 	c.subjects.Forget()
 	c.rings.Clear()
 	c.halves.Clear()
+	c.memory = newRowMemory(c.slots, &c.opts)
+}
+
+// shareMemory lets views of the last commit use the memory as it is now.
+func (c *Core) shareMemory() {
+	m := c.memory
+	c.shared.Store(&m)
 }
 
 // Record returns what entry the state is at. The rows may be behind what is
@@ -191,6 +210,7 @@ func (c *Core) commit() error {
 	if err := c.txn.commit(c.record); err != nil {
 		return err
 	}
+	c.shareMemory()
 	c.unsettled.Store(false)
 	return nil
 }

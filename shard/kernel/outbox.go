@@ -48,7 +48,6 @@ func (t *Txn) Note(o *OutboxRow) {
 	}
 	t.ValBuf = appendOutboxValue(t.ValBuf[:0], o.Version, &o.OutboxNote)
 	t.Put(key, t.ValBuf)
-	t.core.pending.added = append(t.core.pending.added, pendingChange{slot: KeySlot(key)})
 	t.Outbox = true
 }
 
@@ -121,36 +120,54 @@ const maxBatchRows = 500
 // It leaves out targets that skip says are being told already, or do not
 // answer, so that one of them does not hold up the others.
 func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]OutboxBatch, error) {
-	slots, before := c.pending.slots(pendingOutbox, 0)
-	if len(slots) == 0 {
+	if err := c.Settle(); err != nil {
+		return nil, err
+	}
+	s := c.pending.search(pendingOutbox, 0, limit, func(key []byte) bool { return skip == nil || !skip(outboxKeyTarget(key)) })
+	rows, err := c.storedOutbox(s, limit, skip) // first, so that a stream of new rows does not starve old ones
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range s.mirrored[:min(len(s.mirrored), limit-len(rows))] {
+		o, err := decodeOutboxRow(r.key, r.value)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, o)
+	}
+	byTarget := map[wire.Slot][]OutboxRow{}
+	for _, o := range rows {
+		byTarget[o.Target()] = append(byTarget[o.Target()], o)
+	}
+	var batches []OutboxBatch
+	for _, target := range slices.Sorted(maps.Keys(byTarget)) {
+		batches = append(batches, OutboxBatch{Target: target, Rows: byTarget[target]})
+	}
+	return batches, nil
+}
+
+// storedOutbox returns rows of the slots of a search.
+func (c *Core) storedOutbox(s search, limit int, skip func(wire.Slot) bool) (all []OutboxRow, _ error) {
+	if len(s.slots) == 0 {
 		return nil, nil
 	}
 	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
 	if err != nil {
 		return nil, err
 	}
-	byTarget := map[wire.Slot][]OutboxRow{}
-	for i, slot := range slots {
-		if limit <= 0 {
+	for i, slot := range s.slots {
+		if len(all) >= limit {
 			break
 		}
-		rows, some := outboxOf(v, slot, limit, skip)
+		rows, some := outboxOf(v, slot, limit-len(all), skip)
 		if v.Failed() != nil {
 			return nil, v.Close()
 		}
-		for _, o := range rows {
-			byTarget[o.Target()] = append(byTarget[o.Target()], o)
-		}
-		limit -= len(rows)
-		if !some {
-			c.pending.looked(pendingOutbox, slot, before[i], never)
+		if all = append(all, rows...); !some {
+			c.pending.looked(pendingOutbox, slot, s.before[i], never)
 		}
 	}
-	batches := make([]OutboxBatch, 0, len(byTarget))
-	for _, target := range slices.Sorted(maps.Keys(byTarget)) {
-		batches = append(batches, OutboxBatch{Target: target, Rows: byTarget[target]})
-	}
-	return batches, v.Close()
+	return all, v.Close()
 }
 
 // outboxOf returns rows of one source slot, and whether there are any, skipped
@@ -201,8 +218,5 @@ func decodeOutboxRow(key, value []byte) (OutboxRow, error) {
 func (c *Core) Waiting() (rows int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for _, n := range c.pending.rows {
-		rows += n
-	}
-	return rows
+	return c.pending.count()
 }

@@ -23,19 +23,24 @@ func targetBlock(slot wire.Slot) int { return int(slot) >> 8 }
 // never is later than any timer.
 const never = math.MaxInt64
 
-// pending is what the Core keeps in memory of its timers and outboxes: how
-// many rows wait for whom, and which slots have any, so that a query does not
-// look into thousands of empty ones. All of it follows from the rows.
+// nearMillis is how soon a timer must be due to be mirrored: a chat list's timers are.
+const nearMillis = 60_000
+
+// pending is what the Core keeps in memory of its timers and outboxes, so that a query does not look
+// into thousands of slots. Each committed row is in a mirror, or its slot is listed, or both. All of
+// it follows from the rows.
 type pending struct {
-	// rows counts outbox rows by target block, and added gathers what the batch
-	// adds. Only apply uses them.
-	rows  [targetBlocks]int
-	added []pendingChange
+	// rows counts outbox rows by target block, including those of the batch. Only apply uses it.
+	rows [targetBlocks]int
+	// allMirrored says that the mirror has every committed outbox row. Only apply uses it.
+	allMirrored bool
 
 	mu struct {
 		sync.Mutex
-		of    [2]map[wire.Slot]waiting
-		clock uint64 // counts changes over all slots and loads
+		mirrors [2]mirror
+		of      [2]map[wire.Slot]waiting
+		least   [2]int64 // no listed slot has anything before
+		clock   uint64   // counts changes over all slots and loads
 	}
 }
 
@@ -44,7 +49,7 @@ const (
 	pendingOutbox = 1
 )
 
-// waiting says that a slot may have rows, the first of them not due before
+// waiting says that a slot may have rows outside of the mirror, the first of them not due before
 // earliest. It is a lower bound: apply only lowers it, and a query that has
 // looked raises it, unless apply has been there since (then change differs).
 type waiting struct {
@@ -52,54 +57,107 @@ type waiting struct {
 	change   uint64 // the clock at the slot's last change
 }
 
-// A pendingChange is a row that a batch adds. It counts only when the batch is
-// committed: a query that looks before would not find the row.
-type pendingChange struct {
-	slot  wire.Slot
-	timer bool
-	due   int64
+// pendingIn returns which of the two a key belongs to.
+func pendingIn(key []byte) (which int, ok bool) {
+	if KeyTable(key) == tableOutbox {
+		return pendingOutbox, true
+	}
+	return pendingTimers, KeyTable(key) == tableTimer
 }
 
-// committed takes what the batch added.
-func (p *pending) committed() {
-	if len(p.added) == 0 {
+// write takes a row of a commit; nil: it is deleted. The store need not have it yet, because a view
+// waits for the commit.
+func (p *pending) write(key, value []byte, now int64) {
+	which, ok := pendingIn(key)
+	if !ok {
 		return
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, c := range p.added {
-		of := p.mu.of[pendingOutbox]
-		if c.timer {
-			of = p.mu.of[pendingTimers]
-		}
-		w, ok := of[c.slot]
-		if !ok || c.due < w.earliest {
-			w.earliest = c.due
-		}
-		p.mu.clock++
-		w.change = p.mu.clock
-		of[c.slot] = w
+	var due int64
+	if which == pendingTimers {
+		due = timerKeyDue(key)
 	}
-	p.added = p.added[:0]
+	if value == nil {
+		p.mu.mirrors[which].delete(key)
+	} else if due > now+nearMillis || !p.mu.mirrors[which].put(key, value) {
+		p.listLocked(which, KeySlot(key), due)
+	}
 }
 
-// slots returns, in order, which slots may have something by now.
-func (p *pending) slots(which int, now int64) ([]wire.Slot, []waiting) {
+func (p *pending) listLocked(which int, slot wire.Slot, due int64) {
+	w, ok := p.mu.of[which][slot]
+	if !ok || due < w.earliest {
+		w.earliest = due
+	}
+	p.mu.clock++
+	w.change = p.mu.clock
+	p.mu.of[which][slot], p.mu.least[which] = w, min(p.mu.least[which], due)
+}
+
+// committed ends a commit.
+func (p *pending) committed() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.allMirrored = p.count() == p.mu.mirrors[pendingOutbox].rows.Len()
+}
+
+// count returns how many rows the outbox has.
+func (p *pending) count() (rows int) {
+	for _, n := range &p.rows {
+		rows += n
+	}
+	return rows
+}
+
+// get returns a committed row to apply, if it knows the row; nil for one that is absent.
+func (p *pending) get(key []byte) (value []byte, known bool) {
+	which, ok := pendingIn(key)
+	if !ok {
+		return nil, false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	value = p.mu.mirrors[which].get(key)
+	return value, value != nil || which == pendingOutbox && p.allMirrored
+}
+
+// search is where a query finds timers or outbox rows.
+type search struct {
+	mirrored []mirrorRow
+	slots    []wire.Slot // in order; their rows are in the store, and not among the mirrored
+	before   []waiting   // of each slot, for [pending.looked]
+}
+
+// search returns the slots that may have something by now, and up to limit mirrored rows that are due
+// and wanted.
+func (p *pending) search(which int, now int64, limit int, wanted func(key []byte) bool) (s search) {
+	p.mu.Lock()
 	of := p.mu.of[which]
-	var slots []wire.Slot
-	for slot, w := range of {
-		if w.earliest <= now {
-			slots = append(slots, slot)
+	if p.mu.least[which] <= now {
+		p.mu.least[which] = never
+		for slot, w := range of {
+			if p.mu.least[which] = min(p.mu.least[which], w.earliest); w.earliest <= now {
+				s.slots = append(s.slots, slot)
+			}
 		}
 	}
-	slices.Sort(slots)
-	found := make([]waiting, len(slots))
-	for i, slot := range slots {
-		found[i] = of[slot]
+	slices.Sort(s.slots)
+	for _, slot := range s.slots {
+		s.before = append(s.before, of[slot])
 	}
-	return slots, found
+	rows := p.mu.mirrors[which].rows.Clone() // lazily, so that wanted is called without the lock
+	p.mu.Unlock()
+	rows.Ascend(func(r mirrorRow) bool {
+		if len(s.mirrored) >= limit || which == pendingTimers && timerKeyDue(r.key) > now {
+			return false
+		}
+		if _, listed := slices.BinarySearch(s.slots, KeySlot(r.key)); !listed && wanted(r.key) {
+			s.mirrored = append(s.mirrored, r)
+		}
+		return true
+	})
+	return s
 }
 
 // looked tells what a query found in a slot: when the first row is due, or never.
@@ -112,6 +170,7 @@ func (p *pending) looked(which int, slot wire.Slot, before waiting, first int64)
 		delete(p.mu.of[which], slot)
 	default:
 		p.mu.of[which][slot] = waiting{earliest: first, change: w.change}
+		p.mu.least[which] = min(p.mu.least[which], first)
 	}
 }
 
@@ -123,7 +182,7 @@ func (p *pending) load(db pebble.Reader, rng wire.SlotRange) error {
 	if err != nil {
 		return fmt.Errorf("open an iterator of timers and outboxes: %w", err)
 	}
-	p.rows, p.added = [targetBlocks]int{}, nil
+	p.rows = [targetBlocks]int{}
 	of := [2]map[wire.Slot]waiting{{}, {}}
 	for slot := int(rng.First); slot <= int(rng.Last) && it.SeekGE(AppendTable(nil, wire.Slot(slot), tableTimer)); {
 		if found := int(KeySlot(it.Key())); found > slot {
@@ -147,7 +206,9 @@ func (p *pending) load(db pebble.Reader, rng wire.SlotRange) error {
 			slots[slot] = w
 		}
 	}
-	p.mu.of = of
+	p.mu.of, p.mu.least = of, [2]int64{}
+	p.mu.mirrors = [2]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0)}
+	p.allMirrored = p.count() == 0
 	return nil
 }
 

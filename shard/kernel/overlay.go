@@ -51,9 +51,10 @@ const (
 	writeBytes = 16
 )
 
-// large tells whether there is more than so many bytes, or more rows than
-// memory is kept for.
-func (o *overlay) large(limit int) bool { return o.bytes >= limit || o.count >= keptRows/2 }
+// large tells whether so many bytes were written, or more was written or read than memory is kept for.
+func (o *overlay) large(limit int) bool {
+	return o.bytes >= limit || o.count >= keptRows/2 || o.arena.used > max(keptChunks, 2*limit/arenaChunk)
+}
 
 func newOverlay() overlay {
 	return overlay{table: make([]uint32, 4*overlayChunk), heads: map[uint32]*overlayRow{}}

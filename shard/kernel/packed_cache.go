@@ -1,41 +1,61 @@
 package kernel
 
 import (
+	"encoding/binary"
 	"hash/maphash"
-	"slices"
+	"math/bits"
+	"runtime"
 	"sync"
 )
 
-// PackedCache is the second tier of the row caches of all shards of a node. It holds values as a
-// few dozen bytes each, so that a million conversations fit and a send to any of them reads nothing
-// from the store. It is bounded in bytes, evicts at random, and is safe for concurrent use.
+// PackedCache holds small values for all shards of a node, at about 25 bytes each beside their own,
+// so that a million conversations fit and a send to any of them reads nothing from the store.
+// It is bounded in bytes, evicts the oldest values first, and is safe for concurrent use.
 //
-// What it holds changes only what apply reads, never what apply writes.
+// Its memory lies outside of the Go heap, where the garbage collector would double it, and is
+// touched only as the cache fills.
 type PackedCache struct {
-	stripeLimit int
-	stripes     [packedStripes]packedStripe
+	stripes [packedStripes]packedStripe
 }
 
 const (
 	packedStripes = 64
-	// packedOverhead is the average memory of a map entry, beside its value's bytes.
-	packedOverhead = 64
 	// maxPackedBytes keeps a few large values from evicting many small ones.
-	maxPackedBytes = 1024
+	maxPackedBytes = 2048
+	minStripeBytes = 1 << 10
+	maxStripeBytes = 1 << 30 // two laps of the log fit in a position
+
+	// A record of the log is | second half of the key's hash, 8 | length, 2 | value |.
+	recordHead = 10
+	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
+	bucketWays  = 16
+	bucketBytes = 2 * 4 * bucketWays
+	// bucketLoad is how many ways are used on average before the index doubles. Then a full bucket
+	// has cost one value in 200.
+	bucketLoad = 10
 )
 
+// packedStripe is a circular log of values, and a hash index into it.
 type packedStripe struct {
-	mu     sync.Mutex
-	values map[keyHash][]byte
-	bytes  int
+	mu      sync.Mutex
+	log     []byte
+	written uint64 // bytes, in all laps; a position is its lower half at the time
+	index   []byte // a power of two of buckets; it grows within its capacity
+	used    int    // ways
 }
 
 // NewPackedCache returns an empty cache that grows to about so many bytes.
 func NewPackedCache(limit int64) *PackedCache {
-	p := &PackedCache{stripeLimit: int(limit / packedStripes)}
+	size := int(min(max(limit/packedStripes, minStripeBytes), maxStripeBytes))
+	indexBytes := 1 << (bits.Len(uint(size/3)) - 1)
+	size -= size % bucketBytes
+	memory, free := reserve(size * packedStripes)
+	p := new(PackedCache)
 	for i := range p.stripes {
-		p.stripes[i].values = map[keyHash][]byte{}
+		own := memory[i*size : (i+1)*size]
+		p.stripes[i].index, p.stripes[i].log = own[:bucketBytes:indexBytes], own[indexBytes:]
 	}
+	runtime.AddCleanup(p, func(free func()) { free() }, free)
 	return p
 }
 
@@ -44,7 +64,9 @@ func (p *PackedCache) Bytes() (n int64) {
 	for i := range p.stripes {
 		s := &p.stripes[i]
 		s.mu.Lock()
-		n += int64(s.bytes)
+		if s.written > 0 {
+			n += int64(len(s.index)) + int64(min(s.written, uint64(len(s.log))))
+		}
 		s.mu.Unlock()
 	}
 	return n
@@ -61,66 +83,164 @@ func (p *PackedCache) lock(key keyHash) *packedStripe {
 func (p *PackedCache) get(b []byte, key keyHash) ([]byte, bool) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
-	v, ok := s.values[key]
-	return append(b, v...), ok
+	w, record := s.find(key)
+	if record == nil {
+		return b, false
+	}
+	start := len(b)
+	b = append(b, record[recordHead:]...)
+	if s.age(w) > len(s.log)/4*3 { // a value that is in use stays
+		s.append(w, key, b[start:])
+	}
+	return b, true
 }
 
 // put replaces a key's value with a copy of value, or drops it if that is too large.
 func (p *PackedCache) put(key keyHash, value []byte) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
-	old, ok := s.values[key]
-	if ok && len(value) <= cap(old) {
-		if copy(old[:len(value)], value); len(value) != len(old) {
-			s.values[key] = old[:len(value)]
+	w, record := s.find(key)
+	switch {
+	case len(value) > min(maxPackedBytes, len(s.log)/2):
+		if record != nil {
+			s.free(w)
 		}
-		return
-	}
-	if ok {
-		s.remove(key, old)
-	}
-	if len(value) > maxPackedBytes {
-		return
-	}
-	value = slices.Clone(value)
-	if size := packedSize(value); s.makeRoom(p.stripeLimit - size) {
-		s.values[key] = value
-		s.bytes += size
+	case record == nil:
+		s.append(s.vacate(key), key, value)
+	case recordHead+len(value) <= len(record):
+		writeRecord(record, key, value)
+	default:
+		s.append(w, key, value)
 	}
 }
 
 func (p *PackedCache) drop(key keyHash) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
-	if old, ok := s.values[key]; ok {
-		s.remove(key, old)
+	if w, record := s.find(key); record != nil {
+		s.free(w)
 	}
 }
 
-// makeRoom evicts values until the stripe has at most limit bytes, and reports whether it has.
-func (s *packedStripe) makeRoom(limit int) bool {
-	if s.bytes > limit {
-		for key, v := range s.values { // from a random place
-			if s.remove(key, v); s.bytes <= limit {
-				break
+// way is where a tag lies in the index.
+type way int
+
+func (s *packedStripe) tag(w way) uint32 { return binary.LittleEndian.Uint32(s.index[w:]) }
+
+func (s *packedStripe) position(w way) uint32 {
+	return binary.LittleEndian.Uint32(s.index[w+bucketBytes/2:])
+}
+
+// age returns how much was written since a record began. Above the log's size, it is overwritten.
+func (s *packedStripe) age(w way) int { return int(uint32(s.written) - s.position(w)) }
+
+func (s *packedStripe) set(w way, tag, position uint32) {
+	if s.tag(w) == 0 {
+		s.used++
+	}
+	binary.LittleEndian.PutUint32(s.index[w:], tag)
+	binary.LittleEndian.PutUint32(s.index[w+bucketBytes/2:], position)
+}
+
+func (s *packedStripe) free(w way) {
+	binary.LittleEndian.PutUint32(s.index[w:], 0)
+	s.used--
+}
+
+// bucket returns the first way of a tag's bucket.
+func (s *packedStripe) bucket(tag uint32) way {
+	return way(int(tag) & (len(s.index)/bucketBytes - 1) * bucketBytes)
+}
+
+// find returns a key's way and record; nil if it has none.
+func (s *packedStripe) find(key keyHash) (way, []byte) {
+	tag := key.tag()
+	first := s.bucket(tag)
+	for w := first; w < first+4*bucketWays; w += 4 {
+		if s.tag(w) != tag || s.age(w) > len(s.log) {
+			continue
+		}
+		record := s.log[(s.written-uint64(s.age(w)))%uint64(len(s.log)):]
+		if binary.LittleEndian.Uint64(record) == key[1] {
+			return w, record[:recordHead+int(binary.LittleEndian.Uint16(record[8:]))]
+		}
+	}
+	return 0, nil
+}
+
+// vacate returns a way for a new key: a free one, or that of the bucket's oldest value.
+func (s *packedStripe) vacate(key keyHash) way {
+	if s.used >= len(s.index)/bucketBytes*bucketLoad && len(s.index) < cap(s.index) {
+		s.grow()
+	}
+	first := s.bucket(key.tag())
+	oldest := first
+	for w := first; w < first+4*bucketWays; w += 4 {
+		if s.tag(w) == 0 {
+			return w
+		}
+		if s.age(w) > s.age(oldest) {
+			oldest = w
+		}
+	}
+	return oldest
+}
+
+// grow doubles the index in place. Each way stays, or moves to the same place in the new half.
+func (s *packedStripe) grow() {
+	half := way(len(s.index))
+	s.index = s.index[:2*half]
+	for w := range s.usedWays(half) {
+		if tag := s.tag(w); s.bucket(tag) >= half {
+			s.set(w+half, tag, s.position(w))
+			s.free(w)
+		}
+	}
+}
+
+func (s *packedStripe) usedWays(end way) func(yield func(way) bool) {
+	return func(yield func(way) bool) {
+		for first := way(0); first < end; first += bucketBytes {
+			for w := first; w < first+4*bucketWays; w += 4 {
+				if s.tag(w) != 0 && !yield(w) {
+					return
+				}
 			}
 		}
 	}
-	return s.bytes <= limit
 }
 
-func (s *packedStripe) remove(key keyHash, value []byte) {
-	delete(s.values, key)
-	s.bytes -= packedSize(value)
+// append writes a record at the end of the log, and points a way at it.
+func (s *packedStripe) append(w way, key keyHash, value []byte) {
+	size, at := recordHead+len(value), int(s.written%uint64(len(s.log)))
+	if at+size > len(s.log) {
+		s.written, at = s.written+uint64(len(s.log)-at), 0
+	}
+	if at == 0 { // in each lap, before positions wrap and overwritten records look young again
+		for old := range s.usedWays(way(len(s.index))) {
+			if s.age(old) > len(s.log) {
+				s.free(old)
+			}
+		}
+	}
+	writeRecord(s.log[at:], key, value)
+	s.set(w, key.tag(), uint32(s.written))
+	s.written += uint64(size)
 }
 
-func packedSize(value []byte) int { return cap(value) + packedOverhead }
+func writeRecord(record []byte, key keyHash, value []byte) {
+	binary.LittleEndian.PutUint64(record, key[1])
+	binary.LittleEndian.PutUint16(record[8:], uint16(len(value)))
+	copy(record[recordHead:], value)
+}
 
-// keyHash stands for a row's key, which is several times as long. With 128 bits and secret seeds,
-// two keys collide far less often than memory fails.
+// keyHash stands for a row's key, which is several times as long. The cache compares 101 of its
+// bits, and the seeds are secret, so two keys collide far less often than memory fails.
 type keyHash [2]uint64
 
-// keyHasher has the seeds of one [Cache], which also keep its keys apart from those of others.
+func (h keyHash) tag() uint32 { return uint32(h[0]>>32) | 1<<31 }
+
+// keyHasher has the seeds of one user of the cache, which keep its keys apart from those of others.
 type keyHasher [2]maphash.Seed
 
 func newKeyHasher() keyHasher { return keyHasher{maphash.MakeSeed(), maphash.MakeSeed()} }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -27,7 +28,7 @@ func textCodec(t *testing.T) Codec[string] {
 // TestCacheIsNeverStale compares two caches that share a small second tier with maps. A cache may
 // have lost a value, but must not return an older one, or the other cache's.
 func TestCacheIsNeverStale(t *testing.T) {
-	const limit = 64 << 10
+	const limit = 256 << 10
 	rng, packed := rand.New(rand.NewPCG(1, 1)), NewPackedCache(limit)
 	caches := [...]*Cache[string]{NewTieredCache(2, packed, textCodec(t)), NewTieredCache(2, packed, textCodec(t))}
 	models := [...]map[string]string{{}, {}}
@@ -91,5 +92,47 @@ func TestFailedUnpackIsReported(t *testing.T) {
 	}
 	if v := c.Get([]byte("a")); v != nil || !errors.Is(failed, errors.ErrUnsupported) {
 		t.Errorf("%v, %v", v, failed)
+	}
+}
+
+// TestPackedCacheKeepsWhatFits: the index grows without losing values, and a value that is in use
+// outlives many laps of the log, also when positions wrap.
+func TestPackedCacheKeepsWhatFits(t *testing.T) {
+	const values = 50_000
+	p, hasher := NewPackedCache(4<<20), newKeyHasher()
+	for i := range p.stripes {
+		laps := math.MaxUint32 / uint64(len(p.stripes[i].log))
+		p.stripes[i].written = laps * uint64(len(p.stripes[i].log))
+	}
+	has := func(i int) bool {
+		got, ok := p.get(nil, hasher.ofString(fmt.Sprint(i)))
+		if ok && string(got) != fmt.Sprint(i) {
+			t.Fatalf("value %d is %q", i, got)
+		}
+		return ok
+	}
+	for i := range values {
+		p.put(hasher.ofString(fmt.Sprint(i)), fmt.Append(nil, i))
+	}
+	kept := -1
+	lost := 0
+	for i := range values {
+		if has(i) {
+			kept = i
+		} else {
+			lost++
+		}
+	}
+	if lost > values/50 {
+		t.Errorf("%d of %d values are lost", lost, values)
+	}
+	for i := range values {
+		p.put(hasher.ofString(fmt.Sprint("other", i)), make([]byte, 300))
+		if !has(kept) {
+			t.Fatalf("a value in use was evicted by %d others", i)
+		}
+	}
+	if has(0) {
+		t.Error("an unused value was not evicted")
 	}
 }

@@ -41,6 +41,11 @@ func (w Timer) key() []byte {
 	return append(b, w.Row[2:]...)
 }
 
+// timerDueAt is where a timer's key has its time.
+const timerDueAt = 3
+
+func timerKeyDue(key []byte) int64 { return int64(binary.BigEndian.Uint64(key[timerDueAt:])) }
+
 // decodeTimerKey reads a timer from its own key. It shares nothing with it.
 func decodeTimerKey(key []byte) (Timer, error) {
 	const head = 3 + 8 + 1
@@ -48,7 +53,7 @@ func decodeTimerKey(key []byte) (Timer, error) {
 		return Timer{}, fmt.Errorf("read the key of a timer: %w: %x", bin.ErrShort, key)
 	}
 	w := Timer{
-		Due:  int64(binary.BigEndian.Uint64(key[3:])),
+		Due:  timerKeyDue(key),
 		Kind: TimerKind(key[11]),
 		Row:  slices.Concat(key[:2], key[head:]),
 	}
@@ -81,7 +86,6 @@ func readTimer(in *bin.Reader) Timer {
 func (t *Txn) SetTimer(due int64, kind TimerKind, key []byte) {
 	w := Timer{Due: due, Kind: kind, Row: key}
 	t.Put(w.key(), []byte{timerRowVersion})
-	t.core.pending.added = append(t.core.pending.added, pendingChange{slot: KeySlot(key), timer: true, due: due})
 	t.Timers = true
 }
 
@@ -165,8 +169,27 @@ func (w Timer) sweep(t *Txn) Refusal {
 // DueTimers returns timers that are due, oldest first within a slot, at most
 // limit of them. Give them to [Sweep].
 func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
-	slots, before := c.pending.slots(pendingTimers, now)
-	if len(slots) == 0 {
+	if err := c.Settle(); err != nil {
+		return nil, err
+	}
+	s := c.pending.search(pendingTimers, now, limit, func([]byte) bool { return true })
+	due, err := c.storedTimers(s, now, limit) // first, so that a stream of new timers does not starve old ones
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range s.mirrored[:min(len(s.mirrored), limit-len(due))] {
+		w, err := decodeTimerKey(r.key)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, w)
+	}
+	return due, nil
+}
+
+// storedTimers returns due timers of the slots of a search.
+func (c *Core) storedTimers(s search, now int64, limit int) ([]Timer, error) {
+	if len(s.slots) == 0 {
 		return nil, nil
 	}
 	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
@@ -174,12 +197,12 @@ func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
 		return nil, err
 	}
 	var due []Timer
-	for i, slot := range slots {
+	for i, slot := range s.slots {
 		found, first := dueTimersOf(v, slot, now, limit-len(due))
 		if v.Failed() != nil {
 			return nil, v.Close()
 		}
-		c.pending.looked(pendingTimers, slot, before[i], first)
+		c.pending.looked(pendingTimers, slot, s.before[i], first)
 		if due = append(due, found...); len(due) >= limit {
 			break
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -41,6 +42,7 @@ type Source struct {
 	start, end []byte
 	recordKey  []byte
 	settle     func() (applied uint64, err error) // hands the store what was applied
+	shared     atomic.Pointer[rowMemory]          // of the last commit; nil: the shard is not open
 }
 
 func newSource(db *pebble.DB, slots wire.SlotRange) *Source {
@@ -65,8 +67,8 @@ func (s *Source) End() []byte { return s.end }
 // excise empties open snapshots.
 type View struct {
 	it     *pebble.Iterator
-	lo, hi []byte // the iterator's bounds: the shard
-	limit  []byte
+	lo, hi []byte     // the iterator's bounds: the shard
+	memory *rowMemory // nil: there is none for this record
 	record Record
 	err    error
 }
@@ -118,6 +120,9 @@ func (s *Source) open() (*View, Record, error) {
 		return nil, Record{}, errors.Join(v.err, it.Close())
 	}
 	v.record = record
+	if m := s.shared.Load(); m != nil && m.describes(&record) {
+		v.memory = m
+	}
 	return v, record, nil
 }
 
@@ -162,9 +167,12 @@ func (v *View) Get(key []byte) []byte {
 	if !v.mayRead(key) {
 		return nil
 	}
-	// The limit keeps a missing key from running on over the deleted rows after it.
-	v.limit = append(append(v.limit[:0], key...), 0)
-	if v.it.SeekGEWithLimit(key, v.limit) != pebble.IterValid {
+	if v.memory != nil {
+		if value, known := v.memory.get(nil, key); known {
+			return value
+		}
+	}
+	if !v.it.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
 		v.check()
 		return nil
 	}
@@ -183,7 +191,7 @@ func (v *View) From(lo []byte) (key, value []byte) {
 
 // Scan implements [Reader].
 func (v *View) Scan(lo, hi []byte, f func(key, value []byte) bool) {
-	if v.err != nil {
+	if v.err != nil || v.memory != nil && v.memory.isEmpty(lo, hi) {
 		return
 	}
 	v.it.SetBounds(lo, hi)
@@ -195,7 +203,7 @@ func (v *View) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 
 // ScanBack implements [Reader].
 func (v *View) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
-	if v.err != nil {
+	if v.err != nil || v.memory != nil && v.memory.isEmpty(lo, hi) {
 		return
 	}
 	v.it.SetBounds(lo, hi)
@@ -217,21 +225,4 @@ func (v *View) check() {
 	if err := v.it.Error(); err != nil {
 		v.Fail(fmt.Errorf("read rows: %w", err))
 	}
-}
-
-// Scattered is a view for reading rows that lie far apart. Its Get asks the Bloom filters of the
-// store's tables first, so a row costs one block, where [View.Get] reads one from each level.
-type Scattered struct{ *View }
-
-// Get implements [Reader].
-func (s Scattered) Get(key []byte) []byte {
-	v := s.View
-	if !v.mayRead(key) {
-		return nil
-	}
-	if !v.it.SeekPrefixGE(key) { // the prefix of a key is all of it
-		v.check()
-		return nil
-	}
-	return bytes.Clone(v.value())
 }

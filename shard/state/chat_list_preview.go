@@ -47,7 +47,7 @@ func listedBack(r kernel.Reader, c *conversation, m *Member, after wire.Seq, f f
 	if after >= last {
 		return
 	}
-	r.ScanBack(c.scope.Number(nil, tableMessage, uint64(after)+1), c.scope.Number(nil, tableMessage, uint64(last)+1), func(key, value []byte) bool {
+	visit := func(key, value []byte) bool {
 		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
 		switch {
 		case err != nil:
@@ -58,7 +58,13 @@ func listedBack(r kernel.Reader, c *conversation, m *Member, after wire.Seq, f f
 		default:
 			return f(one)
 		}
-	})
+	}
+	// Nearly always the newest is enough, and a point read costs a fraction of a scan.
+	newest := c.scope.Number(nil, tableMessage, uint64(last))
+	if value := r.Get(newest); value != nil && !visit(newest, value) || after+1 == last {
+		return
+	}
+	r.ScanBack(c.scope.Number(nil, tableMessage, uint64(after)+1), newest, visit)
 }
 
 // Mention is an unread message that mentions a member.

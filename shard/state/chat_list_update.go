@@ -84,6 +84,18 @@ func (c listing) added(users []wire.UserID) {
 	}
 }
 
+// allMembers returns the members in order. Those of a direct chat need no scan.
+func (c listing) allMembers() []wire.UserID {
+	if IsPair(c.id()) && c.head.members == 2 {
+		b := loadBond(c.t, c.scope)
+		one, other := b.Sides[0].User, b.Sides[1].User
+		if one < other && c.t.member(c.scope, one).User != "" && c.t.member(c.scope, other).User != "" {
+			return []wire.UserID{one, other}
+		}
+	}
+	return c.someMembers(c.t, int(c.head.members))
+}
+
 // chatNote is the body of a row of the kind [OutboxChat].
 type chatNote struct {
 	Joined wire.Offset // of which of the user's memberships it is
@@ -106,7 +118,7 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 		t.SetTimer(due, timerListing, headKey)
 		return kernel.None
 	}
-	users := c.someMembers(t, int(c.head.members))
+	users := c.allMembers()
 	if outboxFull(t, c.conversation, users) {
 		return kernel.Backlogged
 	}

@@ -70,7 +70,7 @@ func newSender(b *testing.B) *sender {
 	}
 	b.Cleanup(func() { _ = stores.Close() })
 	s := &sender{b: b, db: stores.State(), rng: rand.NewChaCha8([32]byte{}), sent: make([]uint64, coldConversations)}
-	s.open(kernel.NewPackedCache(64 << 20))
+	s.open(Options{Packed: kernel.NewPackedCache(64 << 20), Keys: kernel.NewKeyFilter(8 << 20)})
 	for i := range coldConversations {
 		s.ids = append(s.ids, wire.NewConversationID(1_700_000_000, uint64(i)))
 	}
@@ -85,9 +85,10 @@ func newSender(b *testing.B) *sender {
 	return s
 }
 
-func (s *sender) open(packed *kernel.PackedCache) {
+func (s *sender) open(opts Options) {
+	opts.BatchBytes = 512 << 10
 	var err error
-	if s.s, err = Open(s.db, wire.SlotRange{Last: wire.Slots - 1}, Options{BatchBytes: 512 << 10, Packed: packed}); err != nil {
+	if s.s, err = Open(s.db, wire.SlotRange{Last: wire.Slots - 1}, opts); err != nil {
 		s.b.Fatal(err)
 	}
 }
@@ -107,7 +108,7 @@ func BenchmarkColdSend(b *testing.B) {
 	run("hot", sendsPerEntry)
 	run("packed", coldConversations)
 	settle(b, s.s)
-	s.open(nil)
+	s.open(Options{})
 	run("uncached", coldConversations)
 }
 

@@ -38,13 +38,11 @@ type txn struct {
 }
 
 func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {
-	conversations := kernel.Codec[conversation]{Pack: packConversation, Unpack: unpackConversation, Fail: t.Fail}
-	members := kernel.Codec[member]{Pack: packMember, Unpack: unpackMember, Fail: t.Fail}
 	s := &subjects{opts: opts, txn: txn{
 		Txn:           t,
 		past:          past,
-		conversations: kernel.NewTieredCache(opts.Conversations, opts.Packed, conversations),
-		members:       kernel.NewTieredCache(opts.Members, opts.Packed, members),
+		conversations: kernel.NewCache[conversation](opts.Conversations),
+		members:       kernel.NewTieredCache(opts.Members, opts.Packed, memberCodec(t)),
 		given:         givenIDs{round: 1},
 	}}
 	s.documents = document.New(t, func(key document.Key) {

@@ -19,13 +19,13 @@ type Options struct {
 	ScrubAt func(*kernel.Scrub)
 
 	// Conversations, Members and Tokens bound how many decoded rows apply keeps
-	// in memory; up to twice as many are held between two rotations. Beyond it
-	// rows move to Packed. Default 2048, 8192 and 8192,
-	// which is some 3 MB a shard when all are in use.
+	// in memory; up to twice as many are held between two rotations. Others are
+	// decoded again. Default 1024 of each, which is some 1.5 MB a shard when all are in use.
 	Conversations, Members, Tokens int
 
-	// Packed takes the rows that leave those caches. The shards of a node share it. Default: none.
+	// Packed and Keys answer reads without the store. The shards of a node share them. Default: none.
 	Packed *kernel.PackedCache
+	Keys   *kernel.KeyFilter
 
 	// BatchBytes is how much is gathered before it goes to the store, at the
 	// next border of entries. Default 64 KiB.
@@ -39,8 +39,8 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	o.Conversations = orDefault(o.Conversations, 2048)
-	o.Members = orDefault(o.Members, 8192)
+	o.Conversations = orDefault(o.Conversations, 1024)
+	o.Members = orDefault(o.Members, 1024)
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -166,6 +166,9 @@ func idsSize(ids []wire.UserID) int {
 // where too much lies between. Entries that are not messages have rows by offset;
 // between two of them offsets and sequences run in parallel.
 func (c reading) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wire.Offset, all bool) {
+	if after >= upto {
+		return upto, true
+	}
 	seq := c.seqAt(after)
 	others, upto := c.others(after, upto)
 	for after < upto && c.v.Failed() == nil {

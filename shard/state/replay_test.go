@@ -52,7 +52,7 @@ func TestReplay(t *testing.T) {
 			})
 			t.Run("packed caches", func(t *testing.T) {
 				packed := kernel.NewPackedCache(1 << 20)
-				r := newReplica(t, g, openMem(t), Options{Conversations: 1, Members: 1, Tokens: 1, Packed: packed})
+				r := newReplica(t, g, openMem(t), Options{Conversations: 1, Members: 1, Tokens: 1, Packed: packed, Keys: kernel.NewKeyFilter(1 << 12)})
 				for r.next < len(g.entries) {
 					r.apply(1)
 				}

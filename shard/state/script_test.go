@@ -85,7 +85,7 @@ func (s *script) reopen(t testing.TB) {
 		settle(t, s.state)
 	}
 	var err error
-	if s.state, err = Open(s.db, wire.SlotRange{Last: wire.Slots - 1}, Options{}); err != nil {
+	if s.state, err = Open(s.db, wire.SlotRange{Last: wire.Slots - 1}, Options{Packed: kernel.NewPackedCache(1 << 20), Keys: kernel.NewKeyFilter(1 << 12)}); err != nil {
 		t.Fatal(err)
 	}
 }

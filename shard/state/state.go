@@ -30,7 +30,8 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	opts = opts.withDefaults()
 	past := new(runs)
 	core, err := kernel.Open(db, rng, kernel.Options{
-		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, Packed: opts.Packed, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
+		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
+		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(),
 		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()},
 	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, past) })
 	if err != nil {

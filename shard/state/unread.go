@@ -88,8 +88,8 @@ func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq)
 	} else {
 		p = c.head.floorSeq
 	}
-	n := int64(c.head.count - before)
-	n += exceptionSum(v, c.scope, user, c.head.seq) - exceptionSum(v, c.scope, user, p)
+	atLast, atP := exceptionSums(v, c.scope, user, c.head.seq, p)
+	n := int64(c.head.count-before) + atLast - atP
 	n -= int64(loadRecalled(v, c.scope, user, p))
 	return uint64(max(n, 0))
 }

@@ -2,7 +2,6 @@ package state
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
 	"slices"
 
@@ -89,20 +88,38 @@ func (r exceptionRow) after(distance uint64) int64 {
 	return r.sum - int64(len(r.steps))
 }
 
-// exceptionSum returns E(p): a user's running sum at the last exception at or
-// below a sequence.
-func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq) int64 {
-	var sum int64
+// exceptionSums returns E(last) and E(p), where p is at most last: a user's running sums at the last
+// exceptions at or below the two. It reads rows one by one only while they are few.
+func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wire.Seq) (atLast, atP int64) {
+	const few = 8
+	rows := 0
 	lo := s.NameNumber(nil, tableException, string(user), 0)
-	hi := s.NameNumber(nil, tableException, string(user), uint64(p)+1)
+	hi := s.NameNumber(nil, tableException, string(user), uint64(last)+1)
 	r.ScanBack(lo, hi, func(k, v []byte) bool {
 		row, err := decodeException(v)
 		if err != nil {
 			r.Fail(err)
 		}
-		sum = row.after(uint64(p) - binary.BigEndian.Uint64(k[len(k)-8:]))
-		return false
+		seq := kernel.LastNumber(k)
+		if rows == 0 {
+			atLast = row.after(uint64(last) - seq)
+		}
+		if seq <= uint64(p) {
+			atP = row.after(uint64(p) - seq)
+			return false
+		}
+		rows++
+		return rows < few
 	})
+	if rows == few {
+		atP = exceptionSum(r, s, user, p)
+	}
+	return atLast, atP
+}
+
+// exceptionSum returns E(p).
+func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq) int64 {
+	sum, _ := exceptionSums(r, s, user, p, p)
 	return sum
 }
 
@@ -112,12 +129,7 @@ func (t *txn) except(c *conversation, user wire.UserID, delta int64) {
 	e := &t.member(s, user).exceptions
 	// Rows at or below the floor may be gone: a direct chat can be destroyed and opened again.
 	if !e.known || e.last <= c.head.floorSeq && !e.bundle.Open() {
-		*e = exceptions{known: true}
-		// A scan reads a block of every level. At the first message only one key is possible, and
-		// Bloom filters answer for it.
-		if seq != 1 || t.Get(s.NameNumber(nil, tableException, string(user), 1)) != nil {
-			e.sum = exceptionSum(t, s, user, seq)
-		}
+		*e = exceptions{known: true, sum: exceptionSum(t, s, user, seq)}
 	}
 	e.sum += delta
 	if e.bundle.Open() && delta == -1 {

@@ -213,7 +213,7 @@ func (w *world) userEntries(id wire.UserID) []*Entry {
 // caches that pack next to everything, and reloads now and then.
 func (w *world) replay(rng *rand.Rand) *world {
 	w.t.Helper()
-	again := newWorldWith(w.t, len(w.shards), Options{Conversations: 1, Members: 1, Tokens: 1, Packed: kernel.NewPackedCache(1 << 20)})
+	again := newWorldWith(w.t, len(w.shards), Options{Conversations: 1, Members: 1, Tokens: 1, Packed: kernel.NewPackedCache(1 << 20), Keys: kernel.NewKeyFilter(1 << 12)})
 	for i, s := range again.shards {
 		for rest := w.applied[i]; len(rest) > 0; {
 			n := min(len(rest), 1+rng.IntN(30))

@@ -13,7 +13,7 @@ func Available() uint64 {
 }
 
 const (
-	sharedCacheBytes = 12 << 20
+	sharedCacheBytes = 24 << 20
 	minCacheBytes    = 24 << 20
 	maxCacheBytes    = 512 << 20
 )

@@ -54,7 +54,7 @@ func TestCacheFollowsMemory(t *testing.T) {
 			t.Errorf("with %d bytes the cache has %d, want %d", c.memory, got, c.want)
 		}
 	}
-	if got := BlockCacheBytes(1<<50, true); got != 12<<20 {
+	if got := BlockCacheBytes(1<<50, true); got != 24<<20 {
 		t.Errorf("on a shared machine the cache has %d", got)
 	}
 }

@@ -48,7 +48,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc) (err error) {
 	}()
 	r.Hub = tail.NewHub(r.access)
 	r.State, err = state.Open(stores.State(), r.Slots, state.Options{
-		BatchBytes: batchBytes(len(s.ledger.Replicas)), Packed: s.packed, Applied: r.applied, ScrubAt: r.Scrubber.Start, Logger: logger,
+		BatchBytes: batchBytes(len(s.ledger.Replicas)), Packed: s.packed, Keys: s.keys, Applied: r.applied, ScrubAt: r.Scrubber.Start, Logger: logger,
 		Conversations: s.opts.DecodedRows, Members: s.opts.DecodedRows, Tokens: s.opts.DecodedRows,
 	})
 	if err != nil {
@@ -162,6 +162,9 @@ const minPackedBytes = 16 << 20
 
 // packedBytes returns the most memory for the packed row cache: 1/32 of the node's.
 func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } //nolint:gosec // it is below 2^59
+
+// keyFilterBytes returns the most memory for the key filter: 1/256 of the node's.
+func keyFilterBytes(memory uint64) int64 { return packedBytes(memory) / 8 }
 
 // batchBytes returns how many bytes of rows each replica buffers before it writes to the store.
 // With larger batches, fewer rows are written twice and more are adjacent in the memtable.

@@ -79,6 +79,7 @@ type Set struct {
 	beat     *shard.Beat
 	indexes  *columns.Room
 	packed   *kernel.PackedCache
+	keys     *kernel.KeyFilter
 
 	leaderChanged chan struct{}   // capacity 1
 	changing      chan struct{}   // a lock, held while replicas are opened, closed or quarantined
@@ -99,6 +100,7 @@ func NewSet(opts Options) *Set {
 		beat:          shard.NewBeat(unbatchedPerProcessor * cmp.Or(opts.Processors, runtime.GOMAXPROCS(0))),
 		indexes:       columns.NewRoom(indexBytes(opts.Memory)),
 		packed:        kernel.NewPackedCache(packedBytes(opts.Memory)),
+		keys:          kernel.NewKeyFilter(keyFilterBytes(opts.Memory)),
 		leaderChanged: make(chan struct{}, 1),
 		changing:      make(chan struct{}, 1),
 	}
@@ -168,8 +170,8 @@ func (s *Set) LeaderChanged() <-chan struct{} { return s.leaderChanged }
 // Self returns this node, with the generation of its store.
 func (s *Set) Self() raftnet.Server { return s.opts.Self }
 
-// RowCacheBytes returns the memory that the packed row cache of all replicas uses.
-func (s *Set) RowCacheBytes() int64 { return s.packed.Bytes() }
+// RowCacheBytes returns the memory that the row cache and the key filter of all replicas use.
+func (s *Set) RowCacheBytes() int64 { return s.packed.Bytes() + s.keys.Bytes() }
 
 // IndexBytes returns the memory that the indexes of all replicas use.
 func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() }

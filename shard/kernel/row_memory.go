@@ -1,0 +1,196 @@
+package kernel
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"hash/maphash"
+	"sync/atomic"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// rowMemory answers reads without the store: from the node's [PackedCache], to which each commit is
+// written through, and from its [KeyFilter].
+//
+// A value describes the store after one commit, and stays right for a [View] of that commit while
+// later ones are made. The filter only gains keys, and a cached row is used only if its slot was not
+// written since. Only apply changes a rowMemory; views get a copy.
+type rowMemory struct {
+	applied, chain uint64 // of the commit
+
+	hints  *TableHints
+	slots  wire.SlotRange
+	hasher keyHasher // a new one makes everything from before unreachable
+
+	packed   *PackedCache // nil: no rows are cached
+	versions []slotVersion
+
+	filter     *KeyFilter // nil: there is none
+	generation uint64     // of the filter
+	loaded     []byte     // all keys below this one are in that generation; nil: all are
+}
+
+// slotVersion tells a reader whether the cached rows of a slot are still those of its commit.
+type slotVersion struct {
+	applied atomic.Uint64 // of the last commit that wrote one; stored before the cache is changed
+	epoch   atomic.Uint64 // is part of their keys, so that a range deletion can drop them all
+}
+
+func newRowMemory(slots wire.SlotRange, opts *Options) rowMemory {
+	m := rowMemory{hints: opts.Hints.withKernelTables(opts.Answers), slots: slots, hasher: newKeyHasher(), packed: opts.Packed, filter: opts.Keys}
+	if m.packed != nil {
+		m.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
+	}
+	return m
+}
+
+// describes reports whether the store's record is that of the memory's commit.
+func (m *rowMemory) describes(r *Record) bool { return m.applied == r.Applied && m.chain == r.Chain }
+
+// version returns the version of a key's slot, or nil if the row is not cached.
+func (m *rowMemory) version(key []byte) *slotVersion {
+	if m.packed == nil || !m.hints[KeyTable(key)].Cached || !m.slots.Contains(KeySlot(key)) {
+		return nil
+	}
+	return &m.versions[KeySlot(key)-m.slots.First]
+}
+
+func (m *rowMemory) cacheKey(key []byte, v *slotVersion) keyHash {
+	h := m.hasher.ofBytes(key)
+	h[1] += v.epoch.Load()
+	return h
+}
+
+// get appends a row's value to dst, if it knows the row. It returns nil for one that is absent.
+func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
+	if v := m.version(key); v != nil {
+		value, known = m.packed.get(dst, m.cacheKey(key, v))
+		switch {
+		case !known || v.applied.Load() > m.applied:
+		case len(value) == len(dst):
+			return nil, true
+		default:
+			return value, true
+		}
+	}
+	return nil, m.lacks(m.hints[KeyTable(key)].Filter.of(key))
+}
+
+// isEmpty reports whether the range [lo, hi) is known to have no rows.
+func (m *rowMemory) isEmpty(lo, hi []byte) bool {
+	if len(lo) < 3 || m.hints[KeyTable(lo)].Filter == FilterKey {
+		return false
+	}
+	part := m.hints[KeyTable(lo)].Filter.of(lo)
+	return m.lacks(part) && (bytes.HasPrefix(hi, part) || bytes.Equal(hi, PrefixEnd(part)))
+}
+
+// lacks reports whether the filter knows that no key has a part.
+func (m *rowMemory) lacks(part []byte) bool {
+	if part == nil || m.filter == nil || !m.slots.Contains(KeySlot(part)) || m.loaded != nil && KeySlot(part) >= KeySlot(m.loaded) {
+		return false
+	}
+	g := m.filter.current.Load()
+	return g.number == m.generation && !g.mayHave(maphash.Bytes(m.hasher[0], part))
+}
+
+// read caches what apply has read from the store; nil: the row is absent.
+func (m *rowMemory) read(key, value []byte) {
+	// An empty cached value stands for an absent row, so an empty row is never cached.
+	if v := m.version(key); v != nil && (value == nil || len(value) > 0) {
+		m.packed.put(m.cacheKey(key, v), value)
+	}
+}
+
+// write takes a row of a commit before the store does; nil: it is deleted.
+func (m *rowMemory) write(applied uint64, key, value []byte) {
+	if v := m.version(key); v != nil {
+		v.applied.Store(applied)
+		if len(value) == 0 {
+			m.packed.drop(m.cacheKey(key, v))
+		} else {
+			m.packed.put(m.cacheKey(key, v), value)
+		}
+	}
+	if value != nil && m.filter != nil && (m.loaded == nil || KeySlot(key) <= KeySlot(m.loaded)) {
+		m.addKey(m.hints[KeyTable(key)].Filter.of(key))
+	}
+}
+
+// deleteRange takes a range deletion that begins at a key, before the rows of its commit.
+func (m *rowMemory) deleteRange(applied uint64, lo []byte) {
+	if v := m.version(lo); v != nil {
+		v.applied.Store(applied)
+		v.epoch.Add(1)
+	}
+}
+
+func (m *rowMemory) addKey(part []byte) {
+	if g := m.filter.current.Load(); part != nil && g.number == m.generation {
+		g.add(maphash.Bytes(m.hasher[0], part))
+	}
+}
+
+// The filter is loaded in steps between calls of Apply, so that a large shard opens at once. A step
+// reads loadRows rows, which takes about a third of a millisecond, and a seek counts as seekRows.
+const (
+	loadRows = 1024
+	seekRows = 16
+)
+
+// load enters the next keys of the store into the filter, and reports whether it changed anything.
+func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
+	if m.filter == nil {
+		return false, nil
+	}
+	g := m.filter.renewed()
+	if g.number != m.generation {
+		m.generation, m.loaded, changed = g.number, RecordKey(m.slots), true
+	}
+	if m.loaded == nil || g.has(fullKeys) {
+		return changed, nil
+	}
+	_, end := Bounds(m.slots)
+	it, err := db.NewIter(&pebble.IterOptions{LowerBound: m.loaded, UpperBound: end})
+	if err != nil {
+		return false, fmt.Errorf("open an iterator of keys: %w", err)
+	}
+	next := m.loadFrom(it)
+	if err := errors.Join(it.Error(), it.Close()); err != nil {
+		return false, fmt.Errorf("read keys: %w", err)
+	}
+	m.loaded = next
+	return true, nil
+}
+
+// loadFrom returns the key at which the next step begins, or nil.
+func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte) {
+	var last []byte // the part that was entered last
+	repeats := 0
+	for left, ok := loadRows, it.First(); ok; left-- {
+		key := it.Key()
+		if left <= 0 {
+			return bytes.Clone(key)
+		}
+		filter := m.hints[KeyTable(key)].Filter
+		part := filter.of(key)
+		if part != nil && bytes.Equal(part, last) {
+			repeats++
+		} else {
+			last, repeats = append(last[:0], part...), 0
+			m.addKey(part)
+		}
+		switch {
+		case filter == FilterNone:
+			ok, left = it.SeekGE(m.hints.nextFiltered(key)), left-seekRows
+		case repeats == seekRows:
+			ok, left = it.SeekGE(PrefixEnd(part)), left-seekRows
+		default:
+			ok = it.Next()
+		}
+	}
+	return nil
+}

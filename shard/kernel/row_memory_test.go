@@ -1,0 +1,232 @@
+package kernel
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// The tables of the memory's tests, one for each kind of hint.
+const (
+	tableCached byte = 0x10 + iota
+	tableRecent
+	tableByName
+	tableBySubject
+	tablesEnd
+)
+
+func memoryOptions(filterBytes int64) Options {
+	return Options{Packed: NewPackedCache(1 << 20), Keys: NewKeyFilter(filterBytes), Hints: &TableHints{
+		tableCached: {Cached: true, Filter: FilterKey}, tableRecent: {Recent: true},
+		tableByName: {Filter: FilterName}, tableBySubject: {Cached: true, Filter: FilterSubject},
+	}}
+}
+
+// commitRows commits what write does as one entry, and then lets the filter load a step.
+func (p *play) commitRows(t *testing.T, write func(*Txn)) {
+	t.Helper()
+	p.index++
+	p.mu.Lock()
+	write(p.txn)
+	p.record.Applied = p.index
+	p.unsettled.Store(true)
+	p.mu.Unlock()
+	if err := p.Settle(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := p.Apply(nil); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// rowModel is what a reader must see, by subject.
+type rowModel map[Scope]map[string]string
+
+func randomRow(rng *rand.Rand, subjects int) (s Scope, key []byte) {
+	n := rng.IntN(subjects)
+	s = Scope{Slot: wire.Slots - 1 - wire.Slot(n%50), App: "app", Root: fmt.Sprint(n)}
+	table := tableCached + byte(rng.IntN(int(tablesEnd-tableCached)))
+	return s, s.NameNumber(nil, table, fmt.Sprint(rng.IntN(3)), rng.Uint64N(3))
+}
+
+func (m rowModel) change(rng *rand.Rand, t *Txn, subjects int) {
+	s, key := randomRow(rng, subjects)
+	rows := map[string]string{}
+	maps.Copy(rows, m[s]) // older models share it
+	switch m[s] = rows; rng.IntN(20) {
+	case 0:
+		prefix := s.Key(nil, KeyTable(key))
+		t.DeleteRange(prefix, PrefixEnd(prefix))
+		maps.DeleteFunc(rows, func(k, _ string) bool { return strings.HasPrefix(k, string(prefix)) })
+	case 1, 2, 3:
+		t.Delete(key)
+		delete(rows, string(key))
+	default:
+		rows[string(key)] = strings.Repeat(fmt.Sprint(rng.Uint32()), []int{0, 1, 1, 2, 300}[rng.IntN(5)])
+		t.Put(key, []byte(rows[string(key)]))
+	}
+}
+
+// check reads a row, and scans from it to the end of its name, or of its subject.
+func (m rowModel) check(t *testing.T, rng *rand.Rand, r Reader, subjects int) {
+	t.Helper()
+	s, key := randomRow(rng, subjects)
+	want, ok := m[s][string(key)]
+	if got := r.Get(key); string(got) != want || (got != nil) != ok {
+		t.Fatalf("row %x is %.20q, want %.20q (%v)", key, got, want, ok)
+	}
+	hi := PrefixEnd([][]byte{key[:len(key)-8], s.Key(nil, KeyTable(key))}[rng.IntN(2)])
+	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(m[s])), func(k string) bool { return k < string(key) || k >= string(hi) })
+	for _, scan := range []func(lo, hi []byte, f func(k, v []byte) bool){r.Scan, r.ScanBack} {
+		var got []string
+		scan(key, hi, func(k, _ []byte) bool {
+			got = append(got, string(k))
+			return true
+		})
+		if !slices.Equal(got, keys) {
+			t.Fatalf("[%x, %x) has %x, want %x", key, hi, got, keys)
+		}
+		slices.Reverse(keys)
+	}
+}
+
+// TestMemoryChangesNoRead compares apply and views, which stay open over later commits, with a model.
+// The shard is reloaded now and then, and the small filters are replaced many times.
+func TestMemoryChangesNoRead(t *testing.T) {
+	for _, c := range []struct {
+		subjects    int
+		filterBytes int64
+	}{{5, 1 << 20}, {300, 1 << 20}, {300, 1 << 10}, {300, 64}} {
+		t.Run(fmt.Sprint(c), func(t *testing.T) {
+			rng, model := rand.New(rand.NewPCG(7, 7)), rowModel{}
+			p := newPlay(t, allSlots(), memoryOptions(c.filterBytes))
+			var view *View
+			var viewed rowModel
+			for step := range 600 {
+				if step%3 == 0 {
+					var err error
+					if view, err = p.View(); err != nil {
+						t.Fatal(err)
+					}
+					viewed = maps.Clone(model)
+				}
+				p.commitRows(t, func(txn *Txn) {
+					for range 20 {
+						model.change(rng, txn, c.subjects)
+						model.check(t, rng, txn, c.subjects)
+					}
+				})
+				if rng.IntN(40) == 0 {
+					if err := p.Reload(); err != nil {
+						t.Fatal(err)
+					}
+				}
+				for range 20 {
+					viewed.check(t, rng, view, c.subjects)
+				}
+				if step%3 == 2 && view.Close() != nil {
+					t.Fatal(view.Failed())
+				}
+			}
+		})
+	}
+}
+
+// TestMemorySparesTheStore changes the store behind the core's back, to see which reads reach it.
+func TestMemorySparesTheStore(t *testing.T) {
+	db, s := openMem(t), ScopeOf(playApp, "tea")
+	written, absent, inGroup := s.Key(nil, tableCached), s.Name(nil, tableCached, "x"), s.NameNumber(nil, tableByName, "ann", 1)
+	openPlay(t, db, allSlots(), Options{}).commitRows(t, func(txn *Txn) {
+		for i := range uint64(5 * loadRows) {
+			txn.Put(Scope{Slot: wire.Slot(i % 7), App: playApp, Root: "other"}.Number(nil, tableCached, i), []byte{1})
+		}
+	})
+	p := openPlay(t, db, allSlots(), memoryOptions(1<<20))
+	for range 6 {
+		p.commitRows(t, func(txn *Txn) { txn.Put(written, []byte("known")) })
+	}
+	for _, key := range [][]byte{written, absent, inGroup} {
+		if err := db.Set(key, []byte("from the store"), pebble.NoSync); err != nil {
+			t.Fatal(err)
+		}
+	}
+	check := func(r Reader) {
+		if a, b := r.Get(written), r.Get(absent); string(a) != "known" || b != nil {
+			t.Errorf("%T reads %q and %q", r, a, b)
+		}
+		r.Scan(inGroup, PrefixEnd(inGroup), func(_, _ []byte) bool {
+			t.Errorf("%T scans the store", r)
+			return false
+		})
+	}
+	p.commitRows(t, func(txn *Txn) { check(txn) })
+	v, err := p.View()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if check(v); v.Close() != nil {
+		t.Fatal(v.Failed())
+	}
+}
+
+// TestViewSeesOneCommit reads cached rows while commits replace them.
+func TestViewSeesOneCommit(t *testing.T) {
+	p := newPlay(t, allSlots(), memoryOptions(1<<20))
+	keys := [][]byte{ScopeOf(playApp, "tea").Key(nil, tableCached), ScopeOf(playApp, "cake").Key(nil, tableCached)}
+	write := func(txn *Txn) {
+		for _, key := range keys {
+			txn.Put(key, fmt.Append(nil, p.index))
+		}
+	}
+	p.commitRows(t, write)
+	var reader sync.WaitGroup
+	defer reader.Wait()
+	const commits = 3000
+	reader.Go(func() {
+		for applied := uint64(0); applied < commits && !t.Failed(); {
+			v, err := p.View()
+			if err != nil {
+				t.Error(err)
+				return
+			}
+			applied = v.Record().Applied
+			for _, key := range keys {
+				if got := v.Get(key); string(got) != fmt.Sprint(applied) {
+					t.Errorf("a view of entry %d reads the row of %s", applied, got)
+				}
+			}
+			if err := v.Close(); err != nil {
+				t.Error(err)
+			}
+		}
+	})
+	for p.index < commits {
+		p.commitRows(t, write)
+	}
+}
+
+// TestKeyFilterGrows: the filter is replaced by larger ones up to its limit, and stays selective.
+func TestKeyFilterGrows(t *testing.T) {
+	const limit = 8 * firstFilterWords * 2
+	f, rng := NewKeyFilter(limit), rand.New(rand.NewPCG(1, 2))
+	for range 2 * firstFilterWords * fullKeys {
+		f.renewed().add(rng.Uint64())
+	}
+	g, passed := f.renewed(), 0
+	for range 10_000 {
+		if g.mayHave(rng.Uint64()) {
+			passed++
+		}
+	}
+	if g.number != 2 || f.Bytes() != limit || passed > 100 {
+		t.Errorf("generation %d has %d bytes, and passes %d of 10,000 absent keys", g.number, f.Bytes(), passed)
+	}
+}

@@ -1,0 +1,62 @@
+package kernel
+
+import (
+	"bytes"
+
+	"github.com/google/btree"
+)
+
+// mirror is a copy in memory of some rows of a table, in order. Outbox rows and most timers live for
+// moments, and finding them in the store would take a scan of each of its levels.
+type mirror struct {
+	rows  *btree.BTreeG[mirrorRow]
+	bytes int
+}
+
+type mirrorRow struct{ key, value []byte }
+
+const (
+	// maxMirrorBytes is some 10,000 rows. Those of a larger backlog are found in the store.
+	maxMirrorBytes = 2 << 20
+	mirrorRowBytes = 80 // beside key and value
+)
+
+func (r mirrorRow) size() int { return len(r.key) + len(r.value) + mirrorRowBytes }
+
+// newMirror returns a mirror that is ordered by the keys from a byte on, and then by their beginnings.
+func newMirror(from int) mirror {
+	const degree = 8
+	return mirror{rows: btree.NewG(degree, func(a, b mirrorRow) bool {
+		if order := bytes.Compare(a.key[from:], b.key[from:]); order != 0 {
+			return order < 0
+		}
+		return bytes.Compare(a.key, b.key) < 0
+	})}
+}
+
+// get returns a row's value, which is never changed, or nil.
+func (m *mirror) get(key []byte) []byte {
+	r, _ := m.rows.Get(mirrorRow{key: key})
+	return r.value
+}
+
+// put copies a row, and reports whether there was room. If not, an older value is dropped.
+func (m *mirror) put(key, value []byte) bool {
+	if m.bytes+(mirrorRow{key, value}).size() > maxMirrorBytes {
+		m.delete(key)
+		return false
+	}
+	both := append(append(make([]byte, 0, len(key)+len(value)), key...), value...)
+	r := mirrorRow{both[:len(key):len(key)], both[len(key):]}
+	if old, ok := m.rows.ReplaceOrInsert(r); ok {
+		m.bytes -= old.size()
+	}
+	m.bytes += r.size()
+	return true
+}
+
+func (m *mirror) delete(key []byte) {
+	if old, ok := m.rows.Delete(mirrorRow{key: key}); ok {
+		m.bytes -= old.size()
+	}
+}
