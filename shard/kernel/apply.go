@@ -131,7 +131,9 @@ func (b *applyBatch) end() (tell func(), err error) {
 	if err := b.t.pause(); err != nil {
 		return nil, c.fail(err)
 	}
-	if changed, err := c.memory.load(c.db); err != nil {
+	misses := b.t.misses
+	b.t.misses = 0
+	if changed, err := c.memory.load(c.db, misses); err != nil {
 		return nil, c.fail(err)
 	} else if changed {
 		c.shareMemory()

@@ -25,6 +25,7 @@ type batch struct {
 	queues *pending
 	it     *pebble.Iterator // of the store as it was before the batch; opened by the first scan
 	point  *pebble.Iterator // the same for Get, which needs other bounds
+	misses int              // reads that were left to the store
 	err    error
 	chain  xxhash.Digest
 	record []byte // scratch
@@ -118,7 +119,7 @@ func (b *batch) Get(key []byte) []byte {
 	default:
 		value = b.seek(key)
 	}
-	if b.err == nil {
+	if b.misses++; b.err == nil {
 		b.memory.read(key, value)
 	}
 	return value
@@ -194,8 +195,10 @@ func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 // ScanBack implements [Reader].
 func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 	own := b.own.written(lo, hi)
-	if len(own) == 0 && b.memory.isEmpty(lo, hi) {
-		return
+	if b.err == nil && len(own) == 0 && !b.own.cutsInto(lo, hi) {
+		if hi = b.memory.scanBack(lo, hi, f, b.loadTail); hi == nil {
+			return
+		}
 	}
 	it := b.iterator(lo, hi)
 	if it == nil {
@@ -252,7 +255,7 @@ func (b *batch) iterator(lo, hi []byte) *pebble.Iterator {
 	if b.err != nil {
 		return nil
 	}
-	if b.it == nil {
+	if b.misses++; b.it == nil {
 		it, err := b.db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
 		if err != nil {
 			b.Fail(fmt.Errorf("open an iterator of the state: %w", err))

@@ -142,7 +142,7 @@ func (c *Core) Reload() error {
 		return err
 	}
 	c.memory.applied, c.memory.chain = c.record.Applied, c.record.Chain
-	if _, err := c.memory.load(c.db); err != nil {
+	if _, err := c.memory.load(c.db, 0); err != nil {
 		return err
 	}
 	c.shareMemory()

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -34,6 +35,8 @@ type pending struct {
 	rows [targetBlocks]int
 	// allMirrored says that the mirror has every committed outbox row. Only apply uses it.
 	allMirrored bool
+	// firstUncommitted is when the first timer that the batch has set is due, or never.
+	firstUncommitted atomic.Int64
 
 	mu struct {
 		sync.Mutex
@@ -100,6 +103,15 @@ func (p *pending) committed() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.allMirrored = p.count() == p.mu.mirrors[pendingOutbox].rows.Len()
+	p.firstUncommitted.Store(never)
+}
+
+// hasMirrored reports whether a mirrored timer is due. The batch may have deleted it.
+func (p *pending) hasMirrored(now int64) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	first, ok := p.mu.mirrors[pendingTimers].rows.Min()
+	return ok && timerKeyDue(first.key) <= now
 }
 
 // count returns how many rows the outbox has.
@@ -209,6 +221,7 @@ func (p *pending) load(db pebble.Reader, rng wire.SlotRange) error {
 	p.mu.of, p.mu.least = of, [2]int64{}
 	p.mu.mirrors = [2]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0)}
 	p.allMirrored = p.count() == 0
+	p.firstUncommitted.Store(never)
 	return nil
 }
 

@@ -110,7 +110,7 @@ func TestLookIsNoNews(t *testing.T) {
 // TestBacklogBeyondTheMirror: every outbox row and timer is handed out once, whether it is mirrored,
 // found in the store, or both.
 func TestBacklogBeyondTheMirror(t *testing.T) {
-	const notes = 12_000
+	const notes = 24_000
 	p := newPlay(t, allSlots(), Options{})
 	name := func(i int) string { return fmt.Sprint(strings.Repeat("n", 55), i) }
 	for i := range notes {

@@ -148,6 +148,11 @@ func (o *overlay) cut(key []byte) bool {
 	return false
 }
 
+// cutsInto tells whether the batch deleted a range that overlaps [lo, hi).
+func (o *overlay) cutsInto(lo, hi []byte) bool {
+	return slices.ContainsFunc(o.cuts, func(c keyRange) bool { return bytes.Compare(c.lo, hi) < 0 && bytes.Compare(lo, c.hi) < 0 })
+}
+
 // cutOut notes that the batch deletes the rows in [lo, hi), which are of one
 // slot and table.
 func (o *overlay) cutOut(lo, hi []byte) {

@@ -3,6 +3,7 @@ package kernel
 import (
 	"encoding/binary"
 	"hash/maphash"
+	"math"
 	"math/bits"
 	"runtime"
 	"sync"
@@ -25,8 +26,8 @@ const (
 	minStripeBytes = 1 << 10
 	maxStripeBytes = 1 << 30 // two laps of the log fit in a position
 
-	// A record of the log is | second half of the key's hash, 8 | length, 2 | value |.
-	recordHead = 10
+	// A record of the log is | second half of the key's hash, 8 | length, 2 | unused bytes after it, 1 | value |.
+	recordHead = 11
 	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
@@ -88,9 +89,9 @@ func (p *PackedCache) get(b []byte, key keyHash) ([]byte, bool) {
 		return b, false
 	}
 	start := len(b)
-	b = append(b, record[recordHead:]...)
+	b = append(b, record[recordHead:len(record)-int(record[10])]...)
 	if s.age(w) > len(s.log)/4*3 { // a value that is in use stays
-		s.append(w, key, b[start:])
+		s.append(w, key, b[start:], 0)
 	}
 	return b, true
 }
@@ -106,11 +107,11 @@ func (p *PackedCache) put(key keyHash, value []byte) {
 			s.free(w)
 		}
 	case record == nil:
-		s.append(s.vacate(key), key, value)
+		s.append(s.vacate(key), key, value, 0)
 	case recordHead+len(value) <= len(record):
 		writeRecord(record, key, value)
-	default:
-		s.append(w, key, value)
+	default: // it will probably grow again
+		s.append(w, key, value, len(value)/4)
 	}
 }
 
@@ -162,7 +163,7 @@ func (s *packedStripe) find(key keyHash) (way, []byte) {
 		}
 		record := s.log[(s.written-uint64(s.age(w)))%uint64(len(s.log)):]
 		if binary.LittleEndian.Uint64(record) == key[1] {
-			return w, record[:recordHead+int(binary.LittleEndian.Uint16(record[8:]))]
+			return w, record[:recordHead+int(binary.LittleEndian.Uint16(record[8:]))+int(record[10])]
 		}
 	}
 	return 0, nil
@@ -211,8 +212,8 @@ func (s *packedStripe) usedWays(end way) func(yield func(way) bool) {
 }
 
 // append writes a record at the end of the log, and points a way at it.
-func (s *packedStripe) append(w way, key keyHash, value []byte) {
-	size, at := recordHead+len(value), int(s.written%uint64(len(s.log)))
+func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
+	size, at := recordHead+len(value)+spare, int(s.written%uint64(len(s.log)))
 	if at+size > len(s.log) {
 		s.written, at = s.written+uint64(len(s.log)-at), 0
 	}
@@ -223,7 +224,7 @@ func (s *packedStripe) append(w way, key keyHash, value []byte) {
 			}
 		}
 	}
-	writeRecord(s.log[at:], key, value)
+	writeRecord(s.log[at:at+size], key, value)
 	s.set(w, key.tag(), uint32(s.written))
 	s.written += uint64(size)
 }
@@ -231,6 +232,7 @@ func (s *packedStripe) append(w way, key keyHash, value []byte) {
 func writeRecord(record []byte, key keyHash, value []byte) {
 	binary.LittleEndian.PutUint64(record, key[1])
 	binary.LittleEndian.PutUint16(record[8:], uint16(len(value)))
+	record[10] = byte(min(len(record)-recordHead-len(value), math.MaxUint8))
 	copy(record[recordHead:], value)
 }
 

@@ -50,12 +50,20 @@ func newRowMemory(slots wire.SlotRange, opts *Options) rowMemory {
 // describes reports whether the store's record is that of the memory's commit.
 func (m *rowMemory) describes(r *Record) bool { return m.applied == r.Applied && m.chain == r.Chain }
 
-// version returns the version of a key's slot, or nil if the row is not cached.
-func (m *rowMemory) version(key []byte) *slotVersion {
-	if m.packed == nil || !m.hints[KeyTable(key)].Cached || !m.slots.Contains(KeySlot(key)) {
+// slotVersion returns the version of a key's slot, or nil if none of its rows are cached.
+func (m *rowMemory) slotVersion(key []byte) *slotVersion {
+	if m.packed == nil || !m.slots.Contains(KeySlot(key)) {
 		return nil
 	}
 	return &m.versions[KeySlot(key)-m.slots.First]
+}
+
+// version is slotVersion for a row that is cached under its own key.
+func (m *rowMemory) version(key []byte) *slotVersion {
+	if !m.hints[KeyTable(key)].Cached {
+		return nil
+	}
+	return m.slotVersion(key)
 }
 
 func (m *rowMemory) cacheKey(key []byte, v *slotVersion) keyHash {
@@ -79,13 +87,38 @@ func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
 	return nil, m.lacks(m.hints[KeyTable(key)].Filter.of(key))
 }
 
-// isEmpty reports whether the range [lo, hi) is known to have no rows.
-func (m *rowMemory) isEmpty(lo, hi []byte) bool {
+// groupOf returns the [FilterPart] that all keys in [lo, hi) share, or nil.
+func (m *rowMemory) groupOf(lo, hi []byte) []byte {
 	if len(lo) < 3 || m.hints[KeyTable(lo)].Filter == FilterKey {
-		return false
+		return nil
 	}
-	part := m.hints[KeyTable(lo)].Filter.of(lo)
-	return m.lacks(part) && (bytes.HasPrefix(hi, part) || bytes.Equal(hi, PrefixEnd(part)))
+	if part := m.hints[KeyTable(lo)].Filter.of(lo); part != nil && (bytes.HasPrefix(hi, part) || bytes.Equal(hi, PrefixEnd(part))) {
+		return part
+	}
+	return nil
+}
+
+// isEmpty reports whether the range [lo, hi) is known to have no rows.
+func (m *rowMemory) isEmpty(lo, hi []byte) bool { return m.lacks(m.groupOf(lo, hi)) }
+
+// scanBack scans as much of [lo, hi) as it can, and returns the end of what is left to scan, or nil if
+// nothing is. load, unless nil, is asked for a tail that is not cached.
+func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load func(group []byte) tail) []byte {
+	group := m.groupOf(lo, hi)
+	if m.lacks(group) {
+		return nil
+	}
+	if group == nil || m.packed == nil || !m.hints[KeyTable(group)].Tail {
+		return hi
+	}
+	t := m.tailOf(group)
+	if t == nil && load != nil {
+		t = load(group)
+	}
+	if t == nil {
+		return hi
+	}
+	return t.scanBack(group, lo, hi, f)
 }
 
 // lacks reports whether the filter knows that no key has a part.
@@ -115,14 +148,19 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 			m.packed.put(m.cacheKey(key, v), value)
 		}
 	}
+	hint := m.hints[KeyTable(key)]
+	part := hint.Filter.of(key)
+	if hint.Tail && part != nil {
+		m.writeTail(applied, part, key, value)
+	}
 	if value != nil && m.filter != nil && (m.loaded == nil || KeySlot(key) <= KeySlot(m.loaded)) {
-		m.addKey(m.hints[KeyTable(key)].Filter.of(key))
+		m.addKey(part)
 	}
 }
 
 // deleteRange takes a range deletion that begins at a key, before the rows of its commit.
 func (m *rowMemory) deleteRange(applied uint64, lo []byte) {
-	if v := m.version(lo); v != nil {
+	if hint, v := m.hints[KeyTable(lo)], m.slotVersion(lo); v != nil && (hint.Cached || hint.Tail) {
 		v.applied.Store(applied)
 		v.epoch.Add(1)
 	}
@@ -135,14 +173,16 @@ func (m *rowMemory) addKey(part []byte) {
 }
 
 // The filter is loaded in steps between calls of Apply, so that a large shard opens at once. A step
-// reads loadRows rows, which takes about a third of a millisecond, and a seek counts as seekRows.
+// reads loadRows rows, which takes about a third of a millisecond, and a seek counts as seekRows. Each
+// read that apply has left to the store adds missRows, which take about as long as it did.
 const (
 	loadRows = 1024
 	seekRows = 16
+	missRows = 64
 )
 
 // load enters the next keys of the store into the filter, and reports whether it changed anything.
-func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
+func (m *rowMemory) load(db pebble.Reader, misses int) (changed bool, _ error) {
 	if m.filter == nil {
 		return false, nil
 	}
@@ -158,7 +198,7 @@ func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
 	if err != nil {
 		return false, fmt.Errorf("open an iterator of keys: %w", err)
 	}
-	next := m.loadFrom(it)
+	next := m.loadFrom(it, loadRows+missRows*misses)
 	if err := errors.Join(it.Error(), it.Close()); err != nil {
 		return false, fmt.Errorf("read keys: %w", err)
 	}
@@ -167,10 +207,10 @@ func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
 }
 
 // loadFrom returns the key at which the next step begins, or nil.
-func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte) {
+func (m *rowMemory) loadFrom(it *pebble.Iterator, rows int) (next []byte) {
 	var last []byte // the part that was entered last
 	repeats := 0
-	for left, ok := loadRows, it.First(); ok; left-- {
+	for left, ok := rows, it.First(); ok; left-- {
 		key := it.Key()
 		if left <= 0 {
 			return bytes.Clone(key)

@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"encoding/binary"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -26,7 +27,7 @@ const (
 func memoryOptions(filterBytes int64) Options {
 	return Options{Packed: NewPackedCache(1 << 20), Keys: NewKeyFilter(filterBytes), Hints: &TableHints{
 		tableCached: {Cached: true, Filter: FilterKey}, tableRecent: {Recent: true},
-		tableByName: {Filter: FilterName}, tableBySubject: {Cached: true, Filter: FilterSubject},
+		tableByName: {Filter: FilterName, Tail: true}, tableBySubject: {Cached: true, Filter: FilterSubject},
 	}}
 }
 
@@ -54,28 +55,28 @@ func randomRow(rng *rand.Rand, subjects int) (s Scope, key []byte) {
 	n := rng.IntN(subjects)
 	s = Scope{Slot: wire.Slots - 1 - wire.Slot(n%50), App: "app", Root: fmt.Sprint(n)}
 	table := tableCached + byte(rng.IntN(int(tablesEnd-tableCached)))
-	return s, s.NameNumber(nil, table, fmt.Sprint(rng.IntN(3)), rng.Uint64N(3))
+	return s, s.NameNumber(nil, table, fmt.Sprint(rng.IntN(3)), rng.Uint64N(uint64(2+n%3*8)))
 }
 
 func (m rowModel) change(rng *rand.Rand, t *Txn, subjects int) {
 	s, key := randomRow(rng, subjects)
 	rows := map[string]string{}
 	maps.Copy(rows, m[s]) // older models share it
-	switch m[s] = rows; rng.IntN(20) {
+	switch m[s] = rows; rng.IntN(60) {
 	case 0:
 		prefix := s.Key(nil, KeyTable(key))
 		t.DeleteRange(prefix, PrefixEnd(prefix))
 		maps.DeleteFunc(rows, func(k, _ string) bool { return strings.HasPrefix(k, string(prefix)) })
-	case 1, 2, 3:
+	case 1, 2, 3, 4, 5, 6, 7, 8:
 		t.Delete(key)
 		delete(rows, string(key))
 	default:
-		rows[string(key)] = strings.Repeat(fmt.Sprint(rng.Uint32()), []int{0, 1, 1, 2, 300}[rng.IntN(5)])
+		rows[string(key)] = strings.Repeat(fmt.Sprint(rng.Uint32()), []int{0, 1, 1, 1, 1, 2, 2, 10, 23, 300}[rng.IntN(10)])
 		t.Put(key, []byte(rows[string(key)]))
 	}
 }
 
-// check reads a row, and scans from it to the end of its name, or of its subject.
+// check reads a row, and scans from it for a few rows, to the end of its name, or to that of its subject.
 func (m rowModel) check(t *testing.T, rng *rand.Rand, r Reader, subjects int) {
 	t.Helper()
 	s, key := randomRow(rng, subjects)
@@ -83,11 +84,15 @@ func (m rowModel) check(t *testing.T, rng *rand.Rand, r Reader, subjects int) {
 	if got := r.Get(key); string(got) != want || (got != nil) != ok {
 		t.Fatalf("row %x is %.20q, want %.20q (%v)", key, got, want, ok)
 	}
-	hi := PrefixEnd([][]byte{key[:len(key)-8], s.Key(nil, KeyTable(key))}[rng.IntN(2)])
+	further := binary.BigEndian.AppendUint64(slices.Clone(key[:len(key)-8]), LastNumber(key)+rng.Uint64N(8))
+	hi := PrefixEnd([][]byte{further, key[:len(key)-8], s.Key(nil, KeyTable(key))}[rng.IntN(3)])
 	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(m[s])), func(k string) bool { return k < string(key) || k >= string(hi) })
 	for _, scan := range []func(lo, hi []byte, f func(k, v []byte) bool){r.Scan, r.ScanBack} {
 		var got []string
-		scan(key, hi, func(k, _ []byte) bool {
+		scan(key, hi, func(k, v []byte) bool {
+			if string(v) != m[s][string(k)] {
+				t.Fatalf("a scan has %.20q under %x, want %.20q", v, k, m[s][string(k)])
+			}
 			got = append(got, string(k))
 			return true
 		})
@@ -151,9 +156,15 @@ func TestMemorySparesTheStore(t *testing.T) {
 	})
 	p := openPlay(t, db, allSlots(), memoryOptions(1<<20))
 	for range 6 {
-		p.commitRows(t, func(txn *Txn) { txn.Put(written, []byte("known")) })
+		p.commitRows(t, func(*Txn) {})
 	}
-	for _, key := range [][]byte{written, absent, inGroup} {
+	for range 2 {
+		p.commitRows(t, func(txn *Txn) {
+			txn.Put(written, []byte("known"))
+			txn.Put(s.NameNumber(nil, tableByName, "bob", p.index), []byte("known"))
+		})
+	}
+	for _, key := range [][]byte{written, absent, inGroup, s.NameNumber(nil, tableByName, "bob", 99)} {
 		if err := db.Set(key, []byte("from the store"), pebble.NoSync); err != nil {
 			t.Fatal(err)
 		}
@@ -166,6 +177,14 @@ func TestMemorySparesTheStore(t *testing.T) {
 			t.Errorf("%T scans the store", r)
 			return false
 		})
+		var tail []string
+		r.ScanBack(s.NameNumber(nil, tableByName, "bob", 0), s.NameNumber(nil, tableByName, "bob", 100), func(_, v []byte) bool {
+			tail = append(tail, string(v))
+			return true
+		})
+		if !slices.Equal(tail, []string{"known", "known"}) {
+			t.Errorf("%T scans %q", r, tail)
+		}
 	}
 	p.commitRows(t, func(txn *Txn) { check(txn) })
 	v, err := p.View()
@@ -213,11 +232,14 @@ func TestViewSeesOneCommit(t *testing.T) {
 	}
 }
 
-// TestKeyFilterGrows: the filter is replaced by larger ones up to its limit, and stays selective.
+// TestKeyFilterGrows: the filter keeps its keys while it grows to its limit, stays selective, and is
+// replaced only when it is overfull.
 func TestKeyFilterGrows(t *testing.T) {
-	const limit = 8 * firstFilterWords * 2
+	const limit = 8 * firstFilterWords * 3
 	f, rng := NewKeyFilter(limit), rand.New(rand.NewPCG(1, 2))
-	for range 2 * firstFilterWords * fullKeys {
+	first := rng.Uint64()
+	f.renewed().add(first)
+	for range 3 * firstFilterWords * fullKeys {
 		f.renewed().add(rng.Uint64())
 	}
 	g, passed := f.renewed(), 0
@@ -226,7 +248,13 @@ func TestKeyFilterGrows(t *testing.T) {
 			passed++
 		}
 	}
-	if g.number != 2 || f.Bytes() != limit || passed > 100 {
+	if g.number != 1 || f.Bytes() != limit || passed > 250 || !g.mayHave(first) {
 		t.Errorf("generation %d has %d bytes, and passes %d of 10,000 absent keys", g.number, f.Bytes(), passed)
+	}
+	for range 2 * firstFilterWords * fullKeys {
+		f.renewed().add(rng.Uint64())
+	}
+	if g = f.renewed(); g.number != 2 || f.Bytes() != limit || g.mayHave(first) {
+		t.Errorf("generation %d has %d bytes", g.number, f.Bytes())
 	}
 }

@@ -16,8 +16,8 @@ type mirror struct {
 type mirrorRow struct{ key, value []byte }
 
 const (
-	// maxMirrorBytes is some 10,000 rows. Those of a larger backlog are found in the store.
-	maxMirrorBytes = 2 << 20
+	// maxMirrorBytes is some 20,000 rows. Those of a larger backlog are found in the store.
+	maxMirrorBytes = 4 << 20
 	mirrorRowBytes = 80 // beside key and value
 )
 

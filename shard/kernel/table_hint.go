@@ -10,6 +10,9 @@ type TableHint struct {
 	Recent bool
 	// Filter is the part of each key that is entered into the [KeyFilter].
 	Filter FilterPart
+	// Tail is for a table that is scanned backwards for a few small rows. The last rows among those with
+	// one Filter part are kept in the [PackedCache]. It excludes Cached.
+	Tail bool
 }
 
 // FilterPart is the beginning of a key. The filter answers for a point read, and for a scan among the keys
@@ -66,6 +69,8 @@ func (h *TableHints) withKernelTables(answers []Answers) *TableHints {
 	for _, a := range answers {
 		all[a.Native] = TableHint{Filter: filterRing}
 	}
+	all[tableOutbox] = TableHint{Recent: true, Filter: FilterKey} // for a backlog that exceeds the mirror
+	all[tableTimer] = TableHint{Recent: true}
 	return &all
 }
 

@@ -87,6 +87,9 @@ func (t *Txn) SetTimer(due int64, kind TimerKind, key []byte) {
 	w := Timer{Due: due, Kind: kind, Row: key}
 	t.Put(w.key(), []byte{timerRowVersion})
 	t.Timers = true
+	if first := &t.core.pending.firstUncommitted; due < first.Load() {
+		first.Store(due)
+	}
 }
 
 // ClearTimer removes a timer's row, whether it is there or not.
@@ -169,8 +172,11 @@ func (w Timer) sweep(t *Txn) Refusal {
 // DueTimers returns timers that are due, oldest first within a slot, at most
 // limit of them. Give them to [Sweep].
 func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
-	if err := c.Settle(); err != nil {
-		return nil, err
+	// A new client instance sets a timer for the next day. Settling for each would make batches small.
+	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(now) {
+		if err := c.Settle(); err != nil {
+			return nil, err
+		}
 	}
 	s := c.pending.search(pendingTimers, now, limit, func([]byte) bool { return true })
 	due, err := c.storedTimers(s, now, limit) // first, so that a stream of new timers does not starve old ones

@@ -203,7 +203,12 @@ func (v *View) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 
 // ScanBack implements [Reader].
 func (v *View) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
-	if v.err != nil || v.memory != nil && v.memory.isEmpty(lo, hi) {
+	if v.err == nil && v.memory != nil && hi != nil {
+		if hi = v.memory.scanBack(lo, hi, f, nil); hi == nil {
+			return
+		}
+	}
+	if v.err != nil {
 		return
 	}
 	v.it.SetBounds(lo, hi)

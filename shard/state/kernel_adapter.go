@@ -42,7 +42,7 @@ func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {
 		Txn:           t,
 		past:          past,
 		conversations: kernel.NewCache[conversation](opts.Conversations),
-		members:       kernel.NewTieredCache(opts.Members, opts.Packed, memberCodec(t)),
+		members:       kernel.NewCache[member](opts.Members),
 		given:         givenIDs{round: 1},
 	}}
 	s.documents = document.New(t, func(key document.Key) {

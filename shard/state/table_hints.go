@@ -10,7 +10,7 @@ func tableHints() *kernel.TableHints {
 		tableInfo:       {Cached: true}, // it is read only if there is a head
 		tableMember:     cached,
 		tableMessage:    {Recent: true},
-		tableException:  {Filter: kernel.FilterName},
+		tableException:  {Filter: kernel.FilterName, Tail: true},
 		tableRecalled:   {Filter: kernel.FilterSubject},
 		tableMention:    {Filter: kernel.FilterName},
 		tableMentionAll: {Filter: kernel.FilterSubject},
@@ -18,15 +18,18 @@ func tableHints() *kernel.TableHints {
 		tableBlocked:    filtered,
 		tableBanned:     filtered,
 		tableMuted:      filtered,
+		tableApplicant:  {Filter: kernel.FilterSubject},
+		tableOfficer:    {Filter: kernel.FilterSubject},
 		tableNotes:      cached,
 		tableBond:       cached,
 
-		tableUser:       cached,
-		tableMembership: filtered,
-		tableDevices:    cached,
-		tableDesk:       cached,
-		tableCard:       cached,
-		tableOnline:     cached,
+		tableUser:            cached,
+		tableMembership:      {Recent: true, Filter: kernel.FilterKey},
+		tableMembershipOrder: {Filter: kernel.FilterSubject, Tail: true},
+		tableDevices:         cached,
+		tableDesk:            cached,
+		tableCard:            cached,
+		tableOnline:          cached,
 
 		tableBegin: filtered,
 	}

@@ -74,38 +74,34 @@ func (o *outbox) run(ctx context.Context) {
 			id := o.shardOf(b.Target)
 			byShard[id] = append(byShard[id], b.Rows...)
 		}
-		for id, ok := range o.deliverAll(ctx, byShard) {
-			if !ok {
-				retryAt[id] = time.Now().Add(propose.RetryDelay)
-			}
+		for _, id := range o.deliverAll(ctx, byShard) {
+			retryAt[id] = time.Now().Add(propose.RetryDelay)
 		}
 		return true, nil
 	})
 }
 
-// deliverAll delivers to all shards concurrently, and reports which accepted all their rows.
-func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kernel.OutboxRow) map[wire.ShardID]bool {
+// deliverAll sends all commands of a round at once, and returns the shards that did not accept one.
+// Sent one after another, they would fall behind on a busy node, where each Raft round is long.
+func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kernel.OutboxRow) (failed []wire.ShardID) {
 	var mu sync.Mutex
-	accepted := map[wire.ShardID]bool{}
 	var all sync.WaitGroup
 	for id, rows := range byShard {
-		all.Go(func() {
-			ok := true
-			for len(rows) > 0 && ok {
-				n := RowsPerCommand(rows)
-				if err := o.deliver(ctx, rows[:n]); err != nil {
+		for len(rows) > 0 {
+			part := rows[:RowsPerCommand(rows)]
+			rows = rows[len(part):]
+			all.Go(func() {
+				if err := o.deliver(ctx, part); err != nil {
 					o.replica.logger.Debug("outbox rows were not delivered", "target", id, "error", err)
-					ok = false
+					mu.Lock()
+					defer mu.Unlock()
+					failed = append(failed, id)
 				}
-				rows = rows[n:]
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			accepted[id] = ok
-		})
+			})
+		}
 	}
 	all.Wait()
-	return accepted
+	return failed
 }
 
 // RowsPerCommand returns how many of the first rows fit into one DeliverOutbox command.

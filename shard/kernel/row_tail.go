@@ -1,0 +1,149 @@
+package kernel
+
+import (
+	"bytes"
+	"slices"
+)
+
+// tail is the last few rows of a group: the keys that share a [FilterPart]. It is cached as one value,
+//
+//	| whole, 1 | n, 1 | key after the group, n | m, 1 | value, m | ... |
+//
+// with the rows in order. The group has no other row from the first of them on. If it is whole, it has none before.
+type tail []byte
+
+// maxTailBytes is some 20 unread exceptions, or 4 memberships.
+const maxTailBytes = 240
+
+func (t tail) whole() bool { return t[0] == 1 }
+
+// row reads the row at an offset, and returns the next one's.
+func (t tail) row(at int) (suffix, value []byte, next int) {
+	end := at + 1 + int(t[at])
+	next = end + 1 + int(t[end])
+	return t[at+1 : end], t[end+1 : next], next
+}
+
+// with changes a row in place; a nil value deletes it. It returns nil if nothing is known any more.
+func (t tail) with(suffix, value []byte) tail {
+	at, end := 1, 1
+	for ; at < len(t); at = end {
+		own, _, next := t.row(at)
+		order := bytes.Compare(own, suffix)
+		if order > 0 {
+			break
+		}
+		if end = next; order == 0 {
+			break
+		}
+	}
+	switch {
+	case end == 1 && !t.whole(): // before what it knows
+		return t
+	case value == nil:
+		t = slices.Delete(t, at, end)
+	case len(suffix)+len(value) > maxTailBytes:
+		t = slices.Delete(t, 1, end)
+		t[0] = 0
+	default:
+		var scratch [maxTailBytes + 2]byte
+		t = slices.Replace(t, at, end, AppendShort(AppendShort(scratch[:0], string(suffix)), string(value))...)
+	}
+	for len(t) > maxTailBytes {
+		_, _, next := t.row(1)
+		t = slices.Delete(t, 1, next)
+		t[0] = 0
+	}
+	if len(t) == 1 && !t.whole() {
+		return nil
+	}
+	return t
+}
+
+// scanBack calls f with its rows in [lo, hi), the last first. It returns the end of what is left to scan, or
+// nil if nothing is.
+func (t tail) scanBack(group, lo, hi []byte, f func(key, value []byte) bool) []byte {
+	offsets := make([]int, 0, 24)
+	for at := 1; at < len(t); _, _, at = t.row(at) {
+		offsets = append(offsets, at)
+	}
+	key := append(make([]byte, 0, len(group)+16), group...)
+	for _, at := range slices.Backward(offsets) {
+		suffix, value, _ := t.row(at)
+		if key = append(key[:len(group)], suffix...); bytes.Compare(key, hi) >= 0 {
+			continue
+		}
+		if order := bytes.Compare(key, lo); order < 0 || !f(key, value) || order == 0 {
+			return nil
+		}
+	}
+	switch {
+	case t.whole():
+		return nil
+	case bytes.Compare(key, hi) < 0: // that of the first row
+		return key
+	default:
+		return hi
+	}
+}
+
+// tailOf returns the cached tail of a group, or nil. The group's table must have [TableHint.Tail].
+func (m *rowMemory) tailOf(group []byte) tail {
+	if v := m.slotVersion(group); v != nil {
+		if t, ok := m.packed.get(nil, m.cacheKey(group, v)); ok && v.applied.Load() <= m.applied {
+			return t
+		}
+	}
+	return nil
+}
+
+// keepTail caches a group's tail; nil drops it.
+func (m *rowMemory) keepTail(group []byte, t tail) {
+	if v := m.slotVersion(group); v != nil && t != nil {
+		m.packed.put(m.cacheKey(group, v), t)
+	} else if v != nil {
+		m.packed.drop(m.cacheKey(group, v))
+	}
+}
+
+// writeTail takes a row of a commit, before its key is entered into the filter.
+func (m *rowMemory) writeTail(applied uint64, group, key, value []byte) {
+	v := m.slotVersion(group)
+	if v == nil {
+		return
+	}
+	v.applied.Store(applied)
+	var scratch [2 * maxTailBytes]byte
+	t, ok := append(scratch[:0], 1), m.lacks(group)
+	if !ok {
+		t, ok = m.packed.get(scratch[:0], m.cacheKey(group, v))
+	}
+	if ok && (value != nil || len(t) > 1) {
+		m.keepTail(group, tail(t).with(key[len(group):], value))
+	}
+}
+
+// loadTail reads a group's tail from the store, and caches it.
+func (b *batch) loadTail(group []byte) tail {
+	it := b.iterator(group, PrefixEnd(group))
+	if it == nil {
+		return nil
+	}
+	const maxRows = 4 // each may lie in another block
+	t, ok := tail{0}, it.Last()
+	for rows := 0; ok && rows < maxRows; rows, ok = rows+1, it.Prev() {
+		suffix, value := it.Key()[len(group):], b.value(it)
+		if len(t)+2+len(suffix)+len(value) > maxTailBytes {
+			break
+		}
+		t = slices.Insert(t, 1, AppendShort(AppendShort(nil, string(suffix)), string(value))...)
+	}
+	if b.checkIterator(it); b.err != nil || ok && len(t) == 1 {
+		return nil
+	}
+	if !ok {
+		t[0] = 1
+	}
+	b.memory.keepTail(group, t)
+	return t
+}
