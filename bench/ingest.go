@@ -69,6 +69,7 @@ type IngestReport struct {
 
 	Refusals   uint64      `json:"refusals"`                   // "not now", from the cluster to the client, which asks again; in the warm-up too
 	Refusal    Percentiles `json:"refusal_ms"`                 // how long the cluster took to say so
+	Accepted   Percentiles `json:"accepted_ms"`                // from writing the attempt that the cluster accepted to its answer, in the measured time
 	Saturation float64     `json:"saturation_per_s,omitempty"` // of a search: the highest rate that was sustained; the figures are those of it
 	Steps      []Step      `json:"steps,omitempty"`            // of a search
 }
@@ -82,7 +83,8 @@ func (r *IngestReport) Print(w io.Writer) error {
 	}
 	rows := r.Figures.rows("messages")
 	if r.Refusals > 0 {
-		rows = append(rows, [2]string{"refusals ms", fmt.Sprintf("%s; %d, and asked again", r.Refusal, r.Refusals)})
+		rows = append(rows, [2]string{"refusals ms", fmt.Sprintf("%s; %d, and asked again", r.Refusal, r.Refusals)},
+			[2]string{"accepted ms", r.Accepted.String()})
 	}
 	return printRows(w, "durable sends", append(rows, r.Setting.rows()...))
 }
@@ -117,7 +119,9 @@ func (b Ingest) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	t.say("warming up for %v, measuring for %v", b.Warmup, b.Duration)
 	before := r.refusals.Counts()
+	r.measuredFrom.Store(new(time.Now().Add(b.Warmup)))
 	rep.Figures = r.measure(ctx, b.Load)
+	rep.Accepted = percentiles(r.accepted.Counts())
 	refusals := r.refusals.Counts().Since(before)
 	rep.Refusals, rep.Refusal = refusals.Total(), percentiles(refusals)
 	return rep, ctx.Err()
@@ -133,6 +137,9 @@ type ingestRun struct {
 	lanes    []sendLane   // one for each connection
 	bodies   *bodies
 	refusals histogram.Histogram
+
+	accepted     histogram.Histogram
+	measuredFrom atomic.Pointer[time.Time] // nil: nothing is measured yet
 }
 
 // sendLane is a connection's conversations, which its messages go round in.
@@ -223,9 +230,16 @@ func (t Target) givePhones(ctx context.Context, users []wire.UserID) error {
 // manyPending lets a client have as many calls without an answer as a load may.
 func manyPending(o *client.Options) { o.MaxPending = maxInFlight }
 
-// hearRefusals counts what the cluster refuses for now.
+// hearRefusals counts what the cluster refuses for now, and times what it accepts.
 func (r *ingestRun) hearRefusals(o *client.Options) {
 	o.Handlers.Refused = func(_ *wire.Error, after time.Duration) { r.refusals.Record(after) }
+	o.Handlers.Accepted = func(after time.Duration) {
+		if from := r.measuredFrom.Load(); from != nil {
+			if since := time.Since(*from); since >= 0 && since < r.Duration {
+				r.accepted.Record(after)
+			}
+		}
+	}
 }
 
 // deal gives each lane its conversations.

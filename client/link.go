@@ -37,22 +37,23 @@ type link struct {
 
 	mu struct {
 		sync.Mutex
-		session   *session // nil while there is none
-		queue     callQueue
-		flight    map[uint64]*call // by the request's id
-		lanes     map[string]*lane
-		floor     uint64 // no forgotten lane has given out a number above it
-		gate      gate   // places for calls, all lanes together
-		nextID    uint64
-		nextOrder uint64
-		paused    pauses
-		open      int             // calls without an answer
-		flushing  []chan struct{} // closed when open is 0
-		succeeded time.Time       // when a call last had an answer that was no "ask again"
-		following following
-		rooms     map[string]bool // entered, and entered again by each session
-		watching  watching
-		err       error // why the client has ended
+		session    *session // nil while there is none
+		queue      callQueue
+		flight     map[uint64]*call // by the request's id
+		lanes      map[string]*lane
+		floor      uint64 // no forgotten lane has given out a number above it
+		gate       gate   // places for calls, all lanes together
+		nextID     uint64
+		nextOrder  uint64
+		paused     pauses
+		congestion congestion
+		open       int             // calls without an answer
+		flushing   []chan struct{} // closed when open is 0
+		succeeded  time.Time       // when a call last had an answer that was no "ask again"
+		following  following
+		rooms      map[string]bool // entered, and entered again by each session
+		watching   watching
+		err        error // why the client has ended
 	}
 }
 
@@ -315,7 +316,10 @@ func (l *link) answer(s *session, resp *pb.Response) {
 	err := errorOf(refusal)
 	if err != nil && !c.once && !c.bound && mayRetry(refusal) {
 		l.refusedLocked(c, err, err.RetryAfter)
-		l.leaveIfSickLocked(s, err.Code, now)
+		if isOverload(err) && l.mu.congestion.refused(c.written, now) {
+			l.pauseLocked(pause{due: now.Add(congestionLife)}) // wakes the writer when the window ends
+		}
+		l.leaveIfSickLocked(s, err, now)
 		after := now.Sub(c.written)
 		l.mu.Unlock()
 		if refused := l.opts.Handlers.Refused; refused != nil {
@@ -324,6 +328,7 @@ func (l *link) answer(s *session, resp *pb.Response) {
 		return
 	}
 	l.mu.succeeded = now
+	l.mu.congestion.answered()
 	if ln := c.lane; ln != nil {
 		ln.refusals = 0
 		if ln.probe == c {
@@ -339,15 +344,18 @@ func (l *link) answer(s *session, resp *pb.Response) {
 		c.done(nil, err)
 		return
 	}
+	if accepted := l.opts.Handlers.Accepted; accepted != nil && c.n > 0 {
+		accepted(now.Sub(c.written))
+	}
 	c.done(resp, nil)
 }
 
 // leaveIfSickLocked leaves a node that is closing, or has only refused for a while. Another may serve us.
-func (l *link) leaveIfSickLocked(s *session, refusal wire.Code, now time.Time) {
-	if refusal == wire.CodeLimit {
-		l.mu.succeeded = now // the node is healthy, and every other node has the same limit
+func (l *link) leaveIfSickLocked(s *session, refusal *wire.Error, now time.Time) {
+	if refusal.Code == wire.CodeLimit || isOverload(refusal) {
+		l.mu.succeeded = now // the node is healthy, and every other node has the same limit and shards
 	}
-	if refusal == wire.CodeClosed || now.Sub(l.mu.succeeded) > sickAfter && now.Sub(s.began) > sickAfter {
+	if refusal.Code == wire.CodeClosed || now.Sub(l.mu.succeeded) > sickAfter && now.Sub(s.began) > sickAfter {
 		s.leave(0)
 	}
 }

@@ -132,6 +132,10 @@ type Handlers struct {
 	// watch how busy a cluster is.
 	Refused func(err *wire.Error, after time.Duration)
 
+	// Accepted is told how long after it was last written a command succeeded. That leaves out
+	// the time in which it waited in the client, or was refused.
+	Accepted func(after time.Duration)
+
 	// Connected is told which node a session begins on, each time.
 	Connected func(node wire.NodeID)
 

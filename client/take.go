@@ -46,7 +46,7 @@ func (l *link) take(s *session, now time.Time) (paused time.Time) {
 }
 
 func (l *link) takeCallsLocked(s *session, now time.Time) {
-	for !s.out.full() && len(l.mu.flight) < s.limit() {
+	for !s.out.full() && len(l.mu.flight) < s.limit() && l.mu.congestion.allows(len(l.mu.flight), now) {
 		c := l.mu.queue.pop()
 		if c == nil {
 			return

@@ -48,6 +48,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.meta.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
+		Overloaded: n.router.Overloaded,
 	}
 	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)

@@ -69,7 +69,8 @@ type Error struct {
 	Leader NodeID // where to go, with CodeNotLeader; empty when unknown
 	Err    error  // the cause, kept on this side of the connection
 
-	// RetryAfter is set with CodeLimit if the same request may succeed after this time.
+	// RetryAfter is set with CodeLimit if the same request may succeed after this time, and with
+	// CodeUnavailable if the cluster is overloaded.
 	RetryAfter time.Duration
 	// Ended says why a session was closed or a sign-in refused, if its login or token has ended.
 	Ended EndReason

@@ -68,6 +68,9 @@ type Router struct {
 	pending atomic.Int64  // commands without an outcome
 	ended   chan struct{} // none may be left
 
+	admissions sync.Map // wire.ShardID to *admission
+	overloads  atomic.Uint64
+
 	commands, queries histogram.Histogram // what they took
 }
 
@@ -113,7 +116,10 @@ type Command struct {
 // Submit sends a command to its shard's leader and returns.
 func (r *Router) Submit(c Command) {
 	r.pending.Add(1)
-	t := &trip{Command: c, router: r, began: time.Now()}
+	t := &trip{Command: c, router: r, began: time.Now(), admission: r.admissionOf(c.Slot)}
+	if t.admission != nil {
+		t.admission.pending.Add(1)
+	}
 	if r.closed.Load() {
 		t.end(kernel.Result{}, wire.Errorf(wire.CodeClosed, "", "the node stops"))
 		return
@@ -148,6 +154,7 @@ type trip struct {
 	Command
 
 	router    *Router
+	admission *admission // of the first shard that was asked; nil: the slot map was unknown
 	began     time.Time
 	asked     wire.NodeID // by the present attempt
 	stale     bool        // it has met a shard that is split, merged or moved
@@ -263,7 +270,14 @@ func (r *Router) done() {
 
 func (t *trip) end(result kernel.Result, err *wire.Error) {
 	defer t.router.done()
-	t.router.commands.Record(time.Since(t.began))
+	now := time.Now()
+	t.router.commands.Record(now.Sub(t.began))
+	if a := t.admission; a != nil {
+		if err == nil && t.pauses == 0 { // the wait for an election is no queue
+			a.complete(now, now.Sub(t.began))
+		}
+		a.pending.Add(-1)
+	}
 	if err != nil {
 		t.Done(kernel.Result{}, err)
 		return

@@ -8,7 +8,7 @@ import (
 // maxHolds bounds the holds of a session. Beyond it, commands can overtake a refused one.
 const maxHolds = 256
 
-// Holds keeps a client's commands in order when a rate limit refuses one of them. Clients send
+// Holds keeps a client's commands in order when a rate limit or overload refuses one of them. Clients send
 // commands without waiting, so a later one could fit the limit before the refused one is
 // retried. A lane is what the client numbers its commands in: a conversation, or "" for the user.
 //
@@ -23,17 +23,23 @@ type hold struct {
 // Empty reports whether no lane is held.
 func (h *Holds) Empty() bool { return len(h.lanes) == 0 }
 
+// HasRoom reports whether one more lane can be held.
+func (h *Holds) HasRoom() bool {
+	if len(h.lanes) >= maxHolds {
+		now := time.Now()
+		maps.DeleteFunc(h.lanes, func(_ string, held hold) bool { return !now.Before(held.until) })
+	}
+	return len(h.lanes) < maxHolds
+}
+
 // Hold notes that command n of a lane was refused for some time.
 func (h *Holds) Hold(lane string, n uint64, wait time.Duration) {
-	now := time.Now()
 	if h.lanes == nil {
 		h.lanes = map[string]hold{}
 	}
-	if len(h.lanes) >= maxHolds {
-		maps.DeleteFunc(h.lanes, func(_ string, held hold) bool { return !now.Before(held.until) })
-	}
-	if before, known := h.lanes[lane]; known || len(h.lanes) < maxHolds {
-		h.lanes[lane] = hold{max(n, before.highest), now.Add(wait)}
+	room := h.HasRoom()
+	if before, known := h.lanes[lane]; known || room {
+		h.lanes[lane] = hold{max(n, before.highest), time.Now().Add(wait)}
 	}
 }
 

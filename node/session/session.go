@@ -67,6 +67,7 @@ type Session struct {
 	InRoom   atomic.Bool          // it is in a chat room
 	Face     atomic.Pointer[Face] // nil: the user has no profile
 	Holds    Holds                // of commands behind one that a rate limit has refused
+	Shed     Holds                // of commands behind one that was refused for overload
 
 	Background atomic.Bool // the user is not looking at the app
 

@@ -52,7 +52,7 @@ type Options struct {
 
 	// Tokens bounds how many instances of clients and halves of days are kept in
 	// memory with their tokens; up to twice as many are held between two calls of
-	// Apply. Default 1024.
+	// Apply. Default 4096.
 	Tokens int
 
 	// Packed takes the cached rows, and values that leave the caches of decoded rows. Keys takes the
@@ -78,7 +78,7 @@ func (o Options) withDefaults() Options {
 	for _, one := range []struct {
 		option *int
 		usual  int
-	}{{&o.Tokens, 1024}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}} {
+	}{{&o.Tokens, 4096}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}} {
 		if *one.option <= 0 {
 			*one.option = one.usual
 		}

@@ -96,11 +96,13 @@ func (p *PackedCache) get(b []byte, key keyHash) ([]byte, bool) {
 	return b, true
 }
 
-// put replaces a key's value with a copy of value, or drops it if that is too large.
-func (p *PackedCache) put(key keyHash, value []byte) {
+// put replaces a key's value with a copy of value, or drops it if that is too large. It reports whether
+// there was one, and it was not empty.
+func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
 	w, record := s.find(key)
+	replaced = record != nil && len(record) > recordHead+int(record[10])
 	switch {
 	case len(value) > min(maxPackedBytes, len(s.log)/2):
 		if record != nil {
@@ -113,6 +115,7 @@ func (p *PackedCache) put(key keyHash, value []byte) {
 	default: // it will probably grow again
 		s.append(w, key, value, len(value)/4)
 	}
+	return replaced
 }
 
 func (p *PackedCache) drop(key keyHash) {

@@ -140,20 +140,20 @@ func (m *rowMemory) read(key, value []byte) {
 
 // write takes a row of a commit before the store does; nil: it is deleted.
 func (m *rowMemory) write(applied uint64, key, value []byte) {
-	if v := m.version(key); v != nil {
+	hint, existed := m.hints[KeyTable(key)], false
+	part := hint.Filter.of(key)
+	if v := m.slotVersion(key); v != nil && (hint.Cached || hint.Tail && part != nil) {
 		v.applied.Store(applied)
-		if len(value) == 0 {
+		switch {
+		case hint.Tail:
+			existed = m.writeTail(v, part, key, value)
+		case len(value) == 0:
 			m.packed.drop(m.cacheKey(key, v))
-		} else {
-			m.packed.put(m.cacheKey(key, v), value)
+		default:
+			existed = m.packed.put(m.cacheKey(key, v), value)
 		}
 	}
-	hint := m.hints[KeyTable(key)]
-	part := hint.Filter.of(key)
-	if hint.Tail && part != nil {
-		m.writeTail(applied, part, key, value)
-	}
-	if value != nil && m.filter != nil && (m.loaded == nil || KeySlot(key) <= KeySlot(m.loaded)) {
+	if value != nil && !existed && m.filter != nil && (m.loaded == nil || KeySlot(key) <= KeySlot(m.loaded)) {
 		m.addKey(part)
 	}
 }

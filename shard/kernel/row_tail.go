@@ -97,30 +97,25 @@ func (m *rowMemory) tailOf(group []byte) tail {
 	return nil
 }
 
-// keepTail caches a group's tail; nil drops it.
-func (m *rowMemory) keepTail(group []byte, t tail) {
-	if v := m.slotVersion(group); v != nil && t != nil {
-		m.packed.put(m.cacheKey(group, v), t)
-	} else if v != nil {
-		m.packed.drop(m.cacheKey(group, v))
-	}
-}
-
-// writeTail takes a row of a commit, before its key is entered into the filter.
-func (m *rowMemory) writeTail(applied uint64, group, key, value []byte) {
-	v := m.slotVersion(group)
-	if v == nil {
-		return
-	}
-	v.applied.Store(applied)
+// writeTail takes a row of a commit, before its key is entered into the filter. It reports whether the
+// group is known to have had rows.
+func (m *rowMemory) writeTail(v *slotVersion, group, key, value []byte) (existed bool) {
 	var scratch [2 * maxTailBytes]byte
-	t, ok := append(scratch[:0], 1), m.lacks(group)
-	if !ok {
-		t, ok = m.packed.get(scratch[:0], m.cacheKey(group, v))
+	at := m.cacheKey(group, v)
+	t, cached := m.packed.get(scratch[:0], at)
+	if !cached {
+		if value == nil || !m.lacks(group) {
+			return false
+		}
+		t = append(t, 1)
 	}
-	if ok && (value != nil || len(t) > 1) {
-		m.keepTail(group, tail(t).with(key[len(group):], value))
+	existed = len(t) > 1
+	if t = tail(t).with(key[len(group):], value); t != nil {
+		m.packed.put(at, t)
+	} else {
+		m.packed.drop(at)
 	}
+	return existed
 }
 
 // loadTail reads a group's tail from the store, and caches it.
@@ -144,6 +139,8 @@ func (b *batch) loadTail(group []byte) tail {
 	if !ok {
 		t[0] = 1
 	}
-	b.memory.keepTail(group, t)
+	if v := b.memory.slotVersion(group); v != nil {
+		b.memory.packed.put(b.memory.cacheKey(group, v), t)
+	}
 	return t
 }

@@ -20,7 +20,7 @@ type Options struct {
 
 	// Conversations, Members and Tokens bound how many decoded rows apply keeps
 	// in memory; up to twice as many are held between two rotations. Others are
-	// decoded again. Default 1024 of each, which is some 1.5 MB a shard when all are in use.
+	// decoded again. Default 2048, 4096 and 4096, which is some 2 MB a shard when all are in use.
 	Conversations, Members, Tokens int
 
 	// Packed and Keys answer reads without the store. The shards of a node share them. Default: none.
@@ -39,8 +39,8 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	o.Conversations = orDefault(o.Conversations, 1024)
-	o.Members = orDefault(o.Members, 1024)
+	o.Conversations = orDefault(o.Conversations, 2048)
+	o.Members = orDefault(o.Members, 4096)
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}

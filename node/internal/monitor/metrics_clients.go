@@ -32,6 +32,7 @@ func CollectTails(v *metrics.Values, edge *tail.Edge) {
 // CollectRequests writes the commands and queries that entered the cluster at this node.
 func CollectRequests(v *metrics.Values, router *route.Router) {
 	v.Gauge("commands_pending", "Commands received by this node that have no outcome yet.", float64(router.Pending()))
+	v.Count("overload_refusals_total", "Sends that this node refused early because their shard had a standing queue.", router.Overloads())
 	took := router.Took()
 	v.Durations("command_duration_seconds", "Latency of commands received by this node, from the first attempt to the outcome.", took.Commands)
 	v.Durations("query_duration_seconds", "Latency of queries received by this node.", took.Queries)

@@ -54,6 +54,8 @@ type Dispatcher struct {
 	Context context.Context //nolint:containedctx // requests arrive without one
 	// Interceptors returns an app's chain of hooks and word filters, or nil.
 	Interceptors func(wire.AppID) *gate.Line
+	// Overloaded reports whether a send to a slot should be refused for now.
+	Overloaded func(wire.Slot) bool
 	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
 }
@@ -96,6 +98,9 @@ func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Requ
 func (c *call) admit() error {
 	if _, ok := c.to.(*session.Session); c.op.SessionOnly && !ok {
 		return wire.Errorf(wire.CodeInvalid, c.Op, "this request needs a session")
+	}
+	if err := c.checkOverload(); err != nil {
+		return err
 	}
 	if err := c.checkLimits(); err != nil {
 		return err

@@ -203,7 +203,7 @@ export class Link {
       first ? backoff(++lane.refusals) : 0,
     );
     if (millis > 0) lane.pauseFor(millis, () => this.#wake(lane));
-    if (error.code === "limit") {
+    if (error.code === "limit" || error.retryAfterMillis > 0) {
       this.#succeeded = Date.now(); // the node works, and another would say the same
       // No copy was carried out, so the wait does not make the command too old.
       if (!call.repeated) call.first = undefined;

@@ -1,0 +1,108 @@
+package route
+
+import (
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// admissionWindow is the time over which a shard's throughput and latency are measured.
+	admissionWindow = 100 * time.Millisecond
+	// queueDelay is how long commands may wait, beyond the latency of an idle shard.
+	queueDelay = 50 * time.Millisecond
+	// congestionLinger keeps the limit in force after the queue was last seen: the limit itself hides it.
+	congestionLinger = 3 * time.Second
+	// Nothing is refused while a node has fewer commands pending, or a shard fewer of this node's. Smaller
+	// batches would cost throughput.
+	minNodePending  = 256
+	minShardPending = 16
+)
+
+// admission limits the commands that this node has pending at one shard.
+//
+// A burst is not limited. But when even the fastest command of a window has waited for queueDelay, the
+// queue is standing, and more commands only add latency. The limit is then what the shard completes in
+// its idle latency plus queueDelay (Little's law).
+type admission struct {
+	pending atomic.Int64
+	limit   atomic.Int64
+	until   atomic.Int64 // the limit holds before this time, in nanoseconds since 1970
+
+	mu        sync.Mutex
+	began     time.Time     // of the window
+	completed int           // in the window
+	fastest   time.Duration // in the window
+	busy      bool          // the window has seen more than minShardPending
+	idle      time.Duration // the latency without a queue
+	rate      float64       // commands a second, smoothed
+}
+
+// Overloaded reports whether a new command to a slot's shard would only wait in a queue. Callers that
+// can ask their client to retry should refuse it.
+func (r *Router) Overloaded(slot wire.Slot) bool {
+	if r.pending.Load() < minNodePending {
+		return false
+	}
+	a := r.admissionOf(slot)
+	if a == nil || !a.full(time.Now()) {
+		return false
+	}
+	r.overloads.Add(1)
+	return true
+}
+
+// Overloads returns how often [Router.Overloaded] has reported true.
+func (r *Router) Overloads() uint64 { return r.overloads.Load() }
+
+// admissionOf returns nil while the slot map is unknown.
+func (r *Router) admissionOf(slot wire.Slot) *admission {
+	route, ok := r.routes(slot)
+	if !ok {
+		return nil
+	}
+	a, ok := r.admissions.Load(route.Shard)
+	if !ok {
+		a, _ = r.admissions.LoadOrStore(route.Shard, new(admission))
+	}
+	return a.(*admission) //nolint:forcetypeassert // nothing else is stored
+}
+
+func (a *admission) full(now time.Time) bool {
+	return now.UnixNano() < a.until.Load() && a.pending.Load() >= a.limit.Load()
+}
+
+// complete counts a command that the shard has answered.
+func (a *admission) complete(now time.Time, took time.Duration) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.began.IsZero() {
+		a.began, a.idle = now, took
+	}
+	if a.completed++; a.completed == 1 || took < a.fastest {
+		a.fastest = took
+	}
+	a.busy = a.busy || a.pending.Load() > minShardPending
+	length := now.Sub(a.began)
+	if length < admissionWindow {
+		return
+	}
+	if a.fastest < a.idle {
+		a.idle = a.fastest
+	} else if !a.busy { // the leader may have moved farther away
+		a.idle += (a.fastest - a.idle) / 16
+	}
+	// Quickly up, and slowly down: a stall of the disk says little about the next window.
+	rate, weight := float64(a.completed)/length.Seconds(), 0.1
+	if rate > a.rate {
+		weight = 0.5
+	}
+	a.rate += weight * (rate - a.rate)
+	a.limit.Store(max(int64(a.rate*(a.idle+queueDelay).Seconds()), minShardPending))
+	if standing := a.busy && a.fastest > a.idle+queueDelay; standing || a.full(now) {
+		a.until.Store(now.Add(congestionLinger).UnixNano())
+	}
+	a.began, a.completed, a.busy = now, 0, false
+}
