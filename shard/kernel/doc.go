@@ -20,8 +20,8 @@
 //   - core.go, txn.go, batch.go, overlay*.go: the entry that is being applied, the batch
 //     of some entries with the hash chain over all writes, and what the batch has
 //     written so far; row_bundle.go: rows that the commands of an entry share;
-//   - row_cache.go: decoded rows; row_memory.go, with packed_cache.go, key_filter.go and
-//     table_hint.go: what answers a read without the store;
+//   - row_cache.go: decoded rows; row_memory.go, with packed_cache.go, key_filter.go, row_tail.go
+//     and table_hint.go: what answers a read without the store;
 //   - idempotency*.go, timer.go, outbox*.go, scrub.go: what all subjects use;
 //   - view.go: how queries read, from any goroutine while Apply runs. Each reads
 //     through one iterator, so it sees the rows of one applied index, even if the

@@ -179,6 +179,8 @@ const (
 	loadRows = 1024
 	seekRows = 16
 	missRows = 64
+	// maxLoadRows keeps a step from stalling the shard after a large batch.
+	maxLoadRows = 32 * loadRows
 )
 
 // load enters the next keys of the store into the filter, and reports whether it changed anything.
@@ -198,7 +200,7 @@ func (m *rowMemory) load(db pebble.Reader, misses int) (changed bool, _ error) {
 	if err != nil {
 		return false, fmt.Errorf("open an iterator of keys: %w", err)
 	}
-	next := m.loadFrom(it, loadRows+missRows*misses)
+	next := m.loadFrom(it, min(loadRows+missRows*misses, maxLoadRows))
 	if err := errors.Join(it.Error(), it.Close()); err != nil {
 		return false, fmt.Errorf("read keys: %w", err)
 	}
