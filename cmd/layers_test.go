@@ -184,7 +184,7 @@ var importers = map[string][]string{
 	"github.com/BurntSushi/toml":        {"cmd/quorate"},
 	"github.com/wneessen/go-mail":       {"node/internal/mailer"},
 	"github.com/emersion":               {"node/internal/mailer/mailertest"},
-	"github.com/google/btree":           {"node/columns"},
+	"github.com/google/btree":           {"node/columns", "shard/kernel"},
 	"go.mongodb.org/mongo-driver":       {"cmd/leancloud/source"},
 	"golang.org/x/crypto":               {"node/people"},
 	"github.com/minio/minio-go":         {"node/internal/objectstore", "node/files/s3test"},

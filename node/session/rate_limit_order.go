@@ -62,3 +62,9 @@ func (h *Holds) Extend(pause time.Duration) {
 		h.lanes[lane] = hold{held.highest, held.until.Add(pause)}
 	}
 }
+
+// ExtendHolds is [Holds.Extend] for all holds of the session.
+func (s *Session) ExtendHolds(pause time.Duration) {
+	s.Holds.Extend(pause)
+	s.Shed.Extend(pause)
+}

@@ -153,7 +153,13 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 			existed = m.packed.put(m.cacheKey(key, v), value)
 		}
 	}
-	if value != nil && !existed && m.filter != nil && (m.loaded == nil || KeySlot(key) <= KeySlot(m.loaded)) {
+	switch {
+	case value == nil || m.filter == nil:
+	case m.loaded == nil || KeySlot(key) < KeySlot(m.loaded):
+		if !existed {
+			m.addKey(part)
+		}
+	case KeySlot(key) == KeySlot(m.loaded): // the group's other rows may be deleted before they are loaded
 		m.addKey(part)
 	}
 }

@@ -258,3 +258,27 @@ func TestKeyFilterGrows(t *testing.T) {
 		t.Errorf("generation %d has %d bytes", g.number, f.Bytes())
 	}
 }
+
+// TestLoadingMissesNoGroup: a group's only row is replaced by an earlier one while the filter is loaded up to it.
+func TestLoadingMissesNoGroup(t *testing.T) {
+	db, s := openMem(t), ScopeOf(playApp, "tea")
+	earlier, later := s.NameNumber(nil, tableByName, "ann", 3), s.NameNumber(nil, tableByName, "ann", 5)
+	openPlay(t, db, allSlots(), Options{}).commitRows(t, func(txn *Txn) {
+		for i := range uint64(loadRows) {
+			txn.Put(s.Number(nil, tableCached, i), []byte{1})
+		}
+		txn.Put(later, []byte{1})
+	})
+	p := openPlay(t, db, allSlots(), memoryOptions(1<<20))
+	p.memory.loaded = later
+	p.commitRows(t, func(txn *Txn) {
+		txn.ScanBack(earlier, PrefixEnd(later), func(_, _ []byte) bool { return true })
+		txn.Put(earlier, []byte{1})
+		txn.Delete(later)
+	})
+	p.commitRows(t, func(txn *Txn) {
+		if p.memory.loaded != nil || txn.Get(earlier) == nil {
+			t.Errorf("the row is not found; loaded up to %x", p.memory.loaded)
+		}
+	})
+}

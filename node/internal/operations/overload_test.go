@@ -38,6 +38,7 @@ func TestOverloadKeepsOrder(t *testing.T) {
 		{false, send("tea", 1), false},
 		{true, send("tea", 2), true},
 		{true, recall("cake", 1), false},
+		{false, &pb.Request{N: 1, Op: &pb.Request_EnterRoom{EnterRoom: &pb.EnterRoom{Conversation: "tea"}}}, false}, // numbered for the user
 		{false, send("tea", 3), true},
 		{false, recall("tea", 4), true},
 		{false, send("cake", 2), false},

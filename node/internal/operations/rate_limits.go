@@ -28,7 +28,7 @@ func (c *call) checkLimits() error {
 	}
 	if err := c.takeInOrder(&s.Holds); err != nil {
 		if pause := c.limits.Throttle(c.Context, c.caller.User); pause > 0 {
-			s.Holds.Extend(pause)
+			s.ExtendHolds(pause)
 		}
 		return protocol.WithOp(c.Op, err)
 	}
@@ -38,7 +38,7 @@ func (c *call) checkLimits() error {
 func (c *call) pace(s *session.Session) {
 	began := time.Now()
 	c.limits.Pace(c.Context, c.use())
-	s.Holds.Extend(time.Since(began))
+	s.ExtendHolds(time.Since(began))
 }
 
 // takeInOrder counts a session's request, unless an earlier command of its lane was refused.
@@ -79,8 +79,11 @@ func (c *call) use() door.Use {
 
 // laneOf returns the conversation in which a client numbers a command, or "" for the user.
 func laneOf(req *pb.Request) string {
-	if create := req.GetCreateConversation(); create != nil {
-		return create.GetId()
+	switch op := req.GetOp().(type) {
+	case *pb.Request_CreateConversation:
+		return op.CreateConversation.GetId()
+	case *pb.Request_BlockConversation, *pb.Request_EnterRoom, *pb.Request_LeaveRoom: // they name a conversation, and change the user
+		return ""
 	}
 	m := req.ProtoReflect()
 	op := m.Get(m.WhichOneof(m.Descriptor().Oneofs().Get(0))).Message().Interface()
