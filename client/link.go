@@ -316,9 +316,7 @@ func (l *link) answer(s *session, resp *pb.Response) {
 	err := errorOf(refusal)
 	if err != nil && !c.once && !c.bound && mayRetry(refusal) {
 		l.refusedLocked(c, err, err.RetryAfter)
-		if isOverload(err) && l.mu.congestion.refused(c.written, now) {
-			l.pauseLocked(pause{due: now.Add(congestionLife)}) // wakes the writer when the window ends
-		}
+		l.slowDownLocked(c, err, now)
 		l.leaveIfSickLocked(s, err, now)
 		after := now.Sub(c.written)
 		l.mu.Unlock()
@@ -348,6 +346,13 @@ func (l *link) answer(s *session, resp *pb.Response) {
 		accepted(now.Sub(c.written))
 	}
 	c.done(resp, nil)
+}
+
+// slowDownLocked shrinks the window of calls in flight if a call was refused for overload.
+func (l *link) slowDownLocked(c *call, refusal *wire.Error, now time.Time) {
+	if isOverload(refusal) && l.mu.congestion.refused(c.written, now) {
+		l.pauseLocked(pause{due: now.Add(congestionLife)}) // wakes the writer when the window ends
+	}
 }
 
 // leaveIfSickLocked leaves a node that is closing, or has only refused for a while. Another may serve us.

@@ -200,10 +200,13 @@ func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 			return
 		}
 	}
-	it := b.iterator(lo, hi)
-	if it == nil {
-		return
+	if it := b.iterator(lo, hi); it != nil {
+		b.mergeBack(own, it, f)
 	}
+}
+
+// mergeBack calls f with the batch's own rows and those of the store, the last first.
+func (b *batch) mergeBack(own []*overlayRow, it *pebble.Iterator, f func(key, value []byte) bool) {
 	for ok := it.Last(); b.err == nil; {
 		last := len(own) - 1
 		switch {
