@@ -70,7 +70,7 @@ raced    = $(if $(filter all,$(RACED)),$(parallel),$(RACED))
 # These tests run without the race detector, where they take minutes. They go through every route, role or rule one
 # request at a time, or through large inputs. Other tests race the same code.
 matrices := Rules|ChatAccess|ErasureLeavesNoMarker|LM105_Rights|PublicKeyAccess|(Permissions|ColumnRules|Hidden|Defaults)OnEveryPath|EveryOperationHasItsRateLimit|OldNames
-sizes    := (Large|Largest|Many)Objects|(Object|Batch)Sizes|ObjectsOutlastNodes|Indexed(EqualsScan|Cost)|FindsTheSame|Memory(OfWholeThumbnail|Estimate)|ScaleEqualsBiLinear
+sizes    := (Large|Largest|Many)Objects|(Object|Batch)Sizes|ObjectsOutlastNodes|Indexed(EqualsScan|Cost)|FindsTheSame|Memory(OfWholeThumbnail|Estimate)|ScaleEqualsBiLinear|BacklogBeyondTheMirror|KeyFilterGrows|MemoryChangesNoRead
 unraced  := Test($(matrices)|$(sizes))
 with_unraced = $(filter $(raced),$(shell git grep -lE '^func $(unraced)\b' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'))
 # Otherwise each test process sleeps for a second when it exits.
