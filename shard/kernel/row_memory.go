@@ -72,19 +72,29 @@ func (m *rowMemory) cacheKey(key []byte, v *slotVersion) keyHash {
 	return h
 }
 
+// cached appends what is cached under a key, unless its slot was written after the memory's commit. The
+// version is read last, because a commit stores it before it changes the cache.
+func (m *rowMemory) cached(dst, key []byte, v *slotVersion) ([]byte, bool) {
+	if v == nil {
+		return nil, false
+	}
+	value, ok := m.packed.get(dst, m.cacheKey(key, v))
+	if !ok || v.applied.Load() > m.applied {
+		return nil, false
+	}
+	return value, true
+}
+
 // get appends a row's value to dst, if it knows the row. It returns nil for one that is absent.
 func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
-	if v := m.version(key); v != nil {
-		value, known = m.packed.get(dst, m.cacheKey(key, v))
-		switch {
-		case !known || v.applied.Load() > m.applied:
-		case len(value) == len(dst):
-			return nil, true
-		default:
-			return value, true
-		}
+	switch value, known = m.cached(dst, key, m.version(key)); {
+	case !known:
+		return nil, m.lacks(m.hints[KeyTable(key)].Filter.of(key))
+	case len(value) == len(dst):
+		return nil, true
+	default:
+		return value, true
 	}
-	return nil, m.lacks(m.hints[KeyTable(key)].Filter.of(key))
 }
 
 // groupOf returns the [FilterPart] that all keys in [lo, hi) share, or nil.
@@ -111,14 +121,14 @@ func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load
 	if group == nil || m.packed == nil || !m.hints[KeyTable(group)].Tail {
 		return hi
 	}
-	t := m.tailOf(group)
-	if t == nil && load != nil {
+	t, ok := m.cached(nil, group, m.slotVersion(group))
+	if !ok && load != nil {
 		t = load(group)
 	}
 	if t == nil {
 		return hi
 	}
-	return t.scanBack(group, lo, hi, f)
+	return tail(t).scanBack(group, lo, hi, f)
 }
 
 // lacks reports whether the filter knows that no key has a part.
@@ -178,9 +188,9 @@ func (m *rowMemory) addKey(part []byte) {
 	}
 }
 
-// The filter is loaded in steps between calls of Apply, so that a large shard opens at once. A step
-// reads loadRows rows, which takes about a third of a millisecond, and a seek counts as seekRows. Each
-// read that apply has left to the store adds missRows, which take about as long as it did.
+// The filter is loaded in steps between calls of Apply, so that opening a shard does not wait for it.
+// A step reads loadRows rows, and a seek counts as seekRows. Each read that apply has left to the store
+// adds missRows, so the filter loads faster the more it is missed.
 const (
 	loadRows = 1024
 	seekRows = 16

@@ -87,16 +87,6 @@ func (t tail) scanBack(group, lo, hi []byte, f func(key, value []byte) bool) []b
 	}
 }
 
-// tailOf returns the cached tail of a group, or nil. The group's table must have [TableHint.Tail].
-func (m *rowMemory) tailOf(group []byte) tail {
-	if v := m.slotVersion(group); v != nil {
-		if t, ok := m.packed.get(nil, m.cacheKey(group, v)); ok && v.applied.Load() <= m.applied {
-			return t
-		}
-	}
-	return nil
-}
-
 // writeTail takes a row of a commit, before its key is entered into the filter. It reports whether the
 // group is known to have had rows.
 func (m *rowMemory) writeTail(v *slotVersion, group, key, value []byte) (existed bool) {

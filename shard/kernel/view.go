@@ -203,13 +203,13 @@ func (v *View) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 
 // ScanBack implements [Reader].
 func (v *View) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
-	if v.err == nil && v.memory != nil && hi != nil {
+	if v.err != nil {
+		return
+	}
+	if v.memory != nil && hi != nil {
 		if hi = v.memory.scanBack(lo, hi, f, nil); hi == nil {
 			return
 		}
-	}
-	if v.err != nil {
-		return
 	}
 	v.it.SetBounds(lo, hi)
 	for ok := v.it.Last(); ok && f(v.it.Key(), v.value()) && v.err == nil; ok = v.it.Prev() {
