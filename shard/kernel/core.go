@@ -2,7 +2,6 @@ package kernel
 
 import (
 	"errors"
-	"fmt"
 	"sync"
 	"sync/atomic"
 
@@ -70,6 +69,10 @@ type Options struct {
 	// Waiting is how many rows of the outbox may wait for 256 slots. Default 100,000.
 	Waiting int
 
+	// Parent is the sealed shard that this one was split from, if it was open on this node. It must apply
+	// nothing more. Default: what is kept in memory is read from the store.
+	Parent *Core
+
 	// Answers are all tables in which subjects have answers to commands.
 	Answers []Answers
 }
@@ -97,6 +100,8 @@ type LogEntry struct {
 // Open opens the shard that owns an interval of slots in the store, with the
 // subjects that are made for its transactions. The store is not closed with it.
 func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn) Subjects) (*Core, error) {
+	parent := opts.Parent
+	opts.Parent = nil // so that it can be collected
 	opts = opts.withDefaults()
 	c := &Core{
 		Source: newSource(db, slots),
@@ -109,7 +114,7 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 	c.subjects = subjects(c.txn)
 	c.decoder = NewDecoder(c.subjects.New)
 	c.settle = c.settled
-	if err := c.Reload(); err != nil {
+	if err := c.open(parent); err != nil {
 		return nil, err
 	}
 	return c, nil
@@ -124,21 +129,24 @@ func (c *Core) Reload() error {
 	if !mutant.On(mutant.StaleCaches) { // a planted bug, see package mutant
 		c.forget()
 	}
+	return c.open(nil)
+}
+
+// open reads the record, and fills the memory from the parent, which may be nil, or from the rows.
+func (c *Core) open(parent *Core) error {
 	c.reloads.Add(1)
-	v, closer, err := c.db.Get(c.recordKey)
-	switch {
-	case errors.Is(err, pebble.ErrNotFound):
-		c.record = Record{}
-	case err != nil:
-		return fmt.Errorf("read the record of slots %s: %w", c.slots, err)
-	default:
-		r, err := DecodeRecord(v)
-		if err = errors.Join(err, closer.Close()); err != nil {
-			return fmt.Errorf("read the record of slots %s: %w", c.slots, err)
-		}
-		c.record = r
+	var err error
+	if c.record, err = c.storedRecord(); err != nil {
+		return err
 	}
-	if err := errors.Join(c.pending.load(c.db, c.slots), c.tokens.load(c.db, c.slots, c.opts.Answers, c.record.Stamp)); err != nil {
+	inherited := false
+	if parent != nil {
+		inherited, err = c.inherit(parent)
+	}
+	if !inherited && err == nil {
+		err = c.load()
+	}
+	if err != nil {
 		return err
 	}
 	c.memory.applied, c.memory.chain = c.record.Applied, c.record.Chain

@@ -1,14 +1,12 @@
 package kernel
 
 import (
-	"errors"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/cespare/xxhash/v2"
-	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
 
@@ -71,52 +69,13 @@ func (f *tokenFilter) grow() {
 	}
 }
 
-// load reads the tokens that have rows, in a shard whose entries have come to a
-// time. Slots without any cost a seek at most.
-func (f *tokenFilter) load(db pebble.Reader, rng wire.SlotRange, answers []Answers, stamp int64) error {
-	*f = tokenFilter{}
-	for _, a := range answers {
-		left, err := f.loadTable(db, rng, a.Random)
-		if err != nil {
-			return fmt.Errorf("read tokens: %w", err)
-		}
-		if left == 0 {
-			*f = tokenFilter{completeFrom: stamp + tokenMillis}
-			return nil
-		}
+// fork returns a filter that knows the same tokens. It shares their parts, and adds only to its own.
+func (f *tokenFilter) fork() tokenFilter {
+	heir := tokenFilter{parts: slices.Clone(f.parts), completeFrom: f.completeFrom}
+	if len(heir.parts) > 0 {
+		heir.grow()
 	}
-	return nil
-}
-
-func (f *tokenFilter) loadTable(db pebble.Reader, rng wire.SlotRange, table byte) (left int, err error) {
-	start, end := Bounds(rng)
-	it, err := db.NewIter(&pebble.IterOptions{LowerBound: start, UpperBound: end})
-	if err != nil {
-		return 0, err
-	}
-	left = maxLoaded
-	for ok := it.SeekGE(AppendTable(nil, rng.First, table)); ok && left > 0; {
-		slot, found := KeySlot(it.Key()), KeyTable(it.Key())
-		switch {
-		case found < table:
-			ok = it.SeekGE(AppendTable(nil, slot, table))
-		case found > table && slot == rng.Last:
-			ok = false
-		case found > table:
-			ok = it.SeekGE(AppendTable(nil, slot+1, table))
-		default:
-			var v []byte
-			if v, err = it.ValueAndErr(); err != nil {
-				return 0, errors.Join(err, it.Close())
-			}
-			if err := f.addRow(it.Key(), v); err != nil {
-				return 0, errors.Join(err, it.Close())
-			}
-			left--
-			ok = it.Next()
-		}
-	}
-	return left, errors.Join(it.Error(), it.Close())
+	return heir
 }
 
 // addRow notes a row: the token, as if it had no time, and that the time has some.

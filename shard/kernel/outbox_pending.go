@@ -1,14 +1,11 @@
 package kernel
 
 import (
-	"errors"
-	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
-
-	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/quorate/quorate/wire"
 )
@@ -68,6 +65,14 @@ func pendingIn(key []byte) (which int, ok bool) {
 	return pendingTimers, KeyTable(key) == tableTimer
 }
 
+// dueOf returns when a timer is due, and 0 for an outbox row.
+func dueOf(key []byte) int64 {
+	if KeyTable(key) == tableTimer {
+		return timerKeyDue(key)
+	}
+	return 0
+}
+
 // write takes a row of a commit; nil: it is deleted. The store need not have it yet, because a view
 // waits for the commit.
 func (p *pending) write(key, value []byte, now int64) {
@@ -77,10 +82,7 @@ func (p *pending) write(key, value []byte, now int64) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var due int64
-	if which == pendingTimers {
-		due = timerKeyDue(key)
-	}
+	due := dueOf(key)
 	if value == nil {
 		p.mu.mirrors[which].delete(key)
 	} else if due > now+nearMillis || !p.mu.mirrors[which].put(key, value) {
@@ -186,58 +188,65 @@ func (p *pending) looked(which int, slot wire.Slot, before waiting, first int64)
 	}
 }
 
-// load counts everything anew from the rows. Slots without data cost nothing,
-// others two seeks.
-func (p *pending) load(db pebble.Reader, rng wire.SlotRange) error {
-	start, end := Bounds(rng)
-	it, err := db.NewIter(&pebble.IterOptions{LowerBound: start, UpperBound: end})
-	if err != nil {
-		return fmt.Errorf("open an iterator of timers and outboxes: %w", err)
+// pendingRows is what a pass over the store has found of the timers and outboxes.
+type pendingRows struct {
+	rows [targetBlocks]int
+	of   [2]map[wire.Slot]waiting
+}
+
+func newPendingRows() *pendingRows { return &pendingRows{of: [2]map[wire.Slot]waiting{{}, {}}} }
+
+// add takes an outbox row or a slot's first timer, and reports whether it needs the table's next row.
+func (f *pendingRows) add(key, _ []byte) (more bool, _ error) {
+	if KeyTable(key) == tableTimer {
+		w, err := decodeTimerKey(key)
+		f.of[pendingTimers][KeySlot(key)] = waiting{earliest: w.Due}
+		return false, err
 	}
-	p.rows = [targetBlocks]int{}
-	of := [2]map[wire.Slot]waiting{{}, {}}
-	for slot := int(rng.First); slot <= int(rng.Last) && it.SeekGE(AppendTable(nil, wire.Slot(slot), tableTimer)); {
-		if found := int(KeySlot(it.Key())); found > slot {
-			slot = found
-			continue
+	f.rows[targetBlock(outboxKeyTarget(key))]++
+	f.of[pendingOutbox][KeySlot(key)] = waiting{}
+	return true, nil
+}
+
+// within returns the timers of some slots, and in order those of the slots that may have outbox rows.
+func (p *pending) within(slots wire.SlotRange) (timers *pendingRows, outboxes []wire.SlotRange) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	timers = newPendingRows()
+	of := [2]map[wire.Slot]waiting{pendingTimers: timers.of[pendingTimers], pendingOutbox: {}}
+	for which, own := range of {
+		list := func(slot wire.Slot, due int64) {
+			if w, ok := own[slot]; slots.Contains(slot) && (!ok || due < w.earliest) {
+				own[slot] = waiting{earliest: due}
+			}
 		}
-		if err = p.loadSlot(it, wire.Slot(slot), of); err != nil {
-			break
+		for slot, w := range p.mu.of[which] {
+			list(slot, w.earliest)
 		}
-		slot++
+		p.mu.mirrors[which].rows.Ascend(func(r mirrorRow) bool {
+			list(KeySlot(r.key), dueOf(r.key))
+			return true
+		})
 	}
-	if err = errors.Join(err, it.Error(), it.Close()); err != nil {
-		return fmt.Errorf("read timers and outboxes: %w", err)
+	for _, slot := range slices.Sorted(maps.Keys(of[pendingOutbox])) {
+		outboxes = append(outboxes, wire.SlotRange{First: slot, Last: slot})
 	}
+	return timers, outboxes
+}
+
+// reset replaces everything with what was found.
+func (p *pending) reset(found *pendingRows) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.mu.clock++
-	for _, slots := range of {
+	for _, slots := range found.of {
 		for slot, w := range slots {
 			w.change = p.mu.clock
 			slots[slot] = w
 		}
 	}
-	p.mu.of, p.mu.least = of, [2]int64{}
+	p.rows, p.mu.of, p.mu.least = found.rows, found.of, [2]int64{}
 	p.mu.mirrors = [2]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0)}
 	p.allMirrored = p.count() == 0
 	p.firstUncommitted.Store(never)
-	return nil
-}
-
-// loadSlot reads one slot; the iterator is at or after its first timer.
-func (p *pending) loadSlot(it *pebble.Iterator, slot wire.Slot, of [2]map[wire.Slot]waiting) error {
-	if KeyTable(it.Key()) == tableTimer {
-		w, err := decodeTimerKey(it.Key())
-		if err != nil {
-			return err
-		}
-		of[pendingTimers][slot] = waiting{earliest: w.Due}
-		it.SeekGE(AppendTable(nil, slot, tableOutbox))
-	}
-	for ; it.Valid() && KeySlot(it.Key()) == slot && KeyTable(it.Key()) == tableOutbox; it.Next() {
-		p.rows[targetBlock(outboxKeyTarget(it.Key()))]++
-		of[pendingOutbox][slot] = waiting{}
-	}
-	return nil
 }

@@ -104,7 +104,7 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	w, record := s.find(key)
 	replaced = record != nil && len(record) > recordHead+int(record[10])
 	switch {
-	case len(value) > min(maxPackedBytes, len(s.log)/2):
+	case !s.fits(value):
 		if record != nil {
 			s.free(w)
 		}
@@ -117,6 +117,18 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	}
 	return replaced
 }
+
+// fill adds a value for a key that has none, if it is still current. That is checked under the lock, so
+// a writer that first makes current false and then calls put or drop always wins.
+func (p *PackedCache) fill(key keyHash, value []byte, current func() bool) {
+	s := p.lock(key)
+	defer s.mu.Unlock()
+	if _, record := s.find(key); record == nil && s.fits(value) && current() {
+		s.append(s.vacate(key), key, value, 0)
+	}
+}
+
+func (s *packedStripe) fits(value []byte) bool { return len(value) <= min(maxPackedBytes, len(s.log)/2) }
 
 func (p *PackedCache) drop(key keyHash) {
 	s := p.lock(key)

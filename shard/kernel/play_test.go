@@ -63,6 +63,8 @@ func (n *notes) New(k Kind) Command {
 		return new(DeliverOutbox)
 	case KindAckOutbox:
 		return new(AckOutbox)
+	case KindSeal:
+		return new(Seal)
 	case KindSweep:
 		return new(Sweep)
 	default:

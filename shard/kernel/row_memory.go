@@ -17,7 +17,7 @@ import (
 //
 // A value describes the store after one commit, and stays right for a [View] of that commit while
 // later ones are made. The filter only gains keys, and a cached row is used only if its slot was not
-// written since. Only apply changes a rowMemory; views get a copy.
+// written since. Only apply changes a rowMemory; views get a copy, and cache what they read.
 type rowMemory struct {
 	applied, chain uint64 // of the commit
 
@@ -140,11 +140,12 @@ func (m *rowMemory) lacks(part []byte) bool {
 	return g.number == m.generation && !g.mayHave(maphash.Bytes(m.hasher[0], part))
 }
 
-// read caches what apply has read from the store; nil: the row is absent.
+// read caches a row that was read from the store, unless its slot was written after the memory's commit;
+// nil: the row is absent.
 func (m *rowMemory) read(key, value []byte) {
 	// An empty cached value stands for an absent row, so an empty row is never cached.
 	if v := m.version(key); v != nil && (value == nil || len(value) > 0) {
-		m.packed.put(m.cacheKey(key, v), value)
+		m.packed.fill(m.cacheKey(key, v), value, func() bool { return v.applied.Load() <= m.applied })
 	}
 }
 

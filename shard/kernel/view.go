@@ -73,8 +73,8 @@ type View struct {
 	err    error
 }
 
-// View opens a view of the whole shard, which must be closed. It reads the record
-// through the same iterator, so that time and rows belong together.
+// View opens a view of the whole shard, which must be closed. Its record and its
+// rows belong together.
 //
 // A view may be older than what the store was handed: Pebble can flush a memtable
 // with a batch that is not yet visible, and drop the rows that this one replaces;
@@ -104,26 +104,48 @@ const (
 	viewPause = time.Millisecond
 )
 
+// open makes a view and finds its record. Every level of the store has a version of the record, and an
+// iterator would read them all, while a point read stops at the first. So if the record is the same before
+// and after the iterator is made, that is taken as the iterator's.
 func (s *Source) open() (*View, Record, error) {
+	before := s.shared.Load()
 	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end})
 	if err != nil {
 		return nil, Record{}, fmt.Errorf("open an iterator of the state: %w", err)
 	}
 	v := &View{it: it, lo: s.start, hi: s.end}
-	var record Record
-	if b := v.Get(s.recordKey); b != nil {
-		if record, err = DecodeRecord(b); err != nil {
-			v.Fail(err)
+	if before != nil {
+		v.record, err = s.storedRecord()
+	}
+	if err == nil && (before == nil || !before.describes(&v.record)) {
+		v.record = Record{}
+		if b := v.Get(s.recordKey); b != nil {
+			v.record, err = DecodeRecord(b)
 		}
 	}
-	if v.err != nil {
+	if v.Fail(err); v.err != nil {
 		return nil, Record{}, errors.Join(v.err, it.Close())
 	}
-	v.record = record
-	if m := s.shared.Load(); m != nil && m.describes(&record) {
+	if m := s.shared.Load(); m != nil && m.describes(&v.record) {
 		v.memory = m
 	}
-	return v, record, nil
+	return v, v.record, nil
+}
+
+// storedRecord reads the newest record in the store; the zero record if there is none.
+func (s *Source) storedRecord() (r Record, _ error) {
+	b, closer, err := s.db.Get(s.recordKey)
+	if errors.Is(err, pebble.ErrNotFound) {
+		return Record{}, nil
+	}
+	if err == nil {
+		r, err = DecodeRecord(b)
+		err = errors.Join(err, closer.Close())
+	}
+	if err != nil {
+		return Record{}, fmt.Errorf("read the record of slots %s: %w", s.slots, err)
+	}
+	return r, nil
 }
 
 // Close returns the first error of all that was read.
@@ -172,11 +194,14 @@ func (v *View) Get(key []byte) []byte {
 			return value
 		}
 	}
-	if !v.it.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
-		v.check()
-		return nil
+	var value []byte
+	if v.it.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
+		value = bytes.Clone(v.value())
 	}
-	return bytes.Clone(v.value())
+	if v.check(); v.err == nil && v.memory != nil {
+		v.memory.read(key, value)
+	}
+	return value
 }
 
 // From returns the first row of the shard from a key on; nil: there is none. Both are valid until

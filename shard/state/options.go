@@ -27,6 +27,9 @@ type Options struct {
 	Packed *kernel.PackedCache
 	Keys   *kernel.KeyFilter
 
+	// Parent is the sealed shard that this one was split from: see [kernel.Options]. Default: none.
+	Parent *kernel.Core
+
 	// BatchBytes is how much is gathered before it goes to the store, at the
 	// next border of entries. Default 64 KiB.
 	BatchBytes int

@@ -28,10 +28,11 @@ type State struct {
 // is not closed with it.
 func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	opts = opts.withDefaults()
-	past := new(runs)
+	past, parent := new(runs), opts.Parent
+	opts.Parent = nil // so that it can be collected
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
-		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(),
+		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
 		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()},
 	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, past) })
 	if err != nil {

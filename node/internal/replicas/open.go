@@ -21,8 +21,8 @@ import (
 // PrepareFunc may rewrite a replica's Raft stores before Raft starts on them.
 type PrepareFunc func(holding.Replica, raftnet.Stores) error
 
-// open opens a replica that the ledger names. prepare may be nil.
-func (s *Set) open(held holding.Replica, prepare PrepareFunc) (err error) {
+// open opens a replica that the ledger names. prepare may be nil. Its parent may be among the ended replicas.
+func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) (err error) {
 	stores, logger := s.opts.Stores, s.opts.Logger
 	r := &Replica{
 		ID: held.Shard, Life: held.Life, Generation: held.Generation, Slots: held.Slots(),
@@ -49,7 +49,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc) (err error) {
 	r.Hub = tail.NewHub(r.access)
 	r.State, err = state.Open(stores.State(), r.Slots, state.Options{
 		BatchBytes: batchBytes(len(s.ledger.Replicas)), Packed: s.packed, Keys: s.keys, Applied: r.applied, ScrubAt: r.Scrubber.Start, Logger: logger,
-		Conversations: s.opts.DecodedRows, Members: s.opts.DecodedRows, Tokens: s.opts.DecodedRows,
+		Conversations: s.opts.DecodedRows, Members: s.opts.DecodedRows, Tokens: s.opts.DecodedRows, Parent: parentAmong(ended, r.Slots),
 	})
 	if err != nil {
 		return fmt.Errorf("open the state of shard %d: %w", r.ID, err)
@@ -80,6 +80,16 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc) (err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.mu.byID[r.ID] = r
+	return nil
+}
+
+// parentAmong returns the state of the replica that had the first of some slots, or nil.
+func parentAmong(ended []*Replica, slots wire.SlotRange) *kernel.Core {
+	for _, r := range ended {
+		if r.Slots.Contains(slots.First) {
+			return r.State.Core
+		}
+	}
 	return nil
 }
 

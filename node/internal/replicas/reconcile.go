@@ -16,7 +16,7 @@ func (s *Set) Open(prepare PrepareFunc) (err error) {
 		return err
 	}
 	if s.ledger.Index > 0 {
-		if err := s.openMissing(prepare); err != nil {
+		if err := s.openMissing(prepare, nil); err != nil {
 			return err
 		}
 	}
@@ -62,13 +62,14 @@ func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	if !changes {
 		return nil
 	}
-	if err := s.closeEnded(next); err != nil {
+	ended, err := s.closeEnded(next)
+	if err != nil {
 		return err
 	}
 	if s.ledger, err = holding.Commit(s.opts.Stores, next); err != nil {
 		return err
 	}
-	if err := s.openMissing(prepare); err != nil {
+	if err := s.openMissing(prepare, ended); err != nil {
 		return err
 	}
 	for _, heir := range next.Heirs {
@@ -80,10 +81,9 @@ func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	return nil
 }
 
-// closeEnded closes the replicas that end with the next ledger. The rows of sealed ones are on
+// closeEnded closes and returns the replicas that end with the next ledger. The rows of sealed ones are on
 // disk when it returns.
-func (s *Set) closeEnded(next *holding.Ledger) error {
-	var ended []*Replica
+func (s *Set) closeEnded(next *holding.Ledger) (ended []*Replica, _ error) {
 	s.mu.Lock()
 	s.mu.complete = false
 	for _, held := range next.Ended {
@@ -94,25 +94,25 @@ func (s *Set) closeEnded(next *holding.Ledger) error {
 	}
 	s.mu.Unlock()
 	if err := closeAll(ended); err != nil {
-		return err
+		return nil, err
 	}
 	for _, r := range ended {
 		s.opts.Logger.Info("replica removed from this node", "shard", r.ID, "slots", r.Slots, "sealed", r.Sealed())
 	}
 	if slices.ContainsFunc(ended, func(r *Replica) bool { return r.Sealed() && !r.flushed.Load() }) {
-		return s.opts.Stores.Flush()
+		return ended, s.opts.Stores.Flush()
 	}
-	return nil
+	return ended, nil
 }
 
 // openMissing opens the replicas that the ledger names and that are not open yet.
-func (s *Set) openMissing(prepare PrepareFunc) error {
+func (s *Set) openMissing(prepare PrepareFunc, ended []*Replica) error {
 	open := s.All()
 	for _, held := range s.ledger.Replicas {
 		if slices.ContainsFunc(open, func(r *Replica) bool { return r.ID == held.Shard }) {
 			continue
 		}
-		if err := s.open(held, prepare); err != nil {
+		if err := s.open(held, prepare, ended); err != nil {
 			return err
 		}
 	}

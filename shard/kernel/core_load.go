@@ -1,0 +1,81 @@
+package kernel
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// load builds what the core keeps in memory from the rows. That visits every slot, which takes seconds
+// in a large shard.
+func (c *Core) load() error {
+	found := newPendingRows()
+	tables := []byte{tableTimer, tableOutbox}
+	for _, a := range c.opts.Answers {
+		tables = append(tables, a.Random)
+	}
+	c.tokens = tokenFilter{}
+	tokens := 0
+	err := walkTables(c.db, slices.Values([]wire.SlotRange{c.slots}), tables, func(key, value []byte) (bool, error) {
+		if _, ok := pendingIn(key); ok {
+			return found.add(key, value)
+		}
+		if tokens++; tokens > maxLoaded {
+			return false, nil
+		}
+		return true, c.tokens.addRow(key, value)
+	})
+	if err != nil {
+		return fmt.Errorf("read timers, outboxes and tokens: %w", err)
+	}
+	if tokens > maxLoaded {
+		c.tokens = tokenFilter{completeFrom: c.record.Stamp + tokenMillis}
+	}
+	c.pending.reset(found)
+	return nil
+}
+
+// inherit takes what the core keeps in memory from the shard that it was split from, so that a split
+// neither pauses its users nor empties the caches. It reports false if that is not the core's only parent.
+func (c *Core) inherit(parent *Core) (bool, error) {
+	parent.mu.Lock()
+	defer parent.mu.Unlock()
+	heir := Heir(nil, parent.record)
+	if parent.record.Sealed == 0 || parent.broken != nil || parent.memory.applied < parent.record.Sealed ||
+		!parent.slots.Contains(c.slots.First) || !parent.slots.Contains(c.slots.Last) ||
+		c.record.Applied != heir.Applied || c.record.Chain != heir.Chain {
+		return false, nil
+	}
+	found, outboxes := parent.pending.within(c.slots)
+	if err := walkTables(c.db, slices.Values(outboxes), []byte{tableOutbox}, found.add); err != nil {
+		return false, fmt.Errorf("read outboxes: %w", err)
+	}
+	c.pending.reset(found)
+	c.tokens = parent.tokens.fork()
+	c.memory = parent.memory.handOver(c.slots)
+	return true, nil
+}
+
+// handOver returns the memory for a part of the slots. Views of m that are still open no longer use
+// the cached rows of that part, because they would not notice the heir's writes.
+func (m *rowMemory) handOver(slots wire.SlotRange) rowMemory {
+	heir := *m
+	heir.slots = slots
+	if m.packed != nil {
+		heir.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
+		for i := range heir.versions {
+			v := &m.versions[int(slots.First-m.slots.First)+i]
+			v.applied.Store(math.MaxUint64)
+			heir.versions[i].epoch.Store(v.epoch.Load())
+		}
+	}
+	switch {
+	case m.loaded == nil || KeySlot(m.loaded) > slots.Last:
+		heir.loaded = nil
+	case KeySlot(m.loaded) < slots.First:
+		heir.loaded = RecordKey(slots)
+	}
+	return heir
+}
