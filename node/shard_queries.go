@@ -3,6 +3,8 @@ package node
 import (
 	"context"
 
+	"golang.org/x/sync/semaphore"
+
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/operations"
@@ -19,9 +21,18 @@ import (
 // queryHandler answers one kind of query from a local replica. The query's request is without its kind.
 type queryHandler func(context.Context, *replicas.Replica, route.Query) ([]byte, error)
 
+// So many chat list queries run at once. It is more than the processors, because some wait for the disk.
+const (
+	minChatQueries          = 8
+	chatQueriesPerProcessor = 4
+)
+
 // shardQueries returns the function with which the router answers queries from this node's replicas.
 func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) ([]byte, bool, error) {
 	loginAttempts := people.NewCounter(n.env.Wall.Millis)
+	// Queries wait here instead of in the scheduler, where hundreds of them would delay Raft's heartbeats
+	// until the node lost its leaderships.
+	chatQueries := semaphore.NewWeighted(int64(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors)))
 	handlers := map[byte]queryHandler{
 		peer.QueryUser: func(_ context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
 			return sessions.AnswerUser(r.State, q.App, q.User, string(q.Request))
@@ -38,7 +49,11 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		peer.QueryLoginAttempts: func(_ context.Context, _ *replicas.Replica, q route.Query) ([]byte, error) {
 			return loginAttempts.Answer(q.Request)
 		},
-		peer.QueryChat: func(_ context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
+		peer.QueryChat: func(ctx context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
+			if err := chatQueries.Acquire(ctx, 1); err != nil {
+				return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the node is busy with other queries", Err: err}
+			}
+			defer chatQueries.Release(1)
 			return chat.Execute(r.State, q.App, q.User, q.Request)
 		},
 	}

@@ -32,11 +32,12 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 		return Env{}, err
 	}
 	memory := memlimit.Available()
+	cache, cacheGrowth := memlimit.BlockCacheBytes(memory, cfg.SharedMachine)
 	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node)}
 	env := Env{
 		Certificates: certificates, Ports: doors.listen, Clients: doors.open,
 		Web:    web,
-		Stores: raftlog.Options{CacheBytes: memlimit.BlockCacheBytes(memory, cfg.SharedMachine)}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
+		Stores: raftlog.Options{CacheBytes: cache, CacheGrowthBytes: cacheGrowth}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
 		Wall: clock.System, FS: vfs.Default, Disk: disk.Space, Collect: runtime.GC, Fatal: fatal, Logger: logger,
 		Nodes: &tlsNetwork{NodeDialer: transport.NewNodeDialer(certificates.NodeCredentials()), addr: cfg.Listen.Peer, credentials: certificates.NodeCredentials(), logger: logger},
 		Meta: func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error) {

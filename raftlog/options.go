@@ -70,6 +70,10 @@ type Options struct {
 	// Default 64 MiB.
 	CacheBytes int64
 
+	// CacheGrowthBytes is how much larger the cache may become: by a quarter of what the state
+	// has beyond 512 MiB, as of the last [Stores.FitCache]. Default 0.
+	CacheGrowthBytes int64
+
 	// MemTableBytes is the size of a memtable of the state store; the log's is a
 	// quarter of it. Up to four are kept while the disk is behind,
 	// and then writes stall. Default 20 MiB.
@@ -168,6 +172,9 @@ func (o Options) validate() error {
 	positive("CacheBytes", o.CacheBytes)
 	positive("MemTableBytes", int64(o.MemTableBytes))
 	positive("Compactions", int64(o.Compactions))
+	if o.CacheGrowthBytes < 0 {
+		errs = append(errs, fmt.Errorf("CacheGrowthBytes is %d, expected 0 or more", o.CacheGrowthBytes))
+	}
 	if o.BacklogWait >= o.WriteLimit {
 		errs = append(errs, fmt.Errorf("BacklogWait is %v, expected less than WriteLimit, %v", o.BacklogWait, o.WriteLimit))
 	}

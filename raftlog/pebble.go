@@ -73,7 +73,7 @@ func (s *Stores) commonOptions(fs vfs.FS, side *side) *pebble.Options {
 	o := &pebble.Options{
 		FS:                          fs,
 		ReadOnly:                    s.opts.ReadOnly,
-		Cache:                       s.cache,
+		Cache:                       s.cache.Cache,
 		FormatMajorVersion:          pebbleFormat,
 		MemTableSize:                uint64(s.opts.MemTableBytes),
 		MemTableStopWritesThreshold: 4,

@@ -33,7 +33,7 @@ type Stores struct {
 	log, state         *pebble.DB
 	stateOpts          *pebble.Options
 	logSide, stateSide side
-	cache              *pebble.Cache
+	cache              *blockCache
 	compactions        *compactions
 
 	fate   *fate
@@ -70,7 +70,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 		opts:        opts,
 		fs:          &recycling{FS: fs},
 		stage:       fs.PathJoin(dir, "stage"),
-		cache:       pebble.NewCache(opts.cacheSize()),
+		cache:       newBlockCache(opts),
 		compactions: newCompactions(opts.Compactions),
 		fate:        newFate(opts.Fatal),
 		watch:       newWatchdog(max(tick, time.Millisecond)),
@@ -87,6 +87,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 		s.cache.Unref()
 		return nil, fmt.Errorf("open stores in %s: %w", dir, err)
 	}
+	s.FitCache()
 	s.logSide.watched.Store(true)
 	s.stateSide.watched.Store(true)
 	s.running.Go(s.run)

@@ -60,7 +60,7 @@ type Options struct {
 
 	// ElectionTimeout is how long a follower waits for its leader, and a
 	// candidate for votes, each up to twice as long. Default 1s; the leader's
-	// lease is half of it.
+	// lease is as long.
 	ElectionTimeout time.Duration
 
 	// LeaderChanged is told when the leader or the term changes and when this

@@ -222,7 +222,9 @@ func raftConfig(self raftnet.Server, o Options) raft.Config {
 	c.LocalID = self.ID()
 	c.HeartbeatTimeout = o.ElectionTimeout
 	c.ElectionTimeout = o.ElectionTimeout
-	c.LeaderLeaseTimeout = o.ElectionTimeout / 2
+	// No read relies on the lease, and no successor is elected sooner. With a shorter one, a node
+	// that is briefly short of CPU gives up its shards, and the failover adds to the overload.
+	c.LeaderLeaseTimeout = o.ElectionTimeout
 	// Most idle traffic comes from this one. It only tells followers the last
 	// commit index when writes stop.
 	c.CommitTimeout = o.ElectionTimeout / 2

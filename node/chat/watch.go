@@ -20,6 +20,7 @@ type Pusher interface {
 // Watches are those of a node's sessions. The zero value has none.
 type Watches struct {
 	mu     sync.Mutex
+	steps  *stepLimit
 	chats  map[uint64]*chatWatch
 	people map[uint64]*peopleWatch
 }
@@ -32,13 +33,13 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.chats == nil {
-		w.chats, w.people = map[uint64]*chatWatch{}, map[uint64]*peopleWatch{}
+		w.steps, w.chats, w.people = newStepLimit(), map[uint64]*chatWatch{}, map[uint64]*peopleWatch{}
 	}
 	r := req.GetWatchChats()
 	switch had := w.chats[session]; {
 	case r == nil:
 		if w.people[session] == nil {
-			w.people[session] = newPeopleWatch(c, to)
+			w.people[session] = newPeopleWatch(c, to, w.steps)
 		}
 		return named(req.ChatName(), w.people[session].change(req.GetWatchPeople()))
 	case r.GetStop() && had != nil:
@@ -46,7 +47,7 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 		delete(w.chats, session)
 	case !r.GetStop():
 		if had == nil {
-			w.chats[session] = newChatWatch(c, to)
+			w.chats[session] = newChatWatch(c, to, w.steps)
 		}
 		w.chats[session].restart(limitOf(r.GetLimit(), defaultChats))
 	}

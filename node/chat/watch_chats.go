@@ -45,10 +45,10 @@ type news struct {
 // maxNews is how many messages of a chat wait for a step; beyond it the chat is read.
 const maxNews = 256
 
-func newChatWatch(c Client, to Pusher) *chatWatch {
+func newChatWatch(c Client, to Pusher, steps *stepLimit) *chatWatch {
 	w := &chatWatch{taps: map[wire.ConversationID]*tap{}, due: map[wire.ConversationID]*time.Timer{}}
 	w.peers = newPeerWatch(&w.worker)
-	w.Client, w.to, w.step = c, to, w.takeStep
+	w.Client, w.to, w.steps, w.step = c, to, steps, w.takeStep
 	w.leave = func() {
 		w.pulse.close()
 		w.warm = nil

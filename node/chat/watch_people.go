@@ -41,9 +41,9 @@ type watched struct {
 	named bool   // else they are watched as a friend
 }
 
-func newPeopleWatch(c Client, to Pusher) *peopleWatch {
+func newPeopleWatch(c Client, to Pusher, steps *stepLimit) *peopleWatch {
 	w := &peopleWatch{asked: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
-	w.Client, w.to, w.step = c, to, w.takeStep
+	w.Client, w.to, w.steps, w.step = c, to, steps, w.takeStep
 	w.dropped, w.widest = map[wire.UserID]bool{}, c.Host.Settings(c.App).Presence
 	w.leave = func() { w.keep(nil, false) }
 	return w

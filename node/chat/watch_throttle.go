@@ -22,6 +22,7 @@ const (
 type worker struct {
 	Client
 	to    Pusher
+	steps *stepLimit
 	step  func(ctx context.Context) error // is taken again if it fails
 	leave func()                          // follows the last one
 	begun bool                            // the steps' own: one was taken
@@ -56,9 +57,11 @@ func (w *worker) run(ctx context.Context) {
 		if ended || !again {
 			return
 		}
+		release := w.steps.acquire(ctx, failed)
 		one, cancel := context.WithTimeout(ctx, stepTimeout)
 		failed = w.step(one) != nil
 		cancel()
+		release()
 		pause := gatherFor
 		if failed {
 			pause = retryAfter

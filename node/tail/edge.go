@@ -187,16 +187,18 @@ func (t *shardTail) serve(ctx context.Context, stream Stream) (heard bool, _ err
 
 	done := make(chan struct{})
 	var sender sync.WaitGroup
-	if t.connected() {
-		t.edge.opts.Reconnected(t.shard)
-	}
 	sender.Go(func() {
 		t.send(stream, done)
 		_ = stream.Close()
 	})
 	err := t.receive(stream, func() {
-		heard = true
 		silence.Reset(t.edge.opts.Silence)
+		// Only a hub that leads sends anything. Registering with each node that is tried would
+		// encode all subscriptions many times during an election.
+		if !heard && t.connected() {
+			t.edge.opts.Reconnected(t.shard)
+		}
+		heard = true
 	})
 	t.disconnected()
 	_ = stream.Close()

@@ -20,7 +20,7 @@ func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool)
 	}
 	seen := map[string]int{}
 	for from := appPrefix(q.source.Slots().First, app); from != nil; {
-		key, value := v.From(from)
+		key, value := v.NextInTable(from)
 		if key == nil {
 			break
 		}

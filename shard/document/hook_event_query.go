@@ -59,7 +59,7 @@ func (q Queries) eachRow(app wire.AppID, table byte, after []byte, f func(key, v
 		from = append(bytes.Clone(after), 0)
 	}
 	for more := true; more; {
-		key, value := v.From(from)
+		key, value := v.NextInTable(from)
 		if key == nil {
 			break
 		}

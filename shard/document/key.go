@@ -33,6 +33,13 @@ func Answers() kernel.Answers {
 	return kernel.Answers{Native: tableToken, Random: tableRandomToken}
 }
 
+// SetTableHints sets the hints of this package's tables.
+func SetTableHints(hints *kernel.TableHints) {
+	for _, table := range []byte{tableDocument, tableQueue, tableLetter} {
+		hints[table] = kernel.TableHint{Listed: true}
+	}
+}
+
 // Key names a document.
 type Key struct {
 	App       wire.AppID

@@ -62,6 +62,11 @@ func (q Queries) Each(app wire.AppID, class string, f func(*Document) bool) erro
 	}
 	slots := q.source.Slots()
 	for slot := slots.First; v.Failed() == nil; {
+		key, _ := v.NextInTable(classPrefix(slot, app, class))
+		if key == nil {
+			break
+		}
+		slot = kernel.KeySlot(key)
 		more, next := eachOf(v, slot, classPrefix(slot, app, class), q.source.End(), f)
 		if !more || next <= slot || next > slots.Last {
 			break

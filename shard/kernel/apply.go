@@ -131,12 +131,10 @@ func (b *applyBatch) end() (tell func(), err error) {
 	if err := b.t.pause(); err != nil {
 		return nil, c.fail(err)
 	}
-	misses := b.t.misses
-	b.t.misses = 0
-	if changed, err := c.memory.load(c.db, misses); err != nil {
-		return nil, c.fail(err)
-	} else if changed {
-		c.shareMemory()
+	if c.memory.filterReplaced() {
+		if _, err := c.loadKeys(); err != nil {
+			return nil, c.fail(err)
+		}
 	}
 	c.show()
 	c.rings.Rotate()

@@ -25,7 +25,6 @@ type batch struct {
 	queues *pending
 	it     *pebble.Iterator // of the store as it was before the batch; opened by the first scan
 	point  *pebble.Iterator // the same for Get, which needs other bounds
-	misses int              // reads that were left to the store
 	err    error
 	chain  xxhash.Digest
 	record []byte // scratch
@@ -119,7 +118,7 @@ func (b *batch) Get(key []byte) []byte {
 	default:
 		value = b.seek(key)
 	}
-	if b.misses++; b.err == nil {
+	if b.err == nil {
 		b.memory.read(key, value)
 	}
 	return value
@@ -258,7 +257,7 @@ func (b *batch) iterator(lo, hi []byte) *pebble.Iterator {
 	if b.err != nil {
 		return nil
 	}
-	if b.misses++; b.it == nil {
+	if b.it == nil {
 		it, err := b.db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
 		if err != nil {
 			b.Fail(fmt.Errorf("open an iterator of the state: %w", err))
@@ -315,7 +314,7 @@ func (b *batch) write(recordKey []byte, at *Record) error {
 		err = w.Set(recordKey, b.record, nil)
 	}
 	for _, c := range b.own.cuts {
-		b.memory.deleteRange(at.Applied, c.lo)
+		b.memory.deleteRange(at.Applied, c.lo, c.hi)
 		err = errors.Join(err, w.DeleteRange(c.lo, c.hi, nil))
 	}
 	for r := range b.own.inOrder {

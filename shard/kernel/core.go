@@ -150,7 +150,7 @@ func (c *Core) open(parent *Core) error {
 		return err
 	}
 	c.memory.applied, c.memory.chain = c.record.Applied, c.record.Chain
-	if _, err := c.memory.load(c.db, 0); err != nil {
+	if _, err := c.memory.load(c.db); err != nil {
 		return err
 	}
 	c.shareMemory()
@@ -175,6 +175,7 @@ func (c *Core) forget() {
 // shareMemory lets views of the last commit use the memory as it is now.
 func (c *Core) shareMemory() {
 	m := c.memory
+	m.lists, m.listed = nil, m.lists.snapshot()
 	c.shared.Store(&m)
 }
 

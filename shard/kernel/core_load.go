@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -12,7 +13,8 @@ import (
 // in a large shard.
 func (c *Core) load() error {
 	found := newPendingRows()
-	tables := []byte{tableTimer, tableOutbox}
+	lists := newKeyLists(c.memory.hints)
+	tables := slices.AppendSeq([]byte{tableTimer, tableOutbox}, maps.Keys(lists.lists))
 	for _, a := range c.opts.Answers {
 		tables = append(tables, a.Random)
 	}
@@ -22,19 +24,41 @@ func (c *Core) load() error {
 		if _, ok := pendingIn(key); ok {
 			return found.add(key, value)
 		}
+		if c.memory.hints[KeyTable(key)].Listed {
+			return lists.add(key), nil
+		}
 		if tokens++; tokens > maxLoaded {
 			return false, nil
 		}
 		return true, c.tokens.addRow(key, value)
 	})
 	if err != nil {
-		return fmt.Errorf("read timers, outboxes and tokens: %w", err)
+		return fmt.Errorf("read timers, outboxes, tokens and listed keys: %w", err)
 	}
 	if tokens > maxLoaded {
 		c.tokens = tokenFilter{completeFrom: c.record.Stamp + tokenMillis}
 	}
 	c.pending.reset(found)
+	c.memory.lists = lists
 	return nil
+}
+
+// LoadKeys enters the next keys of the store into the key filter, and reports whether it should be called
+// again soon. A step keeps apply waiting for a few milliseconds. Open takes the first.
+func (c *Core) LoadKeys() (more bool, _ error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.broken != nil || c.record.Sealed > 0 {
+		return false, nil
+	}
+	return c.loadKeys()
+}
+
+func (c *Core) loadKeys() (changed bool, err error) {
+	if changed, err = c.memory.load(c.db); changed {
+		c.shareMemory()
+	}
+	return changed, err
 }
 
 // inherit takes what the core keeps in memory from the shard that it was split from, so that a split
@@ -62,7 +86,7 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 // the cached rows of that part, because they would not notice the heir's writes.
 func (m *rowMemory) handOver(slots wire.SlotRange) rowMemory {
 	heir := *m
-	heir.slots = slots
+	heir.slots, heir.lists = slots, m.lists.within(slots, m.hints)
 	if m.packed != nil {
 		heir.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
 		for i := range heir.versions {

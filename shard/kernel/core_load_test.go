@@ -84,7 +84,7 @@ func TestChildInheritsTheRowCache(t *testing.T) {
 				}
 			})
 		}
-		change(p, 5*loadRows)
+		change(p, 3*loadRows)
 		if err := p.Reload(); err != nil {
 			t.Fatal(err)
 		}
@@ -119,7 +119,8 @@ func TestChildInheritsTheRowCache(t *testing.T) {
 func TestHandOverKeepsTheFilterCursorInTheChild(t *testing.T) {
 	child := wire.SlotRange{First: 10, Last: 20}
 	for slot, want := range map[wire.Slot][]byte{9: RecordKey(child), 10: AppendTable(nil, 10, 7), 20: AppendTable(nil, 20, 7), 21: nil} {
-		m := rowMemory{slots: allSlots(), loaded: AppendTable(nil, slot, 7)}
+		m := newRowMemory(allSlots(), &Options{})
+		m.loaded = AppendTable(nil, slot, 7)
 		if got := m.handOver(child).loaded; !slices.Equal(got, want) {
 			t.Errorf("loaded up to slot %d: the child goes on at %x, want %x", slot, got, want)
 		}

@@ -128,7 +128,9 @@ func (p *PackedCache) fill(key keyHash, value []byte, current func() bool) {
 	}
 }
 
-func (s *packedStripe) fits(value []byte) bool { return len(value) <= min(maxPackedBytes, len(s.log)/2) }
+func (s *packedStripe) fits(value []byte) bool {
+	return len(value) <= min(maxPackedBytes, len(s.log)/2)
+}
 
 func (p *PackedCache) drop(key keyHash) {
 	s := p.lock(key)

@@ -31,6 +31,9 @@ type rowMemory struct {
 	filter     *KeyFilter // nil: there is none
 	generation uint64     // of the filter
 	loaded     []byte     // all keys below this one are in that generation; nil: all are
+
+	lists  *keyLists  // only for apply
+	listed listedKeys // only for views
 }
 
 // slotVersion tells a reader whether the cached rows of a slot are still those of its commit.
@@ -41,6 +44,7 @@ type slotVersion struct {
 
 func newRowMemory(slots wire.SlotRange, opts *Options) rowMemory {
 	m := rowMemory{hints: opts.Hints.withKernelTables(opts.Answers), slots: slots, hasher: newKeyHasher(), packed: opts.Packed, filter: opts.Keys}
+	m.lists = newKeyLists(m.hints)
 	if m.packed != nil {
 		m.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
 	}
@@ -112,7 +116,7 @@ func (m *rowMemory) groupOf(lo, hi []byte) []byte {
 func (m *rowMemory) isEmpty(lo, hi []byte) bool { return m.lacks(m.groupOf(lo, hi)) }
 
 // scanBack scans as much of [lo, hi) as it can, and returns the end of what is left to scan, or nil if
-// nothing is. load, unless nil, is asked for a tail that is not cached.
+// nothing is. load is asked for a tail that is not cached.
 func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load func(group []byte) tail) []byte {
 	group := m.groupOf(lo, hi)
 	if m.lacks(group) {
@@ -122,7 +126,7 @@ func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load
 		return hi
 	}
 	t, ok := m.cached(nil, group, m.slotVersion(group))
-	if !ok && load != nil {
+	if !ok {
 		t = load(group)
 	}
 	if t == nil {
@@ -145,8 +149,12 @@ func (m *rowMemory) lacks(part []byte) bool {
 func (m *rowMemory) read(key, value []byte) {
 	// An empty cached value stands for an absent row, so an empty row is never cached.
 	if v := m.version(key); v != nil && (value == nil || len(value) > 0) {
-		m.packed.fill(m.cacheKey(key, v), value, func() bool { return v.applied.Load() <= m.applied })
+		m.fill(key, value, v)
 	}
+}
+
+func (m *rowMemory) fill(key, value []byte, v *slotVersion) {
+	m.packed.fill(m.cacheKey(key, v), value, func() bool { return v.applied.Load() <= m.applied })
 }
 
 // write takes a row of a commit before the store does; nil: it is deleted.
@@ -164,6 +172,9 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 			existed = m.packed.put(m.cacheKey(key, v), value)
 		}
 	}
+	if hint.Listed {
+		m.lists.write(key, value != nil)
+	}
 	switch {
 	case value == nil || m.filter == nil:
 	case m.loaded == nil || KeySlot(key) < KeySlot(m.loaded):
@@ -175,8 +186,9 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 	}
 }
 
-// deleteRange takes a range deletion that begins at a key, before the rows of its commit.
-func (m *rowMemory) deleteRange(applied uint64, lo []byte) {
+// deleteRange takes a range deletion before the rows of its commit.
+func (m *rowMemory) deleteRange(applied uint64, lo, hi []byte) {
+	m.lists.deleteRange(lo, hi)
 	if hint, v := m.hints[KeyTable(lo)], m.slotVersion(lo); v != nil && (hint.Cached || hint.Tail) {
 		v.applied.Store(applied)
 		v.epoch.Add(1)
@@ -189,19 +201,20 @@ func (m *rowMemory) addKey(part []byte) {
 	}
 }
 
-// The filter is loaded in steps between calls of Apply, so that opening a shard does not wait for it.
-// A step reads loadRows rows, and a seek counts as seekRows. Each read that apply has left to the store
-// adds missRows, so the filter loads faster the more it is missed.
+// The filter is loaded in steps, so that opening a shard does not wait for it. A step reads loadRows
+// rows, and a seek counts as seekRows.
 const (
-	loadRows = 1024
+	loadRows = 2048
 	seekRows = 16
-	missRows = 64
-	// maxLoadRows keeps a step from stalling the shard after a large batch.
-	maxLoadRows = 32 * loadRows
 )
 
+// filterReplaced lets the filter grow if need be, and reports whether it has to be loaded anew.
+func (m *rowMemory) filterReplaced() bool {
+	return m.filter != nil && m.filter.renewed().number != m.generation
+}
+
 // load enters the next keys of the store into the filter, and reports whether it changed anything.
-func (m *rowMemory) load(db pebble.Reader, misses int) (changed bool, _ error) {
+func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
 	if m.filter == nil {
 		return false, nil
 	}
@@ -217,7 +230,7 @@ func (m *rowMemory) load(db pebble.Reader, misses int) (changed bool, _ error) {
 	if err != nil {
 		return false, fmt.Errorf("open an iterator of keys: %w", err)
 	}
-	next := m.loadFrom(it, min(loadRows+missRows*misses, maxLoadRows))
+	next := m.loadFrom(it)
 	if err := errors.Join(it.Error(), it.Close()); err != nil {
 		return false, fmt.Errorf("read keys: %w", err)
 	}
@@ -226,10 +239,10 @@ func (m *rowMemory) load(db pebble.Reader, misses int) (changed bool, _ error) {
 }
 
 // loadFrom returns the key at which the next step begins, or nil.
-func (m *rowMemory) loadFrom(it *pebble.Iterator, rows int) (next []byte) {
+func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte) {
 	var last []byte // the part that was entered last
 	repeats := 0
-	for left, ok := rows, it.First(); ok; left-- {
+	for left, ok := loadRows, it.First(); ok; left-- {
 		key := it.Key()
 		if left <= 0 {
 			return bytes.Clone(key)

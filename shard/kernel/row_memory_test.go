@@ -26,7 +26,7 @@ const (
 
 func memoryOptions(filterBytes int64) Options {
 	return Options{Packed: NewPackedCache(1 << 20), Keys: NewKeyFilter(filterBytes), Hints: &TableHints{
-		tableCached: {Cached: true, Filter: FilterKey}, tableRecent: {Recent: true},
+		tableCached: {Cached: true, Filter: FilterKey}, tableRecent: {Recent: true, Listed: true},
 		tableByName: {Filter: FilterName, Tail: true}, tableBySubject: {Cached: true, Filter: FilterSubject},
 	}}
 }
@@ -43,7 +43,7 @@ func (p *play) commitRows(t *testing.T, write func(*Txn)) {
 	if err := p.Settle(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Apply(nil); err != nil {
+	if _, err := p.LoadKeys(); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -84,6 +84,9 @@ func (m rowModel) check(t *testing.T, rng *rand.Rand, r Reader, subjects int) {
 	if got := r.Get(key); string(got) != want || (got != nil) != ok {
 		t.Fatalf("row %x is %.20q, want %.20q (%v)", key, got, want, ok)
 	}
+	if v, ok := r.(*View); ok && (subjects < 1000 || rng.IntN(100) == 0) {
+		m.checkNextInTable(t, v, key)
+	}
 	further := binary.BigEndian.AppendUint64(slices.Clone(key[:len(key)-8]), LastNumber(key)+rng.Uint64N(8))
 	hi := PrefixEnd([][]byte{further, key[:len(key)-8], s.Key(nil, KeyTable(key))}[rng.IntN(3)])
 	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(m[s])), func(k string) bool { return k < string(key) || k >= string(hi) })
@@ -100,6 +103,21 @@ func (m rowModel) check(t *testing.T, rng *rand.Rand, r Reader, subjects int) {
 			t.Fatalf("[%x, %x) has %x, want %x", key, hi, got, keys)
 		}
 		slices.Reverse(keys)
+	}
+}
+
+func (m rowModel) checkNextInTable(t *testing.T, v *View, from []byte) {
+	t.Helper()
+	var wantKey, want string
+	for _, rows := range m {
+		for key, value := range rows {
+			if key[2] == KeyTable(from) && key >= string(from) && (wantKey == "" || key < wantKey) {
+				wantKey, want = key, value
+			}
+		}
+	}
+	if key, value := v.NextInTable(from); string(key) != wantKey || string(value) != want {
+		t.Fatalf("after %x comes %x, %.20q; want %x, %.20q", from, key, value, wantKey, want)
 	}
 }
 

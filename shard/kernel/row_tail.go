@@ -2,7 +2,10 @@ package kernel
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
 )
 
 // tail is the last few rows of a group: the keys that share a [FilterPart]. It is cached as one value,
@@ -114,23 +117,48 @@ func (b *batch) loadTail(group []byte) tail {
 	if it == nil {
 		return nil
 	}
+	t, err := b.memory.readTail(it, group)
+	if err != nil {
+		b.Fail(err)
+	}
+	return t
+}
+
+func (v *View) loadTail(group []byte) tail {
+	v.it.SetBounds(group, PrefixEnd(group))
+	defer v.it.SetBounds(v.lo, v.hi)
+	t, err := v.memory.readTail(v.it, group)
+	v.Fail(err)
+	return t
+}
+
+// readTail reads a tail through an iterator of the group, and caches it unless its slot was written after
+// the memory's commit.
+func (m *rowMemory) readTail(it *pebble.Iterator, group []byte) (tail, error) {
 	const maxRows = 4 // each may lie in another block
 	t, ok := tail{0}, it.Last()
 	for rows := 0; ok && rows < maxRows; rows, ok = rows+1, it.Prev() {
-		suffix, value := it.Key()[len(group):], b.value(it)
+		value, err := it.ValueAndErr()
+		if err != nil {
+			return nil, fmt.Errorf("read a row: %w", err)
+		}
+		suffix := it.Key()[len(group):]
 		if len(t)+2+len(suffix)+len(value) > maxTailBytes {
 			break
 		}
 		t = slices.Insert(t, 1, AppendShort(AppendShort(nil, string(suffix)), string(value))...)
 	}
-	if b.checkIterator(it); b.err != nil || ok && len(t) == 1 {
-		return nil
+	if err := it.Error(); err != nil {
+		return nil, fmt.Errorf("read rows: %w", err)
+	}
+	if ok && len(t) == 1 {
+		return nil, nil
 	}
 	if !ok {
 		t[0] = 1
 	}
-	if v := b.memory.slotVersion(group); v != nil {
-		b.memory.packed.put(b.memory.cacheKey(group, v), t)
+	if v := m.slotVersion(group); v != nil {
+		m.fill(group, t, v)
 	}
-	return t
+	return t, nil
 }

@@ -13,6 +13,9 @@ type TableHint struct {
 	// Tail is for a table that is scanned backwards for a few small rows. The last rows among those with
 	// one Filter part are kept in the [PackedCache]. It excludes Cached.
 	Tail bool
+	// Listed is for a table that is read across all slots and often has few rows. Its keys are kept in
+	// memory for [View.NextInTable].
+	Listed bool
 }
 
 // FilterPart is the beginning of a key. The filter answers for a point read, and for a scan among the keys

@@ -232,7 +232,7 @@ func (v *View) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 		return
 	}
 	if v.memory != nil && hi != nil {
-		if hi = v.memory.scanBack(lo, hi, f, nil); hi == nil {
+		if hi = v.memory.scanBack(lo, hi, f, v.loadTail); hi == nil || v.err != nil {
 			return
 		}
 	}

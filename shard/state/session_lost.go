@@ -20,35 +20,35 @@ type EdgeSession struct {
 // SessionsElsewhere returns the sessions that have rows in this shard, a tag, a
 // will or a room, and are at none of the places that are given: of these nobody
 // reports their end. A room that waits for its user to come back is of no session
-// any more. It reads every slot of the shard, so it is for the end of an edge, not
-// for its daily life.
+// any more. It reads the rows of all such sessions.
 func (s *Queries) SessionsElsewhere(there map[string]bool) ([]EdgeSession, error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, err
 	}
 	found := edgeSessions{there: there}
-	for slot, more := s.Slots().First, true; more; {
-		more = false
-		v.Scan(kernel.AppendTable(nil, slot, tableTag), s.End(), func(key, value []byte) bool {
-			if kernel.KeySlot(key) != slot {
-				slot, more = kernel.KeySlot(key), true
-				return false
-			}
-			if kernel.KeyTable(key) > tableRoom {
-				more = slot < s.Slots().Last
-				slot++
-				return false
-			}
-			if err := found.row(key, value); err != nil {
-				v.Fail(err)
-				return false
-			}
+	for slot := nextSessionSlot(v, int(s.Slots().First)); slot < wire.Slots; slot = nextSessionSlot(v, slot+1) {
+		v.Scan(kernel.AppendTable(nil, wire.Slot(slot), tableTag), kernel.AppendTable(nil, wire.Slot(slot), tableRoom+1), func(key, value []byte) bool {
+			v.Fail(found.row(key, value))
 			return true
 		})
 		found.endSlot()
 	}
 	return found.all, v.Close()
+}
+
+// nextSessionSlot returns the first slot from one on that has a tag, a will or a room, or wire.Slots.
+func nextSessionSlot(v *kernel.View, from int) int {
+	next := wire.Slots
+	for _, table := range []byte{tableTag, tableWill, tableRoom} {
+		if next == from {
+			break
+		}
+		if key, _ := v.NextInTable(kernel.AppendTable(nil, wire.Slot(from), table)); key != nil {
+			next = min(next, int(kernel.KeySlot(key)))
+		}
+	}
+	return next
 }
 
 // edgeSessions gathers sessions of edges that are not there. The rows of one session are apart, but

@@ -1,11 +1,16 @@
 package state
 
-import "github.com/quorate/quorate/shard/kernel"
+import (
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/shard/kernel"
+)
 
-// tableHints names the rows that a send, a cursor move or a chat list update reads.
+// tableHints names the rows that a send, a cursor move or a chat list update reads, and the tables
+// that leaders read across all slots.
 func tableHints() *kernel.TableHints {
 	cached, filtered := kernel.TableHint{Cached: true, Filter: kernel.FilterKey}, kernel.TableHint{Filter: kernel.FilterKey}
-	return &kernel.TableHints{
+	listed := kernel.TableHint{Listed: true}
+	hints := &kernel.TableHints{
 		tableHead:       cached,
 		tableInfo:       {Cached: true}, // it is read only if there is a head
 		tableMember:     cached,
@@ -29,8 +34,13 @@ func tableHints() *kernel.TableHints {
 		tableDevices:         cached,
 		tableDesk:            cached,
 		tableCard:            cached,
-		tableOnline:          cached,
+		tableOnline:          {Cached: true, Filter: kernel.FilterKey, Listed: true},
+		tableTag:             listed,
+		tableWill:            listed,
+		tableRoom:            listed,
 
-		tableBegin: filtered,
+		tableBegin: cached,
 	}
+	document.SetTableHints(hints)
+	return hints
 }

@@ -84,18 +84,14 @@ func (s People) AllOnline() (users []LogKey, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for key, _ := v.From(kernel.AppendTable(nil, s.Slots().First, tableOnline)); key != nil; {
-		slot, table := kernel.KeySlot(key), kernel.KeyTable(key)
-		next := kernel.AppendTable(nil, slot, tableOnline)
-		if sc, _, err := kernel.SplitKey(key); table == tableOnline && err == nil {
-			users, next = append(users, LogKey{App: sc.App, User: wire.UserID(sc.Root)}), append(sc.Key(nil, tableOnline), 0)
-		} else if table >= tableOnline {
-			if slot == s.Slots().Last {
-				break
-			}
-			next = kernel.AppendTable(nil, slot+1, tableOnline)
+	for key, _ := v.NextInTable(kernel.AppendTable(nil, s.Slots().First, tableOnline)); key != nil; {
+		sc, _, err := kernel.SplitKey(key)
+		if err != nil {
+			v.Fail(err)
+			break
 		}
-		key, _ = v.From(next)
+		users = append(users, LogKey{App: sc.App, User: wire.UserID(sc.Root)})
+		key, _ = v.NextInTable(append(sc.Key(nil, tableOnline), 0))
 	}
 	return users, v.Close()
 }

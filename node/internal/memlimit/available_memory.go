@@ -13,17 +13,17 @@ func Available() uint64 {
 }
 
 const (
-	sharedCacheBytes = 24 << 20
-	minCacheBytes    = 24 << 20
-	maxCacheBytes    = 512 << 20
+	minCacheBytes = 24 << 20
+	maxCacheBytes = 512 << 20
 )
 
 // BlockCacheBytes returns the size of the stores' block cache: 1/64 of the memory, within bounds.
 // If the cache cannot hold the tables' filters, every lookup of a missing key reads a file.
-// A node that shares its machine takes less.
-func BlockCacheBytes(memory uint64, sharedMachine bool) int64 {
+// A node that shares its machine starts with the least, and takes the rest as its state grows.
+func BlockCacheBytes(memory uint64, sharedMachine bool) (initial, growth int64) {
+	size := int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
 	if sharedMachine {
-		return sharedCacheBytes
+		return minCacheBytes, size - minCacheBytes
 	}
-	return int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
+	return size, 0
 }

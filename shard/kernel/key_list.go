@@ -1,0 +1,138 @@
+package kernel
+
+import (
+	"github.com/google/btree"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// keyLists has all keys of the shard's [TableHint.Listed] tables. A table that outgrows its list is
+// read from the store until the shard is loaded again. Then most slots have some of its rows, so
+// few seeks are wasted.
+type keyLists struct {
+	lists  map[byte]*keyList
+	shared listedKeys // nil: a list has changed since it was made
+}
+
+type keyList struct {
+	keys  *btree.BTreeG[string]
+	bytes int
+}
+
+// listedKeys is a snapshot of the lists, by table.
+type listedKeys map[byte]*btree.BTreeG[string]
+
+const (
+	// maxListBytes is some 12,000 keys.
+	maxListBytes = 1 << 20
+	listKeyBytes = 32 // beside the key's own
+)
+
+func newKeyLists(hints *TableHints) *keyLists {
+	const degree = 16
+	l := &keyLists{lists: map[byte]*keyList{}}
+	for table, hint := range hints {
+		if hint.Listed {
+			l.lists[byte(table)] = &keyList{keys: btree.NewOrderedG[string](degree)} //nolint:gosec // there are 256 hints
+		}
+	}
+	return l
+}
+
+// write takes a row of a commit.
+func (l *keyLists) write(key []byte, exists bool) {
+	if exists {
+		l.add(key)
+	} else {
+		l.delete(key)
+	}
+}
+
+// add notes that a row exists, and reports whether its table is still listed.
+func (l *keyLists) add(key []byte) bool {
+	list := l.lists[KeyTable(key)]
+	if list == nil || list.keys.Has(string(key)) {
+		return list != nil
+	}
+	l.shared = nil
+	if list.bytes += len(key) + listKeyBytes; list.bytes > maxListBytes {
+		delete(l.lists, KeyTable(key))
+		return false
+	}
+	list.keys.ReplaceOrInsert(string(key))
+	return true
+}
+
+func (l *keyLists) delete(key []byte) {
+	if list := l.lists[KeyTable(key)]; list != nil {
+		if _, had := list.keys.Delete(string(key)); had {
+			l.shared, list.bytes = nil, list.bytes-len(key)-listKeyBytes
+		}
+	}
+}
+
+// deleteRange deletes the keys in [lo, hi), which are of one table.
+func (l *keyLists) deleteRange(lo, hi []byte) {
+	if list := l.lists[KeyTable(lo)]; list != nil {
+		list.keys.Clone().AscendRange(string(lo), string(hi), func(key string) bool {
+			l.delete([]byte(key))
+			return true
+		})
+	}
+}
+
+// within returns the lists of some of the slots.
+func (l *keyLists) within(slots wire.SlotRange, hints *TableHints) *keyLists {
+	part := newKeyLists(hints)
+	start, end := Bounds(slots)
+	for table := range part.lists {
+		if l.lists[table] == nil {
+			delete(part.lists, table)
+			continue
+		}
+		l.lists[table].keys.AscendRange(string(start), string(end), func(key string) bool { return part.add([]byte(key)) })
+	}
+	return part
+}
+
+// snapshot returns the lists as they are. It copies lazily.
+func (l *keyLists) snapshot() listedKeys {
+	if l.shared == nil {
+		l.shared = listedKeys{}
+		for table, list := range l.lists {
+			l.shared[table] = list.keys.Clone()
+		}
+	}
+	return l.shared
+}
+
+// NextInTable returns the first row from a key on that is in the same table, in any slot of the shard;
+// nil: there is none. Both are valid until the view is used again. Unless the table is
+// [TableHint.Listed], this costs a seek for each slot on the way that has any rows.
+func (v *View) NextInTable(lo []byte) (key, value []byte) {
+	table := KeyTable(lo)
+	if v.memory != nil && v.memory.listed[table] != nil {
+		v.memory.listed[table].AscendGreaterOrEqual(string(lo), func(first string) bool {
+			key = []byte(first)
+			return false
+		})
+		if key != nil {
+			value = v.Get(key)
+		}
+		if v.err != nil {
+			return nil, nil
+		}
+		return key, value
+	}
+	for key, value = v.From(lo); key != nil && KeyTable(key) != table; key, value = v.From(lo) {
+		switch slot := KeySlot(key); {
+		case KeyTable(key) < table:
+			lo = AppendTable(nil, slot, table)
+		case slot == wire.Slots-1:
+			return nil, nil
+		default:
+			lo = AppendTable(nil, slot+1, table)
+		}
+	}
+	return key, value
+}
