@@ -164,13 +164,13 @@ COMPARE := $(BIN)/compare
 compare-nats: compare-build
 	@$(COMPARE)/compare nats $(ARGS)
 
-# Measures and rewrites all of docs/performance.md, which takes about twenty minutes;
+# Measures and rewrites all of docs/performance.md, which takes about two hours;
 # ARGS="-only ingest" selects measurements by name.
 performance: compare-build
 	$(COMPARE)/compare performance $(ARGS)
 
 compare-build:
-	@$(GO) build -buildvcs=auto -o $(COMPARE)/ ./cmd/quorate
+	@$(GO) build -buildvcs=auto -o $(COMPARE)/ ./cmd/quorate ./bench/lossy
 	@cd bench/compare && $(GO) build -o $(CURDIR)/$(COMPARE)/ . github.com/nats-io/nats-server/v2
 
 # Checks and tests of that module.

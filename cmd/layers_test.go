@@ -21,6 +21,7 @@ const module = "github.com/quorate/quorate/"
 var layers = map[string]int{
 	"bench":                           22,
 	"bench/lean":                      8,
+	"bench/lossy":                     22,
 	"client":                          7,
 	"clock":                           1,
 	"cluster":                         6,
@@ -192,6 +193,7 @@ var importers = map[string][]string{
 	"golang.org/x/image":                {"node/files/thumbnail"},
 	"golang.org/x/text":                 {"textfile", "node/words"},
 	"golang.org/x/net":                  {"node/push/service/servicetest"},
+	"golang.org/x/sys":                  {"bench/lossy"},
 	"github.com/anishathalye/porcupine": {"e2e/sim/check"},
 }
 
