@@ -65,7 +65,7 @@ const (
 )
 
 // quiet waits until the nodes have applied nothing for a while: what members are
-// told of their conversations comes after the answers.
+// told of their conversations comes after the answers. It also waits for their key filters.
 func (t Target) quiet(ctx context.Context, settle time.Duration) ([]node.Memory, error) {
 	ctx, cancel := context.WithTimeout(ctx, quietTimeout)
 	defer cancel()
@@ -76,7 +76,7 @@ func (t Target) quiet(ctx context.Context, settle time.Duration) ([]node.Memory,
 			return nil, err
 		}
 		now := sum(memory, applied)
-		if now == before {
+		if now == before && !slices.ContainsFunc(memory, func(m node.Memory) bool { return m.Loading }) {
 			return memory, nil
 		}
 		before = now

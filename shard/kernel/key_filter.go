@@ -1,8 +1,10 @@
 package kernel
 
 import (
+	"runtime"
 	"slices"
 	"sync/atomic"
+	"unsafe"
 )
 
 // KeyFilter is a Bloom filter of the keys in all shards of a node. Most reads of a chat find nothing:
@@ -23,7 +25,8 @@ type filterGeneration struct {
 	words  int // of all parts
 }
 
-// filterWords is a part. Each key sets five bits of one word.
+// filterWords is a part. Each key sets five bits of one word. The words lie outside of the Go heap, so
+// whoever reads them must keep the part alive.
 type filterWords struct {
 	words []atomic.Uint64
 	keys  atomic.Int64
@@ -63,7 +66,9 @@ func (f *KeyFilter) renewed() *filterGeneration {
 
 // with returns the generation with one more part.
 func (g *filterGeneration) with(words int) *filterGeneration {
-	part := &filterWords{words: make([]atomic.Uint64, words)}
+	memory, free := reserve(8 * words)
+	part := &filterWords{words: unsafe.Slice((*atomic.Uint64)(unsafe.Pointer(&memory[0])), words)} //nolint:gosec // it is aligned, and has no pointers
+	runtime.AddCleanup(part, func(free func()) { free() }, free)
 	return &filterGeneration{number: g.number, parts: append(slices.Clip(g.parts), part), words: g.words + words}
 }
 
@@ -93,7 +98,8 @@ func (g *filterGeneration) add(hash uint64) {
 func (g *filterGeneration) mayHave(hash uint64) bool {
 	mask := filterMask(hash)
 	for _, p := range g.parts {
-		if p.word(hash).Load()&mask == mask {
+		word := p.word(hash).Load()
+		if runtime.KeepAlive(p); word&mask == mask {
 			return true
 		}
 	}

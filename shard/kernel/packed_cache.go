@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/bits"
 	"runtime"
+	"slices"
 	"sync"
 )
 
@@ -31,9 +32,9 @@ const (
 	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
-	// bucketLoad is how many ways are used on average before the index doubles. Then a full bucket
-	// has cost one value in 200.
-	bucketLoad = 10
+	// bucketLoad is how many ways are used on average before the index doubles. A key takes the
+	// emptier of two buckets, so until then few are full.
+	bucketLoad = 14
 )
 
 // packedStripe is a circular log of values, and a hash index into it.
@@ -165,43 +166,57 @@ func (s *packedStripe) free(w way) {
 	s.used--
 }
 
-// bucket returns the first way of a tag's bucket.
-func (s *packedStripe) bucket(tag uint32) way {
-	return way(int(tag) & (len(s.index)/bucketBytes - 1) * bucketBytes)
+// buckets returns the first ways of a tag's two buckets.
+func (s *packedStripe) buckets(tag uint32) [2]way {
+	mask := uint32(len(s.index)/bucketBytes - 1) //nolint:gosec // a stripe has at most 1 GiB
+	return [2]way{way(tag&mask) * bucketBytes, way(bits.Reverse32(tag<<1)&mask) * bucketBytes}
 }
 
 // find returns a key's way and record; nil if it has none.
 func (s *packedStripe) find(key keyHash) (way, []byte) {
 	tag := key.tag()
-	first := s.bucket(tag)
-	for w := first; w < first+4*bucketWays; w += 4 {
-		if s.tag(w) != tag || s.age(w) > len(s.log) {
-			continue
-		}
-		record := s.log[(s.written-uint64(s.age(w)))%uint64(len(s.log)):]
-		if binary.LittleEndian.Uint64(record) == key[1] {
-			return w, record[:recordHead+int(binary.LittleEndian.Uint16(record[8:]))+int(record[10])]
+	for _, first := range s.buckets(tag) {
+		for w := first; w < first+4*bucketWays; w += 4 {
+			if s.tag(w) != tag || s.age(w) > len(s.log) {
+				continue
+			}
+			record := s.log[(s.written-uint64(s.age(w)))%uint64(len(s.log)):]
+			if binary.LittleEndian.Uint64(record) == key[1] {
+				return w, record[:recordHead+int(binary.LittleEndian.Uint16(record[8:]))+int(record[10])]
+			}
 		}
 	}
 	return 0, nil
 }
 
-// vacate returns a way for a new key: a free one, or that of the bucket's oldest value.
+// vacate returns a way for a new key: a free one in the emptier bucket, or that of the oldest value.
 func (s *packedStripe) vacate(key keyHash) way {
 	if s.used >= len(s.index)/bucketBytes*bucketLoad && len(s.index) < cap(s.index) {
 		s.grow()
 	}
-	first := s.bucket(key.tag())
-	oldest := first
-	for w := first; w < first+4*bucketWays; w += 4 {
-		if s.tag(w) == 0 {
-			return w
-		}
-		if s.age(w) > s.age(oldest) {
-			oldest = w
+	buckets := s.buckets(key.tag())
+	best, mostFree := buckets[0], 0
+	for _, first := range buckets {
+		for w, free := first, 0; w < first+4*bucketWays; w += 4 {
+			if s.tag(w) != 0 {
+				continue
+			}
+			if free++; free > mostFree {
+				best, mostFree = w, free
+			}
 		}
 	}
-	return oldest
+	if mostFree > 0 {
+		return best
+	}
+	for _, first := range buckets {
+		for w := first; w < first+4*bucketWays; w += 4 {
+			if s.age(w) > s.age(best) {
+				best = w
+			}
+		}
+	}
+	return best
 }
 
 // grow doubles the index in place. Each way stays, or moves to the same place in the new half.
@@ -209,8 +224,8 @@ func (s *packedStripe) grow() {
 	half := way(len(s.index))
 	s.index = s.index[:2*half]
 	for w := range s.usedWays(half) {
-		if tag := s.tag(w); s.bucket(tag) >= half {
-			s.set(w+half, tag, s.position(w))
+		if buckets := s.buckets(s.tag(w)); !slices.Contains(buckets[:], w-w%bucketBytes) {
+			s.set(w+half, s.tag(w), s.position(w))
 			s.free(w)
 		}
 	}

@@ -15,8 +15,9 @@ type Memory struct {
 	Heap       uint64      `json:"heap_bytes"` // live objects
 	Stacks     uint64      `json:"stack_bytes"`
 	Goroutines int         `json:"goroutines"`
-	CPUSeconds float64     `json:"cpu_seconds"` // since the process started
-	Applied    uint64      `json:"applied"`     // the sum of the replicas' applied indexes, which grows while there is work
+	CPUSeconds float64     `json:"cpu_seconds"`       // since the process started
+	Applied    uint64      `json:"applied"`           // the sum of the replicas' applied indexes, which grows while there is work
+	Loading    bool        `json:"loading,omitempty"` // the key filter is being loaded, as after a start
 }
 
 // Usage is the resources that a node's process has used since it started. A

@@ -51,6 +51,7 @@ func (p *Process) Memory() adminapi.Memory {
 	for _, r := range p.Replicas.All() {
 		m.Applied += r.Raft.Status().Applied
 	}
+	m.Loading = p.Replicas.LoadingKeys()
 	m.RSS, m.Anonymous = residentBytes()
 	return m
 }

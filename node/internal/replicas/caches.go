@@ -17,20 +17,25 @@ func (s *Set) RunCaches(ctx context.Context) error {
 	for clock.Sleep(ctx, cachesEvery) == nil {
 		s.opts.Stores.FitCache()
 		for _, r := range s.All() {
-			if err := r.loadKeys(ctx); err != nil {
+			if err := s.loadKeys(ctx, r); err != nil {
 				return fmt.Errorf("load the key filter of shard %d: %w", r.ID, err)
 			}
 		}
+		s.loadingKeys.Store(false)
 	}
 	return nil
 }
 
-func (r *Replica) loadKeys(ctx context.Context) error {
+// LoadingKeys reports whether the key filter is being loaded.
+func (s *Set) LoadingKeys() bool { return s.loadingKeys.Load() }
+
+func (s *Set) loadKeys(ctx context.Context, r *Replica) error {
 	for !r.Ended() {
 		began := time.Now()
 		if more, err := r.State.LoadKeys(); err != nil || !more {
 			return err
 		}
+		s.loadingKeys.Store(true)
 		if clock.Sleep(ctx, max(time.Since(began), time.Millisecond)) != nil {
 			break
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -74,16 +75,18 @@ func (o *outbox) run(ctx context.Context) {
 			id := o.shardOf(b.Target)
 			byShard[id] = append(byShard[id], b.Rows...)
 		}
-		for _, id := range o.deliverAll(ctx, byShard) {
+		delivered, failed := o.deliverAll(ctx, byShard)
+		for _, id := range failed {
 			retryAt[id] = time.Now().Add(propose.RetryDelay)
 		}
-		return true, nil
+		return true, o.acknowledge(ctx, delivered)
 	})
 }
 
-// deliverAll sends all commands of a round at once, and returns the shards that did not accept one.
-// Sent one after another, they would fall behind on a busy node, where each Raft round is long.
-func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kernel.OutboxRow) (failed []wire.ShardID) {
+// deliverAll sends all commands of a round at once, and returns the rows that arrived and the shards
+// that did not accept some. Sent one after another, they would fall behind on a busy node, where each
+// Raft round is long.
+func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kernel.OutboxRow) (delivered []kernel.OutboxRow, failed []wire.ShardID) {
 	var mu sync.Mutex
 	var all sync.WaitGroup
 	for id, rows := range byShard {
@@ -91,17 +94,26 @@ func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kern
 			part := rows[:RowsPerCommand(rows)]
 			rows = rows[len(part):]
 			all.Go(func() {
-				if err := o.deliver(ctx, part); err != nil {
+				var err error
+				if mutant.On(mutant.AckBeforeDelivery) { // a planted bug, see package mutant
+					err = o.acknowledge(ctx, part)
+				}
+				if err == nil {
+					err = o.propose(ctx, &kernel.DeliverOutbox{Rows: part})
+				}
+				mu.Lock()
+				defer mu.Unlock()
+				if err != nil {
 					o.replica.logger.Debug("outbox rows were not delivered", "target", id, "error", err)
-					mu.Lock()
-					defer mu.Unlock()
 					failed = append(failed, id)
+				} else {
+					delivered = append(delivered, part...)
 				}
 			})
 		}
 	}
 	all.Wait()
-	return failed
+	return delivered, failed
 }
 
 // RowsPerCommand returns how many of the first rows fit into one DeliverOutbox command.
@@ -121,22 +133,20 @@ func (o *outbox) shardOf(slot wire.Slot) wire.ShardID {
 	return r.Shard
 }
 
-// deliver sends rows to their shard, and then deletes them from the outbox.
-func (o *outbox) deliver(ctx context.Context, rows []kernel.OutboxRow) error {
+// acknowledge deletes delivered rows from the outbox. Those of all target shards share their commands.
+func (o *outbox) acknowledge(ctx context.Context, rows []kernel.OutboxRow) error {
+	return tasks.All(slices.Collect(slices.Chunk(rows, deliverRows)), func(_ int, part []kernel.OutboxRow) error {
+		refs := make([]kernel.OutboxRef, len(part))
+		for i := range part {
+			refs[i] = part[i].OutboxRef
+		}
+		return o.propose(ctx, &kernel.AckOutbox{Rows: refs})
+	})
+}
+
+func (o *outbox) propose(ctx context.Context, c kernel.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
-	refs := make([]kernel.OutboxRef, len(rows))
-	for i := range rows {
-		refs[i] = rows[i].OutboxRef
-	}
-	steps := []kernel.Command{&kernel.DeliverOutbox{Rows: rows}, &kernel.AckOutbox{Rows: refs}}
-	if mutant.On(mutant.AckBeforeDelivery) { // a planted bug, see package mutant
-		slices.Reverse(steps)
-	}
-	for _, step := range steps {
-		if _, err := propose.Internal(ctx, o.router, jobQueue, step); err != nil {
-			return err
-		}
-	}
-	return nil
+	_, err := propose.Internal(ctx, o.router, jobQueue, c)
+	return err
 }

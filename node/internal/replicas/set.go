@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
@@ -80,6 +81,8 @@ type Set struct {
 	indexes  *columns.Room
 	packed   *kernel.PackedCache
 	keys     *kernel.KeyFilter
+
+	loadingKeys atomic.Bool
 
 	leaderChanged chan struct{}   // capacity 1
 	changing      chan struct{}   // a lock, held while replicas are opened, closed or quarantined
