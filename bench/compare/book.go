@@ -12,9 +12,9 @@ import (
 // book is a directory of what was measured, one file for each step. It is what
 // the document is made of.
 type book struct {
-	dir     string
-	records map[string]*record
-	nats    *result // nil: not measured yet
+	dir            string
+	records        map[string]*record
+	nats, natsMany *result // nil: not measured yet
 }
 
 // record is what a step's file holds.
@@ -26,8 +26,11 @@ type record struct {
 	Report  json.RawMessage `json:"report"`                // as quorate bench has printed it
 }
 
-// natsFile is the file of the comparison with NATS.
-const natsFile = "nats.json"
+// The files of the comparisons with NATS, at 64 and at 50,000 conversations.
+const (
+	natsFile     = "nats.json"
+	natsManyFile = "nats-many.json"
+)
 
 // openBook reads what is there of the suite.
 func openBook(dir string, groups []group) (*book, error) {
@@ -44,12 +47,9 @@ func openBook(dir string, groups []group) (*book, error) {
 			}
 		}
 	}
-	r := &result{}
-	ok, err := b.read(natsFile, r)
-	if ok {
-		b.nats = r
-	}
-	return b, err
+	_, err := b.read(natsFile, &b.nats)
+	_, errMany := b.read(natsManyFile, &b.natsMany)
+	return b, errors.Join(err, errMany)
 }
 
 // read reads a file; false: there is none.

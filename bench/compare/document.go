@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"os"
@@ -17,17 +18,31 @@ var documentText string
 
 // document is what the prose has places for. Empty: not measured, and left out.
 type document struct {
-	Machine  string
-	Others   string // what other programs took; empty: next to nothing
-	NATS     string
-	Sections map[string]section
-	Plots    map[string]bool // what is drawn
+	Machine        string
+	Others         string // what other programs took; empty: next to nothing
+	NATS, NATSMany string
+	Steady         string // how the chat's last minute compares with its second
+	Sections       map[string]section
+	Plots          map[string]bool // what is drawn
 }
 
-// section is a table and the commands that made it.
+// section is a table, and the reports that its rows show.
 type section struct {
-	Table    string
-	Commands string
+	Table   string
+	reports []report
+}
+
+// Throughput returns that of the second row, as a multiple of the first's.
+func (s section) Throughput() string { return s.ratio(func(r *report) float64 { return r.Completed }) }
+
+// CPU is like Throughput, for the CPU time per message.
+func (s section) CPU() string { return s.ratio(func(r *report) float64 { return r.ServerCPU }) }
+
+func (s section) ratio(figure func(*report) float64) string {
+	if len(s.reports) < 2 || figure(&s.reports[0]) == 0 {
+		return ""
+	}
+	return number(figure(&s.reports[1])/figure(&s.reports[0]), 2)
 }
 
 // publish draws the plots and writes the document.
@@ -55,9 +70,12 @@ func (b *book) document(groups []group, drawn map[string]bool) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("read the document's template: %w", err)
 	}
-	d := document{Sections: map[string]section{}, Plots: drawn, Machine: b.machine(groups), Others: b.others()}
+	d := document{Sections: map[string]section{}, Plots: drawn, Machine: b.machine(groups), Others: b.others(), Steady: b.steady()}
 	if b.nats != nil {
 		d.NATS = b.nats.markdown()
+	}
+	if b.natsMany != nil {
+		d.NATSMany = b.natsMany.markdown()
 	}
 	for _, name := range sectionsOf(groups) {
 		if s, ok := b.section(groups, name); ok {
@@ -110,26 +128,29 @@ func sectionsOf(groups []group) []string {
 
 // section makes a section's table of what was measured for it.
 func (b *book) section(groups []group, name string) (section, bool) {
+	var titles []string
+	byTitle := map[string][]report{}
+	for _, g := range groups {
+		for _, one := range g.steps {
+			if g.section != name || b.records[one.name] == nil {
+				continue
+			}
+			title := cmp.Or(one.title, one.name)
+			if byTitle[title] == nil {
+				titles = append(titles, title)
+			}
+			byTitle[title] = append(byTitle[title], b.report(one.name))
+		}
+	}
 	l := layoutOf(name)
 	var s section
 	var rows [][]string
-	for _, g := range groups {
-		if g.section != name {
-			continue
-		}
-		for _, one := range g.steps {
-			rec, ok := b.records[one.name]
-			if !ok {
-				continue
-			}
-			r := b.report(one.name)
-			for _, row := range l.rows(one.title, &r) {
-				rows = append(rows, append(row, r.Commit))
-			}
-			s.Commands += rec.Command + "\n"
-		}
+	for _, title := range titles {
+		all := slices.SortedStableFunc(slices.Values(byTitle[title]), func(a, b report) int { return cmp.Compare(a.Completed, b.Completed) })
+		r := &all[len(all)/2]
+		s.reports, rows = append(s.reports, *r), append(rows, l.rows(title, r)...)
 	}
-	s.Table = markdownTable(append(l.heads, "commit"), rows)
+	s.Table = markdownTable(l.heads, rows)
 	return s, len(rows) > 0
 }
 

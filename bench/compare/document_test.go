@@ -26,10 +26,16 @@ func exampleBook(t *testing.T) *book {
 		"ingest-1000-percent": `{` + setting + `,"offered_per_s":20000,"completed_per_s":1900,"latency_ms":{"p50":3000,"p99":9000},"over_limit":90000}`,
 		"fanout-2":            `{"commit":"abcdef","sessions":500,"members":2,"groups":250,"deliveries_per_s":20000,"delivery_ms":{"p50":1,"p99":2}}`,
 		"fanout-1000":         `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
-		"history-500":         `{"commit":"abcdef","reads":[{"by":"seq","cache":"cold","completed_per_s":1000,"messages_per_s":50000,"latency_ms":{"p50":1}},{"by":"time","cache":"warm"}]}`,
-		"login":               `{"commit":"abcdef","alone":[{"conversations":1,"latency_ms":{"p50":3}},{"conversations":5000,"latency_ms":{"p50":30}}],"crowd":{"sessions":500,"conversations":50,"missed":25,"took_s":2.5}}`,
-		"failover":            `{"commit":"abcdef","conversations":10000,"longest_without_success_ms":2345.6,"again_ms":{"p50":700,"p99":1500,"max":2100},"acknowledged":13000}`,
-		"cost":                `{"commit":"abcdef","comparisons":[{"of":"members","small":{"size":2,"server_cpu_us_per_message":100},"large":{"size":10000,"server_cpu_us_per_message":110},"ratio":1.1}]}`,
+		chatSearch:            `{"saturation_per_s":300,"completed_per_s":299,"delivery_ms":{"p50":9,"p99":80},"chat_list_ms":{"p99":700},"disk_bytes_per_message":30000}`,
+		chatLong: `{"completed_per_s":290,"intervals":[{"end_s":60,"completed_per_s":100},{"end_s":120,"completed_per_s":300,"server_cpu_us_per_message":4000},
+			{"end_s":180,"completed_per_s":270,"server_cpu_us_per_message":5000,"delivery_ms":{"p99":90},"compaction_debt_bytes":3e8}]}`,
+		"transport-ws-1": `{"completed_per_s":3000}`, "transport-ws-2": `{"completed_per_s":1000}`, "transport-ws-3": `{"completed_per_s":2000}`,
+		"transport-quic-1": `{"completed_per_s":1200}`,
+		"lossy":            `{"transports":[{"transport":"quic","first_message_ms":{"p50":300,"p99":600},"address_change_ms":{"p50":330}},{"transport":"wss"}]}`,
+		"history-5000":     `{"commit":"abcdef","reads":[{"by":"seq","cache":"cold","completed_per_s":1000,"messages_per_s":50000,"latency_ms":{"p50":1}},{"by":"time","cache":"warm"}]}`,
+		"login":            `{"commit":"abcdef","alone":[{"conversations":1,"latency_ms":{"p50":3}},{"conversations":5000,"latency_ms":{"p50":30}}],"crowd":{"sessions":500,"conversations":50,"missed":25,"took_s":2.5}}`,
+		"failover":         `{"commit":"abcdef","conversations":10000,"longest_without_success_ms":2345.6,"again_ms":{"p50":700,"p99":1500,"max":2100},"acknowledged":13000}`,
+		"cost":             `{"commit":"abcdef","comparisons":[{"of":"members","small":{"size":2,"server_cpu_us_per_message":100},"large":{"size":10000,"server_cpu_us_per_message":110},"ratio":1.1}]}`,
 	} {
 		others := 0.25
 		r := &record{Others: &others, Name: name, Command: "quorate bench " + name, Shards: 16, Report: json.RawMessage(text)}
@@ -71,7 +77,7 @@ func TestCommittedDocument(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := b.document(groups, map[string]bool{"nats": true, "latency": true, "fanout": true})
+	text, err := b.document(groups, map[string]bool{"nats": true, "latency": true, "chat": len(b.report(chatLong).Intervals) > 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +141,7 @@ func TestRatesFollowFromWhatIsTaken(t *testing.T) {
 	}
 	want := map[string]float64{
 		"ingest-10-percent": 200, "ingest-25-percent": 500, "ingest-50-percent": 1000,
-		"ingest-75-percent": 1500, "ingest-90-percent": 1800, "ingest-1000-percent": 20_000,
+		"ingest-75-percent": 1500, "ingest-90-percent": 1800, "ingest-1000-percent": 20_000, chatLong: 300,
 	}
 	if !cmp.Equal(got, want) {
 		t.Error(cmp.Diff(want, got))

@@ -18,18 +18,20 @@ import (
 // suiteRun runs the suite.
 type suiteRun struct {
 	quorate, dir string
+	chatProfile  string
 	only         *regexp.Regexp
 	book         *book
 	progress     io.Writer
 }
 
 func performance(ctx context.Context, args []string, out, progress io.Writer) error {
-	var to, doc, only string
+	var to, doc, only, chatProfile string
 	flags := flag.NewFlagSet("performance", flag.ContinueOnError)
 	c := newComparison(flags, progress)
 	flags.StringVar(&to, "to", "docs/performance", "directory for figures and plots")
 	flags.StringVar(&doc, "doc", "docs/performance.md", "the document that is made of them")
 	flags.StringVar(&only, "only", ".", "steps whose name this expression matches; the others stay as they were measured")
+	flags.StringVar(&chatProfile, "chat-profile", "", "the profile of a running cluster that keeps the chat's data between runs; empty: a new cluster")
 	flags.DurationVar(&c.base.duration, "duration", 10*time.Second, "of most steps")
 	if err := parse(flags, args, progress); err != nil {
 		return err
@@ -46,10 +48,14 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) er
 	if err != nil {
 		return err
 	}
-	s := &suiteRun{quorate: c.quorate, dir: c.dir, only: wanted, book: book, progress: progress}
+	s := &suiteRun{quorate: c.quorate, dir: c.dir, chatProfile: chatProfile, only: wanted, book: book, progress: progress}
 	err = s.run(ctx, groups)
 	if err == nil && wanted.MatchString("nats") {
-		err = s.compare(ctx, c, out)
+		err = s.compare(ctx, *c, natsFile, &book.nats, out)
+	}
+	if err == nil && wanted.MatchString("nats-many") {
+		c.base.connections, c.base.conversations, c.records = 64, 50_000, 0
+		err = s.compare(ctx, *c, natsManyFile, &book.natsMany, out)
 	}
 	return errors.Join(err, book.publish(groups, doc))
 }
@@ -71,13 +77,12 @@ func (s *suiteRun) run(ctx context.Context, groups []group) error {
 }
 
 // compare measures Quorate and NATS in turn, as "compare nats" does.
-func (s *suiteRun) compare(ctx context.Context, c *comparison, out io.Writer) error {
+func (s *suiteRun) compare(ctx context.Context, c comparison, file string, to **result, out io.Writer) error {
 	r, err := c.run(ctx)
 	if err != nil {
 		return err
 	}
-	c.out = filepath.Join(s.book.dir, natsFile)
-	s.book.nats = r
+	c.out, *to = filepath.Join(s.book.dir, file), r
 	return c.publish(r, out)
 }
 
@@ -114,7 +119,9 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 		return err
 	}
 	var env []string
-	if g.shards > 0 {
+	if g.chat && s.chatProfile != "" {
+		env = append(os.Environ(), "QUORATE_PROFILE="+s.chatProfile)
+	} else if g.shards > 0 {
 		fmt.Fprintf(s.progress, "%s  %s: starting a cluster of %d shards\n", time.Now().Format(time.TimeOnly), g.section, g.shards)
 		cluster, err := startQuorate(ctx, &quorateSystem{exe: s.quorate, shards: g.shards, push: g.push}, dir)
 		if err != nil {
@@ -161,12 +168,16 @@ func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step,
 		args = append(args, "--rate", fmt.Sprintf("%.0f", rate))
 	}
 	r.Command = "quorate " + strings.Join(args, " ")
-	fmt.Fprintf(s.progress, "%s    %s\n", time.Now().Format(time.TimeOnly), r.Command)
 	where := "--probe-dir"
 	if r.Shards == 0 {
 		where = "--dir"
 	}
-	p, err := prepare(ctx, filepath.Join(dir, one.name+".log"), s.quorate, append(args, "--json", where, dir)...)
+	exe, args := s.quorate, append(args, "--json", where, dir)
+	if one.lossy {
+		exe, args, r.Command = filepath.Join(filepath.Dir(s.quorate), "lossy"), []string{"-quorate", s.quorate, "-dir", dir}, "lossy"
+	}
+	fmt.Fprintf(s.progress, "%s    %s\n", time.Now().Format(time.TimeOnly), r.Command)
+	p, err := prepare(ctx, filepath.Join(dir, one.name+".log"), exe, args...)
 	if err != nil {
 		return err
 	}

@@ -155,14 +155,12 @@ func (b *book) charts() map[string]chart {
 	charts := map[string]chart{}
 	if b.nats != nil {
 		charts["nats"] = b.nats.bars("Durable messages of 256 B", "messages/s", func(s *sample) float64 { return s.Completed })
-		charts["nats-cpu"] = b.nats.bars("Processor time of all servers for a message", "µs", func(s *sample) float64 { return s.ServerCPU })
-		charts["nats-p99"] = b.nats.bars("99 of 100 messages are acknowledged within", "ms", func(s *sample) float64 { return s.Latency.P99 })
+	}
+	if c := b.chatCurves(); len(c.lines[0].points) > 1 {
+		charts["chat"] = c
 	}
 	if c := b.latencyCurves(); len(c.lines[0].points) > 1 {
 		charts["latency"] = c
-	}
-	if fanout := b.fanoutBars(); len(fanout.groups) > 1 {
-		charts["fanout"] = fanout
 	}
 	return charts
 }
@@ -214,18 +212,6 @@ func (b *book) latencyCurves() *curves {
 			if v > 0 { // the scale is logarithmic
 				c.lines[i].points = append(c.lines[i].points, plotter.XY{X: r.Offered, Y: v})
 			}
-		}
-	}
-	return c
-}
-
-// fanoutBars draws deliveries by the size of groups.
-func (b *book) fanoutBars() *bars {
-	c := &bars{title: "Deliveries, by members of a group", y: "deliveries/s", series: []string{"deliveries/s"}, values: [][]float64{nil}}
-	for _, members := range []int{2, 10, 100, 1000, 10_000} {
-		if r := b.report(fmt.Sprintf("fanout-%d", members)); r.Members > 0 {
-			c.groups = append(c.groups, number(float64(members), 0))
-			c.values[0] = append(c.values[0], r.Deliveries)
 		}
 	}
 	return c

@@ -15,11 +15,13 @@ type report struct {
 	fanout
 	sessions
 	failover
+	chat
 
-	Reads       []historyRead `json:"reads"`
-	Alone       []loginAlone  `json:"alone"`
-	Crowd       *loginCrowd   `json:"crowd"`
-	Comparisons []comparedTwo `json:"comparisons"`
+	Transports  []lossyTransport `json:"transports"`
+	Reads       []historyRead    `json:"reads"`
+	Alone       []loginAlone     `json:"alone"`
+	Crowd       *loginCrowd      `json:"crowd"`
+	Comparisons []comparedTwo    `json:"comparisons"`
 }
 
 // figures are what came of one load.
@@ -32,7 +34,7 @@ type figures struct {
 	ServerCPU float64 `json:"server_cpu_us_per_message"`
 	DiskBytes float64 `json:"disk_bytes_per_payload_byte"`
 	RSS       float64 `json:"server_rss_bytes"`
-	Sync      latency `json:"sync_ms"`
+	Accepted  latency `json:"accepted_ms"`
 }
 
 // fanout is what a bench of groups has more.
@@ -74,9 +76,8 @@ type failover struct {
 type historyRead struct {
 	figures
 
-	By    string  `json:"by"`
-	Cache string  `json:"cache"`
-	Read  float64 `json:"messages_per_s"`
+	By    string `json:"by"`
+	Cache string `json:"cache"`
 }
 
 // loginAlone is a session that opens while no other does.

@@ -2,13 +2,15 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
 // step is one measurement with "quorate bench".
 type step struct {
 	name  string // of its file, and how the document finds it
-	title string // of its row
+	title string // of its row; of several steps with one title, the row shows the median by throughput
+	lossy bool   // it runs bench/lossy instead
 	args  []string
 	rate  func(*book) float64 // where --rate follows from what was measured before; nil: it does not
 }
@@ -18,6 +20,7 @@ type group struct {
 	section string // of the document
 	shards  int    // of a new cluster; 0: each step starts nodes of its own
 	push    bool   // its app has a push service
+	chat    bool   // it may use the cluster of -chat-profile
 	steps   []step
 }
 
@@ -27,31 +30,45 @@ const shards = nodes
 // suite is all that docs/performance.md tells of Quorate by itself. d is how long
 // most steps measure.
 func suite(d time.Duration) []group {
-	return append([]group{
+	return slices.Concat([]group{
+		chatGroup(),
+		{section: "cold", shards: shards, steps: cold(d)},
 		{section: "rates", shards: shards, steps: rates(d)},
+	}, transportGroups(d), []group{
 		{section: "sizes", shards: shards, steps: sizes(d)},
-		{section: "cost", steps: []step{
-			cost(d, "cost-tenfold", "--members", "100,1000", "--stored", "1000,10000", "--rounds", "3"), cost(d, "cost"),
-		}},
+		{section: "cost", steps: []step{cost(d)}},
 		{section: "fanout", shards: shards, steps: fanouts(d)},
 		{section: "dialect", shards: shards, steps: dialects(d)},
 		{section: "dialectfanout", shards: shards, steps: dialectFanouts(d)},
-		{section: "sessions", shards: shards, steps: []step{connections("ws", "WebSocket", 0)}},
-		{section: "sessions", shards: shards, steps: []step{connections("ws", "WebSocket", 10)}},
-		{section: "sessions", shards: shards, steps: []step{connections("quic", "QUIC", 0)}},
-		{section: "sessions", shards: shards, steps: []step{connections("quic", "QUIC", 10)}},
-		{section: "history", shards: shards, steps: []step{history(d, 500), history(d, 5000)}},
+		{section: "history", shards: shards, steps: []step{history(d, 5000)}},
 		withShards(d, shards), withShards(d, 10*shards),
 		{section: "login", shards: shards, steps: []step{{name: "login", args: []string{"login"}}}},
 		{section: "failover", steps: []step{{name: "failover", args: []string{"failover", "--shards", fmt.Sprint(shards), "--conversations", "10000", "--rate", "1000"}}}},
-	}, pushGroups(d)...)
+	}, pushGroups(d))
+}
+
+// The rows of the section "cold".
+const (
+	fewConversations  = "64 conversations"
+	manyConversations = "1,000,000 conversations"
+)
+
+// cold is the same sends to few conversations and to a million. Creating those takes minutes, so they have one round.
+func cold(d time.Duration) []step {
+	sends := func(name, title, conversations string, d time.Duration) step {
+		return step{name: name, title: title, args: []string{
+			"ingest", "--connections", "64", "--conversations", conversations, "--in-flight", "512", "--duration", d.String(),
+		}}
+	}
+	few := func(round int) step { return sends(fmt.Sprint("cold-64-", round), fewConversations, "64", d) }
+	return []step{few(1), few(2), sends("cold-million", manyConversations, "1000000", 6*d), few(3)}
 }
 
 // cost compares a small world with a large one, on clusters of its own.
-func cost(d time.Duration, name string, more ...string) step {
-	return step{name: name, args: append([]string{
+func cost(d time.Duration) step {
+	return step{name: "cost", args: []string{
 		"cost", "--shards", fmt.Sprint(shards), "--rate", "1000", "--warmup", "1s", "--duration", (d / 3).Round(time.Second).String(),
-	}, more...)}
+	}}
 }
 
 // history reads pages of conversations that are so long.
@@ -83,28 +100,28 @@ func rates(d time.Duration) []step {
 		{name: full, title: "512 in flight", args: []string{"ingest", "--conversations", "1000", "--in-flight", "512", "--duration", d.String()}},
 		{name: "ingest-200", title: "200 a second", args: []string{"ingest", "--rate", "200", "--duration", d.String()}},
 	}
-	for _, percent := range []int{10, 25, 50, 75, 90, 1000} {
+	for _, percent := range []int{10, 25, 50, 75, 90} {
 		title := fmt.Sprintf("%d %% of the first row", percent)
-		if percent > 100 {
-			title = fmt.Sprintf("%d times the first row", percent/100)
-		}
 		all = append(all, step{
 			name: fmt.Sprintf("ingest-%d-percent", percent), title: title, args: []string{"ingest", "--conversations", "1000", "--duration", d.String()},
 			rate: func(b *book) float64 { return b.report(full).Completed * float64(percent) / 100 },
 		})
 	}
-	return all
+	return append(all, step{
+		name: "ingest-1000-percent", title: "10 times the first row",
+		args: []string{"ingest", "--conversations", "1000", "--connections", "400", "--limit", "25000", "--duration", d.String()},
+		rate: func(b *book) float64 { return 10 * b.report(full).Completed },
+	})
 }
 
-// sizes are bodies of several sizes, over both transports.
-func sizes(d time.Duration) []step {
-	size := func(bytes int, name, transport string) step {
-		return step{name: fmt.Sprintf("size-%d-%s", bytes, transport), title: fmt.Sprintf("%s B, %s", number(float64(bytes), 0), name), args: []string{
-			"ingest", "--in-flight", "512", "--body", fmt.Sprint(bytes), "--transport", transport, "--duration", d.String(),
-		}}
+// sizes are bodies of several sizes.
+func sizes(d time.Duration) (all []step) {
+	for _, bytes := range []int{256, 1024, 4096} {
+		all = append(all, step{name: fmt.Sprintf("size-%d-ws", bytes), title: number(float64(bytes), 0) + " B", args: []string{
+			"ingest", "--in-flight", "512", "--body", fmt.Sprint(bytes), "--transport", "ws", "--duration", d.String(),
+		}})
 	}
-	const ws, webSocket = "ws", "WebSocket"
-	return []step{size(128, webSocket, ws), size(256, webSocket, ws), size(1024, webSocket, ws), size(4096, webSocket, ws), size(256, "QUIC", "quic")}
+	return all
 }
 
 // fanouts are groups of several sizes, whose online members are each told of
@@ -154,12 +171,4 @@ func dialectFanouts(d time.Duration) []step {
 		}
 	}
 	return all
-}
-
-// connections are sessions that follow some conversations each.
-func connections(transport, title string, conversations int) step {
-	return step{
-		name: fmt.Sprintf("sessions-%s-%d", transport, conversations), title: fmt.Sprintf("%s, %d conversations", title, conversations),
-		args: []string{"connections", "--sessions", "5000", "--conversations", fmt.Sprint(conversations), "--transport", transport},
-	}
 }

@@ -14,6 +14,12 @@ type layout struct {
 // layoutOf is the layout of a section.
 func layoutOf(section string) layout {
 	switch section {
+	case "chat":
+		return layout{chatHeads(), chatRows}
+	case "lossy":
+		return layout{lossyHeads(), lossyRows}
+	case "rates":
+		return layout{append(figureHeads(), "accepted p99 ms", "not sent"), rateRows}
 	case "fanout":
 		return layout{fanoutHeads(), fanoutRows}
 	case "dialectfanout":
@@ -21,7 +27,7 @@ func layoutOf(section string) layout {
 	case "sessions":
 		return layout{sessionHeads(), sessionRows}
 	case "history":
-		return layout{[]string{"messages per conversation", "pages by", "cache", "pages/s", "messages/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs per page"}, titled(historyRows)}
+		return layout{[]string{"pages by", "cache", "pages/s", "p50 ms", "p99 ms", "server CPU µs per page"}, historyRows}
 	case "login":
 		return layout{[]string{"", "p50 ms", "p99 ms", "max ms", "server CPU µs", "total s"}, loginRows}
 	case "failover":
@@ -34,18 +40,18 @@ func layoutOf(section string) layout {
 }
 
 func figureHeads() []string {
-	return []string{
-		"", "offered/s", "completed/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "server CPU µs", "memory MB", "disk bytes per byte", "sync p50 ms", "sync p99 ms", "failed", "not sent",
-	}
+	return []string{"", "messages/s", "p50 ms", "p99 ms", "server CPU µs", "memory MB", "disk bytes per byte", "failed"}
 }
 
 func figureRows(title string, r *report) [][]string {
-	l := r.Latency
 	return [][]string{{
-		title, number(r.Offered, 0), number(r.Completed, 0), number(l.P50, 2), number(l.P99, 2), number(l.P999, 2), number(l.Max, 1),
-		number(r.ServerCPU, 1), number(r.RSS/1e6, 0), number(r.DiskBytes, 1),
-		number(r.Sync.P50, 2), number(r.Sync.P99, 2), number(float64(r.Failed), 0), number(float64(r.OverLimit), 0),
+		title, number(r.Completed, 0), number(r.Latency.P50, 1), number(r.Latency.P99, 1),
+		number(r.ServerCPU, 0), number(r.RSS/1e6, 0), number(r.DiskBytes, 0), number(float64(r.Failed), 0),
 	}}
+}
+
+func rateRows(title string, r *report) [][]string {
+	return [][]string{append(figureRows(title, r)[0], number(r.Accepted.P99, 1), number(float64(r.OverLimit), 0))}
 }
 
 func fanoutHeads() []string {
@@ -90,7 +96,7 @@ func historyRows(_ string, r *report) [][]string {
 		h := &r.Reads[i]
 		l := h.Latency
 		rows = append(rows, []string{
-			h.By, h.Cache, number(h.Completed, 0), number(h.Read, 0), number(l.P50, 2), number(l.P99, 2), number(l.P999, 2), number(l.Max, 1), number(h.ServerCPU, 1),
+			h.By, h.Cache, number(h.Completed, 0), number(l.P50, 1), number(l.P99, 1), number(h.ServerCPU, 0),
 		})
 	}
 	return rows
@@ -131,19 +137,19 @@ func costRows(_ string, r *report) [][]string {
 
 // markdown is the comparison with NATS as the document has it.
 func (r *result) markdown() string {
-	heads := []string{"in flight", "system", "messages/s", "range of rounds", "p50 ms", "p99 ms", "server CPU µs", "load CPU µs", "other cores"}
+	heads := []string{"in flight", "system", "messages/s", "range of rounds", "p50 ms", "p99 ms", "server CPU µs"}
 	var rows [][]string
 	for _, c := range r.Cells {
 		m := &c.Median
 		low, high := c.spread()
 		rows = append(rows, []string{
 			fmt.Sprint(c.InFlight), c.String(), number(m.Completed, 0), number(low, 0) + "–" + number(high, 0),
-			number(m.Latency.P50, 2), number(m.Latency.P99, 2), number(m.ServerCPU, 1), number(m.ClientCPU, 1), number(m.Others, 2),
+			number(m.Latency.P50, 1), number(m.Latency.P99, 1), number(m.ServerCPU, 0),
 		})
 	}
 	ratio := r.ratios()
-	return fmt.Sprintf("%s, commit %s, nats-server %s, %s; medians of rounds of %.0f s.\n\n%s\nOver all rounds, a new Quorate cluster has **%.2f times** the throughput of NATS with *sync always* and 8 streams at 64 in flight, and **%.2f times** at 512.\nBy CPU time per message, the ratios are %.2f and %.2f. Against a single stream, the throughput ratios are **%.2f** and **%.2f**.\n",
-		r.Machine, r.Commit, r.NATS, r.At, r.Seconds, markdownTable(heads, rows), ratio.Ratio64, ratio.Ratio512, r.cpuRatio(64), r.cpuRatio(512), ratio.Single64, ratio.Single512)
+	return fmt.Sprintf("%s\nAt 64 and 512 in flight, Quorate has **%.2f** and **%.2f** times the throughput of a single stream with *sync always*, and %.2f and %.2f times that of 8 streams\n(all rounds of %.0f s together; commit %s, nats-server %s).\n",
+		markdownTable(heads, rows), ratio.Single64, ratio.Single512, ratio.Ratio64, ratio.Ratio512, r.Seconds, r.Commit, r.NATS)
 }
 
 // markdownTable writes a table, figures to the right.
