@@ -54,6 +54,9 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 				return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the node is busy with other queries", Err: err}
 			}
 			defer chatQueries.Release(1)
+			if r.Ended() { // a view would wait for rows that are gone
+				return nil, replicas.ErrReshaped
+			}
 			return chat.Execute(r.State, q.App, q.User, q.Request)
 		},
 	}

@@ -51,7 +51,11 @@ func figureRows(title string, r *report) [][]string {
 }
 
 func rateRows(title string, r *report) [][]string {
-	return [][]string{append(figureRows(title, r)[0], number(r.Accepted.P99, 1), number(float64(r.OverLimit), 0))}
+	accepted := "" // not in the report
+	if r.Accepted.P99 > 0 {
+		accepted = number(r.Accepted.P99, 1)
+	}
+	return [][]string{append(figureRows(title, r)[0], accepted, number(float64(r.OverLimit), 0))}
 }
 
 func fanoutHeads() []string {

@@ -46,9 +46,12 @@ func (q Queries) Letters(app wire.AppID, after []byte, f func(cursor []byte, e *
 	})
 }
 
-// eachRow goes through an app's rows of a table in all slots of the shard. It takes at most two
-// seeks for a slot without any.
+// eachRow goes through an app's rows of a table in all slots of the shard. It begins after a key of that
+// table, if one is given.
 func (q Queries) eachRow(app wire.AppID, table byte, after []byte, f func(key, value []byte) (bool, error)) error {
+	if len(after) > 0 && (len(after) < len(kernel.AppendTable(nil, 0, table)) || kernel.KeyTable(after) != table) {
+		return wire.Errorf(wire.CodeInvalid, "", "the cursor %x is not from this list", after)
+	}
 	v, err := q.source.View()
 	if err != nil {
 		return err

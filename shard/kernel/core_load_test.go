@@ -142,3 +142,25 @@ func TestViewsCacheWhatTheyRead(t *testing.T) {
 		}
 	}
 }
+
+// TestReadInsideScanCachesNothing: such a read may miss its row, and apply must not believe that.
+func TestReadInsideScanCachesNothing(t *testing.T) {
+	db, s := openMem(t), ScopeOf(playApp, "tea")
+	cached, scanned := s.Key(nil, tableCached), s.Key(nil, tableRecent)
+	openPlay(t, db, allSlots(), Options{}).commitRows(t, func(txn *Txn) {
+		txn.Put(cached, []byte("green"))
+		txn.Put(scanned, []byte{1})
+	})
+	p := openPlay(t, db, allSlots(), memoryOptions(1<<20))
+	v, err := p.View()
+	if err != nil {
+		t.Fatal(err)
+	}
+	v.Scan(scanned, PrefixEnd(scanned), func(_, _ []byte) bool { return v.Get(cached) != nil })
+	_ = v.Close() // it may have failed
+	p.commitRows(t, func(txn *Txn) {
+		if got := txn.Get(cached); string(got) != "green" {
+			t.Errorf("apply reads %q", got)
+		}
+	})
+}

@@ -70,6 +70,7 @@ type View struct {
 	lo, hi []byte     // the iterator's bounds: the shard
 	memory *rowMemory // nil: there is none for this record
 	record Record
+	scans  int // under way: they narrow the bounds, so a point read may miss its row
 	err    error
 }
 
@@ -198,7 +199,7 @@ func (v *View) Get(key []byte) []byte {
 	if v.it.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
 		value = bytes.Clone(v.value())
 	}
-	if v.check(); v.err == nil && v.memory != nil {
+	if v.check(); v.err == nil && v.memory != nil && v.scans == 0 {
 		v.memory.read(key, value)
 	}
 	return value
@@ -219,11 +220,10 @@ func (v *View) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 	if v.err != nil || v.memory != nil && v.memory.isEmpty(lo, hi) {
 		return
 	}
-	v.it.SetBounds(lo, hi)
+	v.beginScan(lo, hi)
 	for ok := v.it.First(); ok && f(v.it.Key(), v.value()) && v.err == nil; ok = v.it.Next() {
 	}
-	v.check()
-	v.it.SetBounds(v.lo, v.hi)
+	v.endScan()
 }
 
 // ScanBack implements [Reader].
@@ -236,10 +236,20 @@ func (v *View) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 			return
 		}
 	}
-	v.it.SetBounds(lo, hi)
+	v.beginScan(lo, hi)
 	for ok := v.it.Last(); ok && f(v.it.Key(), v.value()) && v.err == nil; ok = v.it.Prev() {
 	}
+	v.endScan()
+}
+
+func (v *View) beginScan(lo, hi []byte) {
+	v.scans++
+	v.it.SetBounds(lo, hi)
+}
+
+func (v *View) endScan() {
 	v.check()
+	v.scans--
 	v.it.SetBounds(v.lo, v.hi)
 }
 
