@@ -63,7 +63,7 @@ func (s *samples) quantile(percent int) time.Duration {
 }
 
 // MarshalJSON implements [json.Marshaler].
-func (s *samples) MarshalJSON() ([]byte, error) {
+func (s *samples) MarshalJSON() ([]byte, error) { //nolint:unparam // the interface has the error
 	return fmt.Appendf(nil, `{"p50":%d,"p99":%d,"max":%d,"samples":%d}`,
 		s.quantile(50).Milliseconds(), s.quantile(99).Milliseconds(), s.quantile(100).Milliseconds(), len(s.all)), nil
 }

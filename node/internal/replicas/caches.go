@@ -30,15 +30,13 @@ func (s *Set) RunCaches(ctx context.Context) error {
 func (s *Set) LoadingKeys() bool { return s.loadingKeys.Load() }
 
 func (s *Set) loadKeys(ctx context.Context, r *Replica) error {
-	for !r.Ended() {
+	for !r.Ended() && ctx.Err() == nil {
 		began := time.Now()
 		if more, err := r.State.LoadKeys(); err != nil || !more {
 			return err
 		}
 		s.loadingKeys.Store(true)
-		if clock.Sleep(ctx, max(time.Since(began), time.Millisecond)) != nil {
-			break
-		}
+		_ = clock.Sleep(ctx, max(time.Since(began), time.Millisecond)) // the loop ends with ctx
 	}
 	return nil
 }
