@@ -21,8 +21,8 @@ func transportGroups(d time.Duration) []group {
 	return []group{
 		busy,
 		{section: "lossy", steps: []step{{name: "lossy", lossy: true}}},
-		{section: "sessions", shards: shards, steps: []step{connections("ws", webSocket, 0)}},
-		{section: "sessions", shards: shards, steps: []step{connections("quic", quic, 0)}},
+		{section: "sessions", shards: shards, steps: []step{connections("ws", webSocket)}},
+		{section: "sessions", shards: shards, steps: []step{connections("quic", quic)}},
 	}
 }
 
@@ -31,11 +31,11 @@ const (
 	quic      = "QUIC"
 )
 
-// connections are sessions that follow some conversations each.
-func connections(transport, title string, conversations int) step {
+// connections are idle sessions that follow only their user's log.
+func connections(transport, title string) step {
 	return step{
-		name: fmt.Sprintf("sessions-%s-%d", transport, conversations), title: title,
-		args: []string{"connections", "--sessions", "5000", "--conversations", fmt.Sprint(conversations), "--transport", transport},
+		name: "sessions-" + transport + "-0", title: title,
+		args: []string{"connections", "--sessions", "5000", "--conversations", "0", "--transport", transport},
 	}
 }
 

@@ -22,7 +22,7 @@ func (p *packets) Read(b []byte) (int, error) {
 	if p.sent == 10_000 {
 		return 0, io.EOF
 	}
-	time.Sleep(time.Millisecond)
+	time.Sleep(time.Millisecond) // virtual time: the test runs under synctest
 	p.sent++
 	binary.BigEndian.PutUint16(b, uint16(p.sent))
 	return 2, nil

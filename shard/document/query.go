@@ -1,8 +1,6 @@
 package document
 
 import (
-	"bytes"
-
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -60,40 +58,20 @@ func (q Queries) Each(app wire.AppID, class string, f func(*Document) bool) erro
 	if err != nil {
 		return err
 	}
-	slots := q.source.Slots()
-	for slot := slots.First; v.Failed() == nil; {
-		key, _ := v.NextInTable(classPrefix(slot, app, class))
-		if key == nil {
+	for slot, more := q.source.Slots().First, true; more; slot++ {
+		first, _ := v.NextInTable(classPrefix(slot, app, class))
+		if first == nil {
 			break
 		}
-		slot = kernel.KeySlot(key)
-		more, next := eachOf(v, slot, classPrefix(slot, app, class), q.source.End(), f)
-		if !more || next <= slot || next > slots.Last {
-			break
-		}
-		slot = next
+		slot = kernel.KeySlot(first)
+		prefix := classPrefix(slot, app, class)
+		v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+			d, err := Decode(idOf(key, prefix), value)
+			v.Fail(err)
+			more = err == nil && f(d)
+			return more
+		})
+		more = more && slot < q.source.Slots().Last
 	}
 	return v.Close()
-}
-
-// eachOf goes through a class in one slot, and returns the next slot that has anything; 0:
-// none has.
-func eachOf(v *kernel.View, slot wire.Slot, prefix, end []byte, f func(*Document) bool) (more bool, next wire.Slot) {
-	more = true
-	v.Scan(prefix, end, func(key, value []byte) bool {
-		if !bytes.HasPrefix(key, prefix) {
-			if next = kernel.KeySlot(key); next == slot {
-				next++ // it has other rows; after the last slot this is 0
-			}
-			return false
-		}
-		d, err := Decode(idOf(key, prefix), value)
-		if err != nil {
-			v.Fail(err)
-			return false
-		}
-		more = f(d)
-		return more
-	})
-	return more, next
 }

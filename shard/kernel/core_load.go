@@ -20,7 +20,7 @@ func (c *Core) load() error {
 	}
 	c.tokens = tokenFilter{}
 	tokens := 0
-	err := walkTables(c.db, slices.Values([]wire.SlotRange{c.slots}), tables, func(key, value []byte) (bool, error) {
+	err := walkTables(c.db, []wire.SlotRange{c.slots}, tables, func(key, value []byte) (bool, error) {
 		if _, ok := pendingIn(key); ok {
 			return found.add(key, value)
 		}
@@ -73,7 +73,7 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 		return false, nil
 	}
 	found, outboxes := parent.pending.within(c.slots)
-	if err := walkTables(c.db, slices.Values(outboxes), []byte{tableOutbox}, found.add); err != nil {
+	if err := walkTables(c.db, outboxes, []byte{tableOutbox}, found.add); err != nil {
 		return false, fmt.Errorf("read outboxes: %w", err)
 	}
 	c.pending.reset(found)

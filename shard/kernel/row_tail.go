@@ -125,8 +125,8 @@ func (b *batch) loadTail(group []byte) tail {
 }
 
 func (v *View) loadTail(group []byte) tail {
-	v.it.SetBounds(group, PrefixEnd(group))
-	defer v.it.SetBounds(v.lo, v.hi)
+	v.beginScan(group, PrefixEnd(group))
+	defer v.endScan()
 	t, err := v.memory.readTail(v.it, group)
 	v.Fail(err)
 	return t

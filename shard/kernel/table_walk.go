@@ -2,7 +2,6 @@ package kernel
 
 import (
 	"errors"
-	"iter"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -13,13 +12,13 @@ import (
 // walkTables calls visit with the rows that some tables have in ascending ranges of slots. If it returns
 // false, the rest of that table in that slot is skipped. In a large store each slot costs a block of each
 // level, so all tables are read in one pass. Empty slots cost nothing.
-func walkTables(db pebble.Reader, ranges iter.Seq[wire.SlotRange], tables []byte, visit func(key, value []byte) (bool, error)) error {
+func walkTables(db pebble.Reader, ranges []wire.SlotRange, tables []byte, visit func(key, value []byte) (bool, error)) error {
 	it, err := db.NewIter(nil)
 	if err != nil {
 		return err
 	}
 	tables = slices.Sorted(slices.Values(tables))
-	for slots := range ranges {
+	for _, slots := range ranges {
 		it.SetBounds(Bounds(slots))
 		if err = walkSlots(it, slots.Last, tables, visit); err != nil {
 			break

@@ -52,8 +52,7 @@ func newSource(db *pebble.DB, slots wire.SlotRange) *Source {
 
 // ViewOf opens a view of a shard that is not open.
 func ViewOf(db *pebble.DB, slots wire.SlotRange) (*View, error) {
-	v, _, err := newSource(db, slots).open()
-	return v, err
+	return newSource(db, slots).open()
 }
 
 // Slots returns the shard's slots.
@@ -85,8 +84,7 @@ func (s *Source) View() (*View, error) {
 	applied, err := s.settle()
 	for try := 0; err == nil && try < maxViews; try++ {
 		var v *View
-		var record Record
-		if v, record, err = s.open(); err != nil || record.Applied >= applied {
+		if v, err = s.open(); err != nil || v.record.Applied >= applied {
 			return v, err
 		}
 		err = v.it.Close()
@@ -108,11 +106,11 @@ const (
 // open makes a view and finds its record. Every level of the store has a version of the record, and an
 // iterator would read them all, while a point read stops at the first. So if the record is the same before
 // and after the iterator is made, that is taken as the iterator's.
-func (s *Source) open() (*View, Record, error) {
+func (s *Source) open() (*View, error) {
 	before := s.shared.Load()
 	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end})
 	if err != nil {
-		return nil, Record{}, fmt.Errorf("open an iterator of the state: %w", err)
+		return nil, fmt.Errorf("open an iterator of the state: %w", err)
 	}
 	v := &View{it: it, lo: s.start, hi: s.end}
 	if before != nil {
@@ -125,12 +123,12 @@ func (s *Source) open() (*View, Record, error) {
 		}
 	}
 	if v.Fail(err); v.err != nil {
-		return nil, Record{}, errors.Join(v.err, it.Close())
+		return nil, errors.Join(v.err, it.Close())
 	}
 	if m := s.shared.Load(); m != nil && m.describes(&v.record) {
 		v.memory = m
 	}
-	return v, v.record, nil
+	return v, nil
 }
 
 // storedRecord reads the newest record in the store; the zero record if there is none.
