@@ -19,7 +19,16 @@ type UserSince struct {
 // UserEntries is his coming and going, in the log's order.
 type UserEntries struct {
 	Entries []UserEntry `json:"entries,omitempty"`
+	Bans    []UserBan   `json:"bans,omitempty"`
 	Missing bool        `json:"missing,omitempty"` // there were more, before these
+}
+
+// UserBan says that a conversation blocked or unblocked the user while they were not a member.
+type UserBan struct {
+	Conversation wire.ConversationID `json:"conversation"`
+	Kind         state.EntryKind     `json:"kind"` // EntryShutOut or EntryLetIn
+	By           wire.UserID         `json:"by,omitempty"`
+	Millis       int64               `json:"millis"`
 }
 
 // UserEntry says that the user came into a conversation, or that he has left it.
@@ -39,6 +48,9 @@ func (q *UserSince) answer(e executor, a *Answer) error {
 	}
 	a.UserSince = &UserEntries{Missing: cut}
 	for _, entry := range entries {
+		if entry.Kind == state.EntryShutOut || entry.Kind == state.EntryLetIn {
+			a.UserSince.Bans = append(a.UserSince.Bans, UserBan{Conversation: entry.Conversation, Kind: entry.Kind, By: entry.Actor, Millis: entry.Stamp})
+		}
 		if entry.Kind != state.EntryJoined && entry.Kind != state.EntryLeft {
 			continue
 		}

@@ -14,7 +14,8 @@ import (
 type feed struct {
 	// turn is held while a log's batch is pushed, and while something is pushed
 	// that has its place between two entries of a log.
-	turn sync.Mutex
+	turn     sync.Mutex
+	removals []ownMove // the user's latest blocks and removals that were pushed; guarded by turn
 
 	mu    sync.Mutex
 	byID  map[wire.ConversationID]*followed // guarded by mu; the empty id is the user's own log
@@ -270,12 +271,15 @@ func (c *client) pushesLocked(out []outgoing, l *followed, b *tail.Batch) []outg
 
 // reachedLocked notes that a batch was pushed.
 func (c *client) reachedLocked(l *followed, b *tail.Batch) {
-	l.upto = max(l.upto, b.Upto)
 	for _, e := range b.Entries {
+		if e.Offset > l.upto {
+			c.noteRemovalLocked(l.id, e)
+		}
 		if e.Kind == state.EntryMessage && e.Message != nil {
 			l.seq, l.time = e.Message.Seq, e.Message.Timestamp
 		}
 	}
+	l.upto = max(l.upto, b.Upto)
 	if l.unread != nil && l.upto >= l.unread.offset {
 		l.unread = nil
 	}

@@ -223,6 +223,7 @@ func (c *client) applyMove(ctx context.Context, e *state.Entry) {
 		c.moves.tell(one)
 		return // it is gone again, or the client would not understand it
 	}
+	c.retry(ctx, func(ctx context.Context) error { return c.pushMissedBlock(ctx, e) })
 	for _, event := range leandoc.OfUser(l.preset, e) {
 		push := c.eventPush(&event, l.preset)
 		c.orderMovePush(&push, one, e.Actor)
@@ -234,24 +235,6 @@ func (c *client) applyMove(ctx context.Context, e *state.Entry) {
 		return
 	}
 	c.retry(ctx, func(ctx context.Context) error { return c.followAll(ctx, []*followed{l}) })
-}
-
-// awaitRemoval waits until a conversation's log has told all up to the user's removal by somebody else, but
-// not for long. Their own log may be faster, and only the conversation's says that they were blocked.
-func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
-	ctx, cancel := context.WithTimeout(ctx, moveLag)
-	defer cancel()
-	behind := func() bool {
-		c.feed.turn.Lock()
-		defer c.feed.turn.Unlock()
-		l := c.feed.of(left.Conversation)
-		return l != nil && l.upto+1 < left.ConversationOffset
-	}
-	for left.Actor != c.user && behind() {
-		if clock.Sleep(ctx, moveLag/100) != nil {
-			return
-		}
-	}
 }
 
 // retry does something again until it is done, or can never be. It returns false

@@ -174,6 +174,19 @@ func TestLM027_Notifications(t *testing.T) {
 	w.client(get, "/1.1/rtm/notifications"+query, "").no(http.StatusUnauthorized, 113)
 }
 
+// TestLM046_MissedBlocks: only their own log has what happened to a user who is not a member.
+func TestLM046_MissedBlocks(t *testing.T) {
+	w := newWorld(t)
+	id := wire.ConversationID(w.make("conversations", `{"m":["Ann"],"c":"Ann"}`))
+	w.do("", &state.BlockMembers{Conversation: id, Users: []wire.UserID{"Jerry"}})
+	w.do("", &state.BlockMembers{Conversation: id, Users: []wire.UserID{"Jerry"}, Unblock: true})
+	var page struct{ Notifications []notification }
+	w.as(w.open("Jerry"), get, "/1.1/rtm/notifications?start_ts=1&notification_type=permanent", "").ok(&page)
+	if got, want := told(page.Notifications), "blocked unblocked"; got != want {
+		t.Errorf("told %q, want %q", got, want)
+	}
+}
+
 // TestLM027_NotificationPages reads many notifications page by page, as clients do.
 func TestLM027_NotificationPages(t *testing.T) {
 	w := newWorld(t)

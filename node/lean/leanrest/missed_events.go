@@ -88,12 +88,19 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 			of[m.Conversation] = in
 		}
 	}
-	kinds, err := q.kindsOf(of)
+	roots := rootsOf(of)
+	for _, ban := range moves.Bans {
+		roots = append(roots, string(ban.Conversation))
+	}
+	kinds, err := q.kindsOf(roots)
 	if err != nil {
 		return n, err
 	}
 	for i := range moves.Entries {
 		n.addMove(&moves.Entries[i], kinds)
+	}
+	for _, ban := range moves.Bans {
+		n.addUserEntry(&state.Entry{Kind: ban.Kind, Conversation: ban.Conversation, Actor: ban.By, Stamp: ban.Millis}, kinds[ban.Conversation])
 	}
 	return n, q.addConversationEvents(&n, u, of, since)
 }
@@ -111,13 +118,17 @@ func (n *missed) addMove(m *ask.UserEntry, kinds map[wire.ConversationID]ask.Kin
 	if m.Joined && !known {
 		return
 	}
+	n.addUserEntry(e, k)
+}
+
+func (n *missed) addUserEntry(e *state.Entry, k ask.Kind) {
 	for _, event := range leandoc.OfUser(k.Preset, e) {
 		n.events = append(n.events, ask.EventIn{Event: event, Preset: k.Preset, Expires: k.Expires})
 	}
 }
 
-func (q *request) kindsOf(of map[wire.ConversationID]ask.SinceIn) (map[wire.ConversationID]ask.Kind, error) {
-	answers, err := door.AskEach(q.ctx(), q.host, door.Asker{App: q.app.ID}, rootsOf(of), func(roots []string) *ask.Request {
+func (q *request) kindsOf(all []string) (map[wire.ConversationID]ask.Kind, error) {
+	answers, err := door.AskEach(q.ctx(), q.host, door.Asker{App: q.app.ID}, all, func(roots []string) *ask.Request {
 		return &ask.Request{Kinds: &ask.Kinds{Of: door.ConversationIDs(roots)}}
 	})
 	if err != nil {

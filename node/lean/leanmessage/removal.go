@@ -1,0 +1,75 @@
+package leanmessage
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// A member's removal is in two logs, and only the conversation's says that they were blocked. A removed
+// user can neither subscribe to that log nor read it. So a session that was not subscribed at that
+// moment, for example during a failover, queries the block.
+
+// banLookback is how long before a removal its block is looked for. One command writes both, but a
+// conversation's update time can be ahead of its entries' times.
+const banLookback = time.Minute
+
+// awaitRemoval waits until a conversation's log has been pushed up to the user's removal by somebody
+// else, for at most moveLag. Their own log may be faster.
+func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
+	ctx, cancel := context.WithTimeout(ctx, moveLag)
+	defer cancel()
+	behind := func() bool {
+		c.feed.turn.Lock()
+		defer c.feed.turn.Unlock()
+		l := c.feed.of(left.Conversation)
+		return l != nil && l.upto+1 < left.ConversationOffset
+	}
+	for left.Actor != c.user && behind() {
+		if clock.Sleep(ctx, moveLag/100) != nil {
+			return
+		}
+	}
+}
+
+// noteRemovalLocked records a pushed entry if it blocks or removes the session's user.
+func (c *client) noteRemovalLocked(id wire.ConversationID, e *state.Entry) {
+	if (e.Kind == state.EntryBanned || e.Kind == state.EntryMembersRemoved) && slices.Contains(e.Users, c.user) {
+		c.feed.removals = lastMove(c.feed.removals, ownMove{id: id, offset: e.Offset})
+	}
+}
+
+// sawRemoval reports whether the conversation's log has shown the session how the user was removed.
+func (f *feed) sawRemoval(left *state.Entry) bool {
+	f.turn.Lock()
+	defer f.turn.Unlock()
+	return slices.ContainsFunc(f.removals, func(r ownMove) bool {
+		return r.id == left.Conversation && r.offset+1 >= left.ConversationOffset
+	})
+}
+
+// pushMissedBlock pushes the block that caused an entry of the user's log, unless the session has had it.
+func (c *client) pushMissedBlock(ctx context.Context, e *state.Entry) error {
+	if e.Kind != state.EntryLeft || e.Actor == c.user || e.ConversationGone() || c.feed.sawRemoval(e) {
+		return nil
+	}
+	a, err := c.host().Ask(ctx, c.app, c.user, string(e.Conversation), &ask.Request{Since: &ask.Since{
+		Of:    []ask.SinceIn{{Conversation: e.Conversation, Left: e.ConversationOffset}},
+		Since: e.Until - banLookback.Milliseconds(),
+	}})
+	if err != nil {
+		return err
+	}
+	for i := range a.Since.Events {
+		if event := &a.Since.Events[i]; event.Op == leandoc.OpBlocked && event.Offset+1 == e.ConversationOffset {
+			c.send([]outgoing{c.eventPush(&event.Event, event.Preset)}, true)
+		}
+	}
+	return nil
+}
