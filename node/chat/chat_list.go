@@ -37,8 +37,8 @@ func desk(ctx context.Context, c Client, q *state.DeskQuery) (state.Desk, error)
 type chat struct {
 	state.ChatRow
 	glance state.Glance
-	full   bool       // the glance is
-	peer   *pb.Person // of a pair, with a full glance
+	full   bool   // the glance is
+	peer   person // of a pair, with a full glance
 }
 
 func chatsOf(rows []state.ChatRow) []*chat {
@@ -74,7 +74,7 @@ func glance(ctx context.Context, c Client, chats []*chat, full bool) error {
 		for _, g := range glances {
 			one := byID[g.Conversation]
 			one.glance, one.full = g, full
-			if one.stand(); g.Peer != "" {
+			if one.stand(); g.Peer != "" && one.peer.Person == nil {
 				peers = append(peers, g.Peer)
 			}
 		}
@@ -85,7 +85,9 @@ func glance(ctx context.Context, c Client, chats []*chat, full bool) error {
 	}
 	found, err := people(ctx, c, peers)
 	for _, one := range chats {
-		one.peer = found[one.glance.Peer]
+		if peer, ok := found[one.glance.Peer]; ok {
+			one.peer = peer
+		}
 	}
 	return err
 }

@@ -18,7 +18,7 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 	g := &c.glance
 	out := &pb.Chat{
 		Conversation: string(c.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
-		Title:  cmp.Or(titleOf(c.peer), g.Name, string(c.Conversation)),
+		Title:  cmp.Or(titleOf(c.peer.Person), g.Name, string(c.Conversation)),
 		Avatar: c.peer.GetProfile().GetAvatar(), Unread: c.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
 		ActiveMillis: max(c.Active, c.Drafted), Notify: pb.Notify_NOTIFY_ALL, Pinned: c.Pinned, Marks: c.Marks, Folders: labels.Names(c.Labels), Deleted: c.Absent,
 	}

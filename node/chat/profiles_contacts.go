@@ -11,16 +11,22 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
+// person is a user as clients see them.
+type person struct {
+	*pb.Person
+	nextPulse wire.Offset // see [state.Person]
+}
+
 // persons asks users' shards what the client may see of them.
-func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]person, error) {
 	var mu sync.Mutex
-	found := make(map[wire.UserID]*pb.Person, len(users))
+	found := make(map[wire.UserID]person, len(users))
 	return found, byShard(c, users, perQuestion, func(part []wire.UserID) error {
 		all, err := ask[[]state.Person](ctx, c, part[0], &question{Persons: part, Widest: c.Host.Settings(c.App).Presence})
 		mu.Lock()
 		defer mu.Unlock()
 		for i := range all {
-			found[all[i].User] = showPerson(&all[i], c.User)
+			found[all[i].User] = person{showPerson(&all[i], c.User), all[i].NextPulse}
 		}
 		return err
 	})
@@ -75,7 +81,7 @@ func showContact(c *state.Contact, all *state.Contacts) *pb.Contact {
 }
 
 // people is persons, with what the client has to do with each.
-func people(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+func people(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]person, error) {
 	found, err := persons(ctx, c, users)
 	if err != nil || c.User == "" {
 		return found, err
@@ -96,7 +102,7 @@ func (c Client) GetPeople(ctx context.Context, req *pb.Request) (*pb.Response, e
 	found, err := people(ctx, c, users)
 	out := &pb.PeoplePage{}
 	for _, user := range users {
-		out.People = append(out.People, found[user])
+		out.People = append(out.People, found[user].Person)
 	}
 	return &pb.Response{Result: &pb.Response_People{People: out}}, err
 }
@@ -127,7 +133,7 @@ func (c Client) ListContacts(ctx context.Context, req *pb.Request) (*pb.Response
 	out := &pb.PeoplePage{}
 	for i, user := range users {
 		found[user].Contact = showContact(&own.Page[i], &own)
-		out.People = append(out.People, found[user])
+		out.People = append(out.People, found[user].Person)
 	}
 	if own.More {
 		out.Next = string(users[len(users)-1])

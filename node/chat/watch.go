@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -107,16 +108,17 @@ type tap struct {
 	host  Host
 	set   tail.Set
 	heard func(b *tail.Batch) // nil: something may have changed; without entries: they are withheld
+	read  func(wire.Seq)      // of a conversation: the user's cursors have moved
 	ended atomic.Bool
 }
 
-// follow begins to follow a log. If granted says so then, something may have changed.
-func (w *worker) follow(r tail.Request, heard func(*tail.Batch), granted func(tail.Started) bool) (*tap, error) {
-	t := &tap{host: w.Host, heard: heard}
+// follow connects a new tap to a log. If granted says so then, something may have changed.
+func (w *worker) follow(r tail.Request, t *tap, granted func(tail.Started) bool) (*tap, error) {
+	t.host = w.Host
 	r.User, r.Sink, r.Set = w.User, t, &t.set
 	r.Done = func(at tail.Started, err error) {
 		if t.ended.Store(err != nil); err != nil || granted(at) {
-			heard(nil)
+			t.heard(nil)
 		}
 	}
 	if _, err := w.Host.Follow(r); err != nil {
@@ -148,8 +150,8 @@ func (t *tap) Deliver(b *tail.Batch) bool {
 
 // DeliverCursor implements tail.Sink.
 func (t *tap) DeliverCursor(c tail.Cursor) bool {
-	if c.User == t.set.User() {
-		t.heard(nil)
+	if c.User == t.set.User() && t.read != nil {
+		t.read(c.Read)
 	}
 	return true
 }

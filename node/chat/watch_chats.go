@@ -16,7 +16,7 @@ import (
 
 // chatWatch follows the pulse of a user's list, and the logs of the chats that are warm. A
 // message is added to its chat here, so that one to 10,000 members is not 10,000 questions.
-// After any other entry, of whatever kind, the chat is read again.
+// So is a read cursor that reaches the last message. After any other entry, of whatever kind, the chat is read again.
 type chatWatch struct {
 	worker
 
@@ -40,6 +40,8 @@ type news struct {
 	stale    bool // it has to be read
 	outdated bool // it has to be read, but that can wait
 	messages []*state.Message
+	read     wire.Seq // the user's read cursor; 0: it has not moved
+	pulses   int      // changes of the chat in the user's slot
 }
 
 // maxNews is how many messages of a chat wait for a step; beyond it the chat is read.
@@ -76,7 +78,8 @@ func (w *chatWatch) pulsed(b *tail.Batch) {
 			return
 		}
 		for _, e := range b.Entries {
-			w.reset, w.newsOf(e.Conversation).stale = w.reset || e.Conversation == "", true
+			w.reset = w.reset || e.Conversation == ""
+			w.newsOf(e.Conversation).pulses++
 		}
 	})
 }
@@ -102,9 +105,16 @@ func (w *chatWatch) heard(id wire.ConversationID, b *tail.Batch) {
 	})
 }
 
+func (w *chatWatch) cursorMoved(id wire.ConversationID, read wire.Seq) {
+	w.tell(func() {
+		n := w.newsOf(id)
+		n.read = max(n.read, read)
+	})
+}
+
 func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 	if w.pulse == nil { // once it is granted, all is read
-		w.pulse, err = w.follow(tail.Request{Log: state.LogKey{App: w.App, User: w.User, Pulse: state.PulseChats}, FromEnd: true}, w.pulsed, always)
+		w.pulse, err = w.follow(tail.Request{Log: state.LogKey{App: w.App, User: w.User, Pulse: state.PulseChats}, FromEnd: true}, &tap{heard: w.pulsed}, always)
 		return err
 	}
 	return w.catchUp(ctx)
@@ -150,7 +160,7 @@ func (w *chatWatch) readAll(ctx context.Context, limit int) error {
 	}
 	page := l.shown()
 	w.peers.clear()
-	w.peers.sent(page.GetChats())
+	w.peers.sent(page.GetChats(), l.page)
 	return w.push(&pb.Events{Chats: &pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext(), Totals: page.GetTotals()}})
 }
 
@@ -159,18 +169,18 @@ func (w *chatWatch) update(ctx context.Context, heard map[wire.ConversationID]*n
 	var stale []wire.ConversationID
 	var changed []*chat
 	for _, id := range slices.Sorted(maps.Keys(heard)) {
-		if one, n := w.warm[id], heard[id]; n.stale || one == nil || !one.full || n.outdated && !w.postpone(one) {
+		if advanced, ok := w.advance(w.warm[id], heard[id]); !ok {
 			w.cancel(id)
 			stale = append(stale, id)
-		} else if len(n.messages) > 0 {
-			changed = append(changed, w.add(one, n.messages))
+		} else if advanced {
+			changed = append(changed, w.warm[id])
 		}
 	}
 	if len(stale)+len(changed) == 0 {
 		return false, nil
 	}
 	if len(stale) > 0 {
-		read, err := w.read(ctx, stale)
+		read, err := w.read(ctx, stale, heard)
 		if err != nil {
 			return false, err
 		}
@@ -187,27 +197,45 @@ func (w *chatWatch) update(ctx context.Context, heard map[wire.ConversationID]*n
 	if out.Chats, reset = showAll(changed, &w.desk.Labels); reset {
 		return true, nil
 	}
-	w.peers.sent(out.GetChats())
+	w.peers.sent(out.GetChats(), changed)
 	return false, w.push(&pb.Events{Chats: out})
 }
 
-func (w *chatWatch) add(one *chat, messages []*state.Message) *chat {
-	for _, m := range messages {
+// advance applies news to a warm chat without a query. It is not ok if the chat has to be read.
+func (w *chatWatch) advance(one *chat, n *news) (changed, ok bool) {
+	if n.stale || n.pulses > 0 || one == nil || !one.full || n.outdated && !w.postpone(one) {
+		return false, false
+	}
+	changed = len(n.messages) > 0 || n.read > one.glance.Read
+	ok = one.glance.MarkRead(n.read)
+	for _, m := range n.messages {
 		if m.Offset > one.glance.Offset {
 			one.glance.Add(m, w.User)
+			ok = one.glance.MarkRead(n.read)
 		}
 	}
 	one.stand()
-	return one
+	return changed, ok
+}
+
+// keepPeers saves the queries for the peers of chats that have only become cold. A new remark has a pulse
+// of its own. If the one pulse so far was that one, the other follows, and then the peer is read.
+func (w *chatWatch) keepPeers(read []*chat, heard map[wire.ConversationID]*news) {
+	for _, one := range read {
+		if had, n := w.warm[one.Conversation], heard[one.Conversation]; had != nil && one.Settled() && n.pulses == 1 && !n.stale && w.peers.follows(had.glance.Peer) {
+			one.peer = had.peer
+		}
+	}
 }
 
 // read reads chats anew, and with them which are warm.
-func (w *chatWatch) read(ctx context.Context, ids []wire.ConversationID) ([]*chat, error) {
+func (w *chatWatch) read(ctx context.Context, ids []wire.ConversationID, heard map[wire.ConversationID]*news) ([]*chat, error) {
 	d, err := desk(ctx, w.Client, &state.DeskQuery{Named: ids})
 	if err != nil {
 		return nil, err
 	}
 	read, warm := chatsOf(d.Named), make(map[wire.ConversationID]*chat, len(d.Warm))
+	w.keepPeers(read, heard)
 	var came, unnamed []*chat // the pulses of those are on their way, but the totals want them now
 	for _, one := range chatsOf(d.Warm) {
 		had := w.warm[one.Conversation]
@@ -240,7 +268,8 @@ func (w *chatWatch) tap() error {
 		}
 		read := one.glance.Read
 		t, err := w.follow(tail.Request{Log: state.LogKey{App: w.App, Conversation: id}, After: one.glance.Offset},
-			func(b *tail.Batch) { w.heard(id, b) }, func(at tail.Started) bool { return at.Read > read })
+			&tap{heard: func(b *tail.Batch) { w.heard(id, b) }, read: func(seq wire.Seq) { w.cursorMoved(id, seq) }},
+			func(at tail.Started) bool { return at.Read > read })
 		if err != nil {
 			return err
 		}

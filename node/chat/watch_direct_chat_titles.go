@@ -29,6 +29,7 @@ type peer struct {
 	tap           *tap
 	chat          wire.ConversationID
 	title, avatar string
+	nextPulse     wire.Offset // of their profile when it was first read; 0: unknown
 }
 
 func peerOf(c *pb.Chat) *peer {
@@ -50,19 +51,23 @@ func (p *peerWatch) listed(chats []*pb.Chat) {
 	})
 }
 
-// sent takes chats that the watch sends.
-func (p *peerWatch) sent(chats []*pb.Chat) {
-	for _, c := range chats {
+// sent takes chats that the watch sends, and in the same order what they were made from.
+func (p *peerWatch) sent(chats []*pb.Chat, from []*chat) {
+	for i, c := range chats {
 		user := wire.UserID(c.GetPeer())
 		if had := p.peers[user]; had != nil {
 			had.title, had.avatar = c.GetTitle(), c.GetAvatar()
 		} else if user != "" && len(p.peers) < wire.MaxWatched {
 			p.peers[user] = peerOf(c)
+			p.peers[user].nextPulse = from[i].peer.nextPulse
 		}
 	}
 }
 
-// follow subscribes to the profiles of new peers. Each is compared once that is granted.
+func (p *peerWatch) follows(user wire.UserID) bool { return p.peers[user] != nil }
+
+// follow subscribes to the profiles of new peers. Each is compared once that is granted, unless it is known
+// to be unchanged.
 func (p *peerWatch) follow() (err error) {
 	w := p.worker
 	w.mu.Lock()
@@ -83,7 +88,9 @@ func (p *peerWatch) follow() (err error) {
 	for _, user := range added {
 		pulsed := func(*tail.Batch) { w.tell(func() { p.pulsed[user] = true }) }
 		log := state.LogKey{App: w.App, User: user, Pulse: state.PulseCard}
-		if p.peers[user].tap, err = w.follow(tail.Request{Log: log, FromEnd: true}, pulsed, always); err != nil {
+		one := p.peers[user]
+		changed := func(at tail.Started) bool { return at.Last+1 != one.nextPulse }
+		if one.tap, err = w.follow(tail.Request{Log: log, FromEnd: true}, &tap{heard: pulsed}, changed); err != nil {
 			return err
 		}
 	}
@@ -105,7 +112,7 @@ func (p *peerWatch) changed(ctx context.Context) (chats []wire.ConversationID, _
 		return nil, err
 	}
 	for _, user := range users {
-		if had := p.peers[user]; had.title != titleOf(found[user]) || had.avatar != found[user].GetProfile().GetAvatar() {
+		if had := p.peers[user]; had.title != titleOf(found[user].Person) || had.avatar != found[user].GetProfile().GetAvatar() {
 			chats = append(chats, had.chat)
 		}
 	}

@@ -150,7 +150,7 @@ func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, 
 				}
 			})
 		}
-		t, err := w.follow(tail.Request{Log: state.LogKey{App: w.App, User: user, Pulse: state.PulseCard}, FromEnd: true}, pulsed, always)
+		t, err := w.follow(tail.Request{Log: state.LogKey{App: w.App, User: user, Pulse: state.PulseCard}, FromEnd: true}, &tap{heard: pulsed}, always)
 		if err != nil {
 			return err
 		}
@@ -203,8 +203,8 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 		}
 		out := &pb.Events{}
 		for _, user := range part {
-			if stale[user] || hashOf(found[user]) != w.watched[user].told {
-				out.People = append(out.People, found[user])
+			if stale[user] || hashOf(found[user].Person) != w.watched[user].told {
+				out.People = append(out.People, found[user].Person)
 			}
 		}
 		if len(out.People) > 0 {
@@ -213,7 +213,7 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 			}
 		}
 		for _, user := range part {
-			w.watched[user].told = hashOf(found[user])
+			w.watched[user].told = hashOf(found[user].Person)
 			delete(stale, user)
 		}
 	}

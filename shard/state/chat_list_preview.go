@@ -122,6 +122,15 @@ func (g *Glance) Add(m *Message, user wire.UserID) {
 	}
 }
 
+// MarkRead brings a full glance up to its member's read cursor, as the state would. It reports whether
+// it could: that takes a cursor that has not advanced, or is at a last message that the member sees.
+func (g *Glance) MarkRead(read wire.Seq) bool {
+	if read > g.Read && read == g.Seq && g.Last != nil && g.Last.Seq == read {
+		g.Read, g.Unread, g.Mentions = read, 0, nil
+	}
+	return read <= g.Read
+}
+
 // Glances returns how conversations of the shard stand for a user, in their order.
 func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.ConversationID, full bool) ([]Glance, error) {
 	v, err := s.View()

@@ -8,6 +8,8 @@ type Person struct {
 	Card
 	Private bool `json:",omitempty"` // their presence is not for the reader
 	Online  bool `json:",omitempty"`
+	// NextPulse is one more than the last offset of their [PulseCard] log. An older node leaves it 0.
+	NextPulse wire.Offset `json:",omitempty"`
 }
 
 // Persons returns users of the shard as a reader may see them; the empty one is the app. The widest
@@ -21,6 +23,7 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 	for i, user := range users {
 		sc := userScope(app, user)
 		p := Person{User: user, Card: loadCard(v, sc), Online: v.Get(sc.Key(nil, tableOnline)) != nil}
+		p.NextPulse = beginOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
 		if reader != "" && reader != user {
 			c, audience := loadContact(v, sc, reader), max(widest, p.Audience)
 			p.Private = c.Blocks || audience == AudienceNobody || audience == AudienceFriends && !c.Friend
