@@ -41,6 +41,10 @@ func ScopeOf(app wire.AppID, root string) Scope {
 
 // Key appends the beginning of the subject's keys in a table.
 func (s Scope) Key(b []byte, table byte) []byte {
+	if b == nil { // one allocation instead of one for each part
+		const usualRest = 32
+		b = make([]byte, 0, len(s.App)+len(s.Root)+usualRest)
+	}
 	b = AppendTable(b, s.Slot, table)
 	b = AppendShort(b, s.App)
 	return AppendShort(b, s.Root)

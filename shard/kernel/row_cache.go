@@ -91,7 +91,11 @@ func (c *Cache[V]) Rotate() {
 		return
 	}
 	c.packOld()
-	c.old, c.young = c.young, make(map[string]*V, c.limit)
+	if len(c.old) > 2*c.limit { // a map never shrinks
+		c.old = make(map[string]*V, c.limit)
+	}
+	clear(c.old)
+	c.old, c.young = c.young, c.old
 }
 
 func (c *Cache[V]) packOld() {
