@@ -13,3 +13,8 @@ const (
 	timerListing   kernel.TimerKind = 10 // a conversation's head: it is warm, or may be cold again
 	timerBanned    kernel.TimerKind = 11 // the row of a user who is kept out for a time
 )
+
+// DeletesInSteps reports whether the sweep of a timer may leave rows for another that is due at once.
+func DeletesInSteps(w kernel.Timer) bool {
+	return w.Kind == timerExpire || w.Kind == timerRemove || w.Kind == timerRetention
+}
