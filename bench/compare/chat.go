@@ -15,7 +15,7 @@ const (
 // chatGroup finds the highest rate of the chat, and then holds it for 30 minutes.
 func chatGroup() group {
 	return group{section: "chat", shards: shards, chat: true, steps: []step{
-		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", "big", "--search-from", "100"}},
+		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", "big", "--search-from", "200"}},
 		{
 			name: chatLong, title: "the same rate, 30 min", args: []string{"chat", "--set", "big", "--seed", "2", "--duration", "30m", "--interval", "1m"},
 			rate: func(b *book) float64 { return b.report(chatSearch).Saturation },

@@ -20,13 +20,16 @@ func exampleBook(t *testing.T) *book {
 	for name, text := range map[string]string{
 		"ingest-200": `{` + setting + `,"offered_per_s":200,"completed_per_s":199.9,"latency_ms":{"p50":1.5,"p99":6,"p99_9":9,"max":12.25},
 			"server_cpu_us_per_message":432.1,"server_rss_bytes":150000000,"disk_bytes_per_payload_byte":12.5,"sync_ms":{"p50":0.5,"p99":3}}`,
-		full:                  `{` + setting + `,"offered_per_s":2000,"completed_per_s":2000,"latency_ms":{"p50":20,"p99":90}}`,
-		"ingest-25-percent":   `{` + setting + `,"offered_per_s":500,"completed_per_s":500,"latency_ms":{"p50":2,"p99":20}}`,
-		"ingest-90-percent":   `{` + setting + `,"offered_per_s":1800,"completed_per_s":1790,"latency_ms":{"p50":8,"p99":120}}`,
-		"ingest-1000-percent": `{` + setting + `,"offered_per_s":20000,"completed_per_s":1900,"latency_ms":{"p50":3000,"p99":9000},"over_limit":90000}`,
-		"fanout-2":            `{"commit":"abcdef","sessions":500,"members":2,"groups":250,"deliveries_per_s":20000,"delivery_ms":{"p50":1,"p99":2}}`,
-		"fanout-1000":         `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
-		chatSearch:            `{"saturation_per_s":300,"completed_per_s":299,"delivery_ms":{"p50":9,"p99":80},"chat_list_ms":{"p99":700},"disk_bytes_per_message":30000}`,
+		full:                 `{` + setting + `,"offered_per_s":2000,"completed_per_s":2000,"latency_ms":{"p50":20,"p99":90}}`,
+		"ingest-25-percent":  `{` + setting + `,"offered_per_s":500,"completed_per_s":500,"latency_ms":{"p50":2,"p99":20}}`,
+		"ingest-90-percent":  `{` + setting + `,"offered_per_s":1800,"completed_per_s":1790,"latency_ms":{"p50":8,"p99":120}}`,
+		"overload-peak-1":    `{` + setting + `,"completed_per_s":2000}`,
+		"overload-peak-2":    `{` + setting + `,"completed_per_s":2100}`,
+		"overload-peak-3":    `{` + setting + `,"completed_per_s":1500}`,
+		"overload-tenfold-1": `{` + setting + `,"offered_per_s":20000,"completed_per_s":1900,"latency_ms":{"p50":3000,"p99":9000},"accepted_ms":{"p99":200},"over_limit":90000}`,
+		"fanout-2":           `{"commit":"abcdef","sessions":500,"members":2,"groups":250,"deliveries_per_s":20000,"delivery_ms":{"p50":1,"p99":2}}`,
+		"fanout-1000":        `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
+		chatSearch:           `{"saturation_per_s":300,"completed_per_s":299,"delivery_ms":{"p50":9,"p99":80},"chat_list_ms":{"p99":700},"disk_bytes_per_message":30000}`,
 		chatLong: `{"completed_per_s":290,"intervals":[{"end_s":60,"completed_per_s":100},{"end_s":120,"completed_per_s":300,"server_cpu_us_per_message":4000},
 			{"end_s":180,"completed_per_s":270,"server_cpu_us_per_message":5000,"delivery_ms":{"p99":90},"compaction_debt_bytes":3e8}]}`,
 		"transport-ws-1": `{"completed_per_s":3000}`, "transport-ws-2": `{"completed_per_s":1000}`, "transport-ws-3": `{"completed_per_s":2000}`,
@@ -141,7 +144,8 @@ func TestRatesFollowFromWhatIsTaken(t *testing.T) {
 	}
 	want := map[string]float64{
 		"ingest-10-percent": 200, "ingest-25-percent": 500, "ingest-50-percent": 1000,
-		"ingest-75-percent": 1500, "ingest-90-percent": 1800, "ingest-1000-percent": 20_000, chatLong: 300,
+		"ingest-75-percent": 1500, "ingest-90-percent": 1800, chatLong: 300,
+		"overload-tenfold-1": 20_000, "overload-tenfold-2": 21_000, "overload-tenfold-3": 15_000,
 	}
 	if !cmp.Equal(got, want) {
 		t.Error(cmp.Diff(want, got))

@@ -34,6 +34,7 @@ func suite(d time.Duration) []group {
 		chatGroup(),
 		{section: "cold", shards: shards, steps: cold(d)},
 		{section: "rates", shards: shards, steps: rates(d)},
+		{section: "overload", shards: shards, steps: overload(d)},
 	}, transportGroups(d), []group{
 		{section: "sizes", shards: shards, steps: sizes(d)},
 		{section: "cost", steps: []step{cost(d)}},
@@ -93,8 +94,7 @@ func withShards(d time.Duration, n int) group {
 // full is the step that finds how much is taken, with many messages in flight.
 const full = "ingest-full"
 
-// rates are how late answers are by the rate of messages, up to ten times as
-// many as are taken.
+// rates measure latency at shares of the highest rate.
 func rates(d time.Duration) []step {
 	all := []step{
 		{name: full, title: "512 in flight", args: []string{"ingest", "--conversations", "1000", "--in-flight", "512", "--duration", d.String()}},
@@ -107,11 +107,20 @@ func rates(d time.Duration) []step {
 			rate: func(b *book) float64 { return b.report(full).Completed * float64(percent) / 100 },
 		})
 	}
-	return append(all, step{
-		name: "ingest-1000-percent", title: "10 times the first row",
-		args: []string{"ingest", "--conversations", "1000", "--connections", "400", "--limit", "25000", "--duration", d.String()},
-		rate: func(b *book) float64 { return 10 * b.report(full).Completed },
-	})
+	return all
+}
+
+// overload alternates the most that 400 connections get through with ten times as much.
+func overload(d time.Duration) (all []step) {
+	for round := range rounds {
+		peak := fmt.Sprint("overload-peak-", round+1)
+		args := []string{"ingest", "--conversations", "1000", "--connections", "400", "--duration", d.String()}
+		all = append(all, step{name: peak, title: "2,000 in flight", args: slices.Concat(args, []string{"--in-flight", "2000"})}, step{
+			name: fmt.Sprint("overload-tenfold-", round+1), title: "10 times that rate", args: slices.Concat(args, []string{"--limit", "25000"}),
+			rate: func(b *book) float64 { return 10 * b.report(peak).Completed },
+		})
+	}
+	return all
 }
 
 // sizes are bodies of several sizes.

@@ -18,8 +18,8 @@ func layoutOf(section string) layout {
 		return layout{chatHeads(), chatRows}
 	case "lossy":
 		return layout{lossyHeads(), lossyRows}
-	case "rates":
-		return layout{append(figureHeads(), "accepted p99 ms", "not sent"), rateRows}
+	case "overload":
+		return layout{append(figureHeads(), "accepted p99 ms", "not sent"), overloadRows}
 	case "fanout":
 		return layout{fanoutHeads(), fanoutRows}
 	case "dialectfanout":
@@ -50,12 +50,8 @@ func figureRows(title string, r *report) [][]string {
 	}}
 }
 
-func rateRows(title string, r *report) [][]string {
-	accepted := "" // not in the report
-	if r.Accepted.P99 > 0 {
-		accepted = number(r.Accepted.P99, 1)
-	}
-	return [][]string{append(figureRows(title, r)[0], accepted, number(float64(r.OverLimit), 0))}
+func overloadRows(title string, r *report) [][]string {
+	return [][]string{append(figureRows(title, r)[0], number(r.Accepted.P99, 1), number(float64(r.OverLimit), 0))}
 }
 
 func fanoutHeads() []string {
