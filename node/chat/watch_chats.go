@@ -222,7 +222,7 @@ func (w *chatWatch) advance(one *chat, n *news) (changed, ok bool) {
 // of its own. If the one pulse so far was that one, the other follows, and then the peer is read.
 func (w *chatWatch) keepPeers(read []*chat, heard map[wire.ConversationID]*news) {
 	for _, one := range read {
-		if had, n := w.warm[one.Conversation], heard[one.Conversation]; had != nil && one.Settled() && n.pulses == 1 && !n.stale && w.peers.follows(had.glance.Peer) {
+		if had, n := w.warm[one.Conversation], heard[one.Conversation]; had != nil && one.Settled() && n.pulses == 1 && !n.stale && w.peers.isCurrent(had.peer) {
 			one.peer = had.peer
 		}
 	}

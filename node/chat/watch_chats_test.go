@@ -115,6 +115,10 @@ func TestWatchQueries(t *testing.T) {
 		synctest.Wait()
 		w.do("tom", &state.SetFriend{User: "tom", Other: "ann", Remark: new("Annie")})
 		w.expect("a new remark while cooling", wholeRead)
+		w.send()
+		w.expect("a message with a remark", wholeRead)
+		w.cool()
+		w.expect("cooling with a remark", wholeRead)
 	})
 }
 

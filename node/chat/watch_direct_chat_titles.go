@@ -64,7 +64,16 @@ func (p *peerWatch) sent(chats []*pb.Chat, from []*chat) {
 	}
 }
 
-func (p *peerWatch) follows(user wire.UserID) bool { return p.peers[user] != nil }
+// isCurrent reports whether a person that was read earlier is as the watch knows them. That is never
+// certain with a remark, which the end of a friendship removes without a pulse of the chat.
+func (p *peerWatch) isCurrent(one person) bool {
+	had := p.peers[wire.UserID(one.GetUser())]
+	return had != nil && had.shows(one) && one.GetContact().GetRemark() == ""
+}
+
+func (p *peer) shows(one person) bool {
+	return p.title == titleOf(one.Person) && p.avatar == one.GetProfile().GetAvatar()
+}
 
 // follow subscribes to the profiles of new peers. Each is compared once that is granted, unless it is known
 // to be unchanged.
@@ -112,7 +121,7 @@ func (p *peerWatch) changed(ctx context.Context) (chats []wire.ConversationID, _
 		return nil, err
 	}
 	for _, user := range users {
-		if had := p.peers[user]; had.title != titleOf(found[user].Person) || had.avatar != found[user].GetProfile().GetAvatar() {
+		if had := p.peers[user]; !had.shows(found[user]) {
 			chats = append(chats, had.chat)
 		}
 	}
