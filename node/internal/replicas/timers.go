@@ -17,12 +17,15 @@ const (
 	timersInterval = time.Second
 	// TimersPerSweep bounds one Sweep command.
 	TimersPerSweep = 200
-	// sweepTickMillis is the time between the sweeps of a shard in which timers keep coming due.
+	// sweepTickMillis is the time between the sweeps of a busy shard.
 	sweepTickMillis = 100
+	// A shard is busy beyond a burst of calmTimers, with more than one timer for each tick.
+	calmTimers = 50
 )
 
 // runTimers sweeps due timers while the replica leads.
 func (r *Replica) runTimers(ctx context.Context, router *route.Router) {
+	var pacer sweepPacer
 	var next time.Time
 	r.RunLeaderJob(ctx, r.wakeTimers, timersInterval, func(ctx context.Context) (bool, error) {
 		if delay := time.Until(next); delay > 0 {
@@ -32,7 +35,7 @@ func (r *Replica) runTimers(ctx context.Context, router *route.Router) {
 		if err != nil || len(due) == 0 {
 			return false, err
 		}
-		next = time.Now().Add(sweepDelay(due, r.wall.Millis()))
+		next = time.Now().Add(pacer.delay(due, r.wall.Millis()))
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 		defer cancel()
 		result, err := propose.Internal(ctx, router, jobQueue, &kernel.Sweep{Timers: due})
@@ -40,13 +43,22 @@ func (r *Replica) runTimers(ctx context.Context, router *route.Router) {
 	})
 }
 
-// sweepDelay returns how long after a sweep the next one may begin.
+// sweepPacer batches the sweeps of a busy shard.
 //
 // Each message to an idle chat sets two timers, and each of those takes several Raft rounds to reach the
 // members' lists. So sweeps wait for a tick of the wall clock: all shards then sweep at the same moment,
 // and share those rounds and their syncs. A backlog does not wait, and neither does a deletion in steps.
-func sweepDelay(swept []kernel.Timer, nowMillis int64) time.Duration {
-	if len(swept) >= TimersPerSweep || slices.ContainsFunc(swept, state.DeletesInSteps) {
+type sweepPacer struct {
+	tick   int64 // of the last sweep
+	excess int64 // timers beyond one for each tick: a leaky bucket
+}
+
+// delay counts a sweep, and returns how long after it the next one may begin.
+func (p *sweepPacer) delay(swept []kernel.Timer, nowMillis int64) time.Duration {
+	tick := nowMillis / sweepTickMillis
+	left := max(p.excess-max(tick-p.tick, 0), 0)
+	p.tick, p.excess = tick, min(left+int64(len(swept)), 2*calmTimers)
+	if p.excess <= calmTimers || len(swept) >= TimersPerSweep || slices.ContainsFunc(swept, state.DeletesInSteps) {
 		return 0
 	}
 	return time.Duration(sweepTickMillis-nowMillis%sweepTickMillis) * time.Millisecond
