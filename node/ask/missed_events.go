@@ -118,6 +118,9 @@ func (q *Since) in(e executor, in SinceIn, list *EventList) error {
 	if err != nil {
 		return err
 	}
+	if err := q.earlierBlock(e, &c, in.Left, list); err != nil {
+		return err
+	}
 	first, last := wire.Offset(1), in.Left
 	m, err := e.st.Member(e.app, in.Conversation, e.user)
 	switch {
@@ -147,6 +150,26 @@ func (q *Since) in(e executor, in SinceIn, list *EventList) error {
 		return nil
 	}
 	return q.receipts(e, &c, list)
+}
+
+// earlierBlock adds the block that removed the user, if it is older than the query's time. The user's own
+// log has the removal later than the conversation's, so that time can lie between the two.
+func (q *Since) earlierBlock(e executor, c *state.Conversation, left wire.Offset, list *EventList) error {
+	if left < 2 {
+		return nil
+	}
+	page, err := e.st.ReadLog(state.LogQuery{Log: state.LogKey{App: e.app, Conversation: c.ID}, After: left - 2, Limit: 1, Onward: true})
+	if err != nil {
+		return err
+	}
+	for _, entry := range page.Entries {
+		for _, event := range leandoc.OfConversation(c.ID, c.Policy.Preset, entry, e.user) {
+			if event.Op == leandoc.OpBlocked && event.Offset == left-1 && event.Stamp < q.Since {
+				list.Events = append(list.Events, EventIn{Event: event, Preset: c.Policy.Preset, Expires: c.Expires})
+			}
+		}
+	}
+	return nil
 }
 
 // receipts adds what the other one of two members has got and read since.

@@ -142,7 +142,10 @@ export class World {
     // Until the SDKs have heard of it, they ask for it, and an older answer may come in between.
     const told = (device) => device.all(Event.MEMBERS_JOINED, (_, where) => where.id === made.id).length > 0;
     const heard = until('all are told of the conversation', () => devices.every(told), killing ? 3_000 : patience);
-    await (killing ? heard.catch(() => {}) : heard); // a device whose node was killed meanwhile is not told
+    // A device whose node was killed meanwhile is not told. The others are, once their shards have leaders again.
+    const settled = (device) => told(device) || device.all(Event.DISCONNECT).length > 0;
+    const late = () => until('connected devices are told of the conversation', () => devices.every(settled), patience);
+    await (killing ? heard.catch(late).catch(() => {}) : heard);
     return { devices, rooms };
   }
 

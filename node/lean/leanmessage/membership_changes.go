@@ -223,7 +223,7 @@ func (c *client) applyMove(ctx context.Context, e *state.Entry) {
 		c.moves.tell(one)
 		return // it is gone again, or the client would not understand it
 	}
-	c.retry(ctx, func(ctx context.Context) error { return c.pushMissedBlock(ctx, e) })
+	c.pushMissedBlock(ctx, e)
 	for _, event := range leandoc.OfUser(l.preset, e) {
 		push := c.eventPush(&event, l.preset)
 		c.orderMovePush(&push, one, e.Actor)

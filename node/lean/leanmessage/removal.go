@@ -2,12 +2,12 @@ package leanmessage
 
 import (
 	"context"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -16,9 +16,8 @@ import (
 // user can neither subscribe to that log nor read it. So a session that was not subscribed at that
 // moment, for example during a failover, queries the block.
 
-// banLookback is how long before a removal its block is looked for. One command writes both, but a
-// conversation's update time can be ahead of its entries' times.
-const banLookback = time.Minute
+// blockQueryTimeout bounds how long the push of a removal waits for that query. It outlasts a failover.
+const blockQueryTimeout = 20 * time.Second
 
 // awaitRemoval waits until a conversation's log has been pushed up to the user's removal by somebody
 // else, for at most moveLag. Their own log may be faster.
@@ -55,21 +54,21 @@ func (f *feed) sawRemoval(left *state.Entry) bool {
 }
 
 // pushMissedBlock pushes the block that caused an entry of the user's log, unless the session has had it.
-func (c *client) pushMissedBlock(ctx context.Context, e *state.Entry) error {
+func (c *client) pushMissedBlock(ctx context.Context, e *state.Entry) {
 	if e.Kind != state.EntryLeft || e.Actor == c.user || e.ConversationGone() || c.feed.sawRemoval(e) {
-		return nil
+		return
 	}
-	a, err := c.host().Ask(ctx, c.app, c.user, string(e.Conversation), &ask.Request{Since: &ask.Since{
-		Of:    []ask.SinceIn{{Conversation: e.Conversation, Left: e.ConversationOffset}},
-		Since: e.Until - banLookback.Milliseconds(),
-	}})
-	if err != nil {
-		return err
-	}
-	for i := range a.Since.Events {
-		if event := &a.Since.Events[i]; event.Op == leandoc.OpBlocked && event.Offset+1 == e.ConversationOffset {
-			c.send([]outgoing{c.eventPush(&event.Event, event.Preset)}, true)
+	ctx, cancel := context.WithTimeout(ctx, blockQueryTimeout)
+	defer cancel()
+	onlyBlock := &ask.Since{Of: []ask.SinceIn{{Conversation: e.Conversation, Left: e.ConversationOffset}}, Since: math.MaxInt64}
+	c.retry(ctx, func(ctx context.Context) error {
+		a, err := c.host().Ask(ctx, c.app, c.user, string(e.Conversation), &ask.Request{Since: onlyBlock})
+		if err != nil {
+			return err
 		}
-	}
-	return nil
+		for i := range a.Since.Events {
+			c.send([]outgoing{c.eventPush(&a.Since.Events[i].Event, a.Since.Events[i].Preset)}, true)
+		}
+		return nil
+	})
 }
