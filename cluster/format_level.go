@@ -7,6 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// operationsLevel is the format level with the deletion of apps and a configurable number of replicas.
+const operationsLevel = 12
+
+// KnowsOperations reports whether every node has reached format level 12.
+func KnowsOperations(t *Table) bool { return Knows(t, operationsLevel) }
+
 // rulesLevel is the format level at which log entries carry their level. It also has the stricter
 // chat rules, complete erasure, devices and limits.
 const rulesLevel = 11
@@ -41,7 +47,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 11
+const FormatLevel = 12
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
