@@ -47,6 +47,8 @@ func (b Chat) Validate() error {
 	if b.Search == nil {
 		b.Load.check(&c)
 		c.that(b.Rate > 0, "no rate and no search, expected one of them")
+		c.that(b.Rate <= 0 || b.Rate*b.Duration.Seconds() >= 1, "no message is due in %v at %v a second: raise the rate or the duration", b.Duration, b.Rate)
+		c.that(b.Interval <= b.Duration, "an interval of %v, expected at most the duration", b.Interval)
 	} else {
 		b.Search.check(&c)
 		c.that(b.Interval == 0, "intervals need a rate: a search reports its steps")
@@ -65,7 +67,7 @@ func (d ChatData) check(c *checks) {
 	c.that(d.Users >= 3 && d.Users <= maxSessions, "%d connected users, expected 3 to %d", d.Users, maxSessions)
 	c.that(d.Conversations >= 1 && d.Conversations <= maxChatConversations, "%d conversations, expected 1 to %d", d.Conversations, maxChatConversations)
 	pairs := d.Users * ((d.Users - 1) / 2) // two users have only one direct chat
-	c.that(d.Conversations <= pairs, "%d connected users are enough for %d conversations, not %d", d.Users, pairs, d.Conversations)
+	c.that(d.Conversations <= pairs, "%d connected users are enough for %d conversations, not %d: add users", d.Users, pairs, d.Conversations)
 	least := d.Users + max(largestGroup, d.Conversations/max(d.Users, 1)+1)
 	c.that(d.Population >= least && d.Population <= maxPopulation, "a population of %d, expected %d to %d", d.Population, least, maxPopulation)
 	c.that(d.Online > 0 && d.Online <= 1, "a share of %v online, expected more than 0 and at most 1", d.Online)

@@ -121,6 +121,7 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 	var env []string
 	if g.chat && s.chatProfile != "" {
 		env = append(os.Environ(), "QUORATE_PROFILE="+s.chatProfile)
+		g.shards = 0 // not known of a cluster that is already running
 	} else if g.shards > 0 {
 		fmt.Fprintf(s.progress, "%s  %s: starting a cluster of %d shards\n", time.Now().Format(time.TimeOnly), g.section, g.shards)
 		cluster, err := startQuorate(ctx, &quorateSystem{exe: s.quorate, shards: g.shards, push: g.push}, dir)

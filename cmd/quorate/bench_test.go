@@ -32,6 +32,8 @@ func TestBenchMisuse(t *testing.T) {
 		want string
 		args []string
 	}{
+		{"no message is due", []string{"chat", "--rate", "0.1", "--duration", "2s"}},
+		{"at most the duration", []string{"chat", "--rate", "10", "--duration", "2s", "--interval", "1m"}},
 		{"enough for 40 conversations", []string{"chat", "--users", "10"}},
 		{"need a rate", []string{"chat", "--interval", "1s"}},
 		{"bodies of 0 bytes", []string{"ingest", "--body", "0"}},

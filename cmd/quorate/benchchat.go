@@ -35,7 +35,7 @@ func (benchChatCmd) Help() string {
 
 Examples:
   quorate bench chat --set big
-  quorate bench chat --set big --rate 500 --duration 30m --interval 1m --json
+  quorate bench chat --set big --rate 100 --duration 30m --interval 1m --json
   quorate bench chat --users 300 --population 6000 --conversations 10000 --rate 200`
 }
 
