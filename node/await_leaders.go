@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"time"
 )
 
@@ -9,10 +10,15 @@ import (
 // clients. A cluster without a quorum must still be able to say so.
 const leadersTimeout = 5 * time.Second
 
-// awaitLeaders waits until each shard has a leader, as far as this node knows.
+// awaitLeaders waits until this node's table is current, and each shard has a leader as far as it knows.
+// Raft does not store the commit index, so after a restart the table can lack changes that this node
+// had applied, such as a revoked key.
 func (n *Node) awaitLeaders(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, leadersTimeout)
 	defer cancel()
+	if err := n.meta.Refresh(ctx); err != nil && !errors.Is(err, context.Canceled) {
+		n.env.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", err)
+	}
 	looks := time.NewTicker(20 * time.Millisecond)
 	defer looks.Stop()
 	for !n.shards.HaveLeaders() {
