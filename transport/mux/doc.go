@@ -12,6 +12,7 @@
 // calls that wait. A link is one connection to it, with a goroutine that reads and one
 // that writes; the writer takes whatever waits, the most urgent first, and sends it in
 // one write. The node with the smaller id dials; the other does only if nobody comes.
+// While neither gets through, the link can go through a third node ([Options.Relay]).
 //
 // A process that has not been admitted as its node yet has no links, which could replace
 // those of another process that has. It asks by visits ([Mux.Visit]): connections for one call each.

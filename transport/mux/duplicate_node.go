@@ -56,7 +56,7 @@ func (p *peer) rival(remote string) bool {
 	p.mu.Lock()
 	r, present := &p.mu.rivals, p.mu.link
 	switch {
-	case present == nil || present.dialed:
+	case present == nil || present.dialed || present.via != "":
 		p.mu.Unlock()
 		return false
 	case r.settled:

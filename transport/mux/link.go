@@ -15,7 +15,8 @@ import (
 type link struct {
 	p       *peer
 	conn    transport.Conn
-	dialed  bool // by this side
+	dialed  bool        // by this side
+	via     wire.NodeID // the relay; empty if the link is direct
 	dead    chan struct{}
 	failed  atomic.Bool
 	heard   atomic.Bool  // a message has come

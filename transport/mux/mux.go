@@ -157,6 +157,9 @@ func (m *Mux) peer(id wire.NodeID) *peer {
 	p = newPeer(m, id)
 	m.mu.peers[id] = p
 	m.startLocked(p.run)
+	if m.opts.Relay {
+		m.startLocked(p.runRelayDialer)
+	}
 	return p
 }
 
@@ -261,17 +264,18 @@ func (m *Mux) install(conn transport.Conn, theirs hello, dialed bool) {
 		_ = conn.Close(transport.CloseGoingAway, "node stops")
 		return
 	}
-	if !dialed && p.rival(conn.RemoteAddr()) {
+	via := relayOf(conn)
+	if !dialed && via == "" && p.rival(conn.RemoteAddr()) {
 		_ = conn.Close(transport.CloseUnauthenticated, "another process is this node")
 		return
 	}
-	l := &link{p: p, conn: conn, dialed: dialed, dead: make(chan struct{})}
+	l := &link{p: p, conn: conn, dialed: dialed, via: via, dead: make(chan struct{})}
 	if !p.install(l, theirs) {
 		_ = conn.Close(transport.CloseReplaced, "there is another connection, or this node was removed")
 		return
 	}
 	m.counters.connects.Add(1)
-	m.opts.Logger.Info("node connected", "peer", string(theirs.node), "dialed", dialed)
+	m.opts.Logger.Info("node connected", "peer", string(theirs.node), "dialed", dialed, "relayed", via != "")
 	if !m.start(func(context.Context) { l.read() }) || !m.start(func(context.Context) { l.write() }) {
 		l.fail(ErrClosed)
 	}
@@ -323,8 +327,20 @@ func (m *Mux) Metrics() Metrics {
 type Peer struct {
 	Node               wire.NodeID
 	Connected          bool
-	Since              time.Time // of the present state
-	MinLevel, MaxLevel uint32    // format levels it said it can read; 0 before it was connected
+	Since              time.Time   // of the present state
+	MinLevel, MaxLevel uint32      // format levels it said it can read; 0 before it was connected
+	Via                wire.NodeID // the relay, if the link is not direct
+}
+
+// status returns what is known of a node, without asking for a link to it.
+func (m *Mux) status(id wire.NodeID) Peer {
+	m.mu.RLock()
+	p := m.mu.peers[id]
+	m.mu.RUnlock()
+	if p == nil {
+		return Peer{Node: id}
+	}
+	return p.status()
 }
 
 // Peers returns what is known of all nodes that were asked for or connected.

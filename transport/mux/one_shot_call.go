@@ -76,12 +76,7 @@ func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []by
 	return w.answer, w.err
 }
 
-func (m *Mux) linked(to wire.NodeID) bool {
-	m.mu.RLock()
-	p := m.mu.peers[to]
-	m.mu.RUnlock()
-	return p != nil && p.status().Connected
-}
+func (m *Mux) linked(to wire.NodeID) bool { return m.status(to).Connected }
 
 // visit brings a question and has done called with the answer.
 func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done func([]byte, error)) {

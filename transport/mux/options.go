@@ -108,6 +108,10 @@ type Options struct {
 	// and answers visits. Connections of others wait.
 	Apart bool
 
+	// Relay lets two nodes that cannot connect have a link through a third one, if all three set it.
+	// It reserves the stream methods 254 and 255.
+	Relay bool
+
 	// Displaced is called when another process says that it is this node, and a peer
 	// stays with that one. This one must end: with two votes a node could elect two
 	// leaders. Default: it goes on, and tries again each 10 s.

@@ -36,6 +36,8 @@ type peer struct {
 	ride *time.Timer   // for the link's writer: what is sent Soon leaves now
 	turn chan struct{} // for run: the link or the want of one changed
 
+	relayTurn chan struct{} // as turn, for runRelayDialer
+
 	distrusted time.Time // when it was said last; of the goroutine that dials
 
 	early    sync.Once
@@ -61,6 +63,7 @@ type peer struct {
 
 func newPeer(m *Mux, id wire.NodeID) *peer {
 	p := &peer{m: m, id: id, wake: make(chan struct{}, 1), turn: make(chan struct{}, 1), linkable: make(chan struct{})}
+	p.relayTurn = make(chan struct{}, 1)
 	p.ride = time.NewTimer(m.opts.Hold) // the first one is for nobody
 	p.mu.since = time.Now()
 	p.mu.wanted = p.mu.since
@@ -70,7 +73,12 @@ func newPeer(m *Mux, id wire.NodeID) *peer {
 	return p
 }
 
-// run dials the node whenever there is no link and somebody wants one, once this
+func (p *peer) wakeDialers() {
+	hint(p.turn)
+	hint(p.relayTurn)
+}
+
+// run dials the node whenever there is no direct link and somebody wants one, once this
 // process may have links.
 func (p *peer) run(ctx context.Context) {
 	select {
@@ -119,7 +127,10 @@ func (p *peer) missed(err error) {
 func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 	now := time.Now()
 	p.mu.Lock()
-	idle := p.mu.closed || p.mu.link != nil || now.Sub(p.mu.wanted) > wantedFor
+	idle := p.mu.closed || now.Sub(p.mu.wanted) > wantedFor
+	if p.mu.link != nil {
+		idle = p.mu.link.via == ""
+	}
 	if p.m.self > p.id && p.mu.link == nil {
 		if earliest := p.mu.since.Add(turnOfOther); next.Before(earliest) {
 			next = earliest
@@ -169,9 +180,15 @@ func (m *Mux) dial(ctx context.Context, to wire.NodeID, own hello) (transport.Co
 	if err != nil {
 		return nil, hello{}, err
 	}
+	theirs, err := m.greet(ctx, conn, to, own)
+	return conn, theirs, err
+}
+
+// greet exchanges hellos on a connection that this side has opened, and closes it if that fails.
+func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, own hello) (hello, error) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseTimeout, "no hello") })
 	defer stop()
-	err = conn.WriteFrames([][]byte{own.encode()})
+	err := conn.WriteFrames([][]byte{own.encode()})
 	var theirs hello
 	if err == nil {
 		theirs, err = m.readHello(conn)
@@ -181,22 +198,30 @@ func (m *Mux) dial(ctx context.Context, to wire.NodeID, own hello) (transport.Co
 	}
 	if err != nil {
 		_ = conn.Close(transport.CloseProtocol, "hello refused")
-		return nil, hello{}, err
+		return hello{}, err
 	}
 	if !stop() {
-		return nil, hello{}, ctx.Err()
+		return hello{}, ctx.Err()
 	}
-	return conn, theirs, nil
+	return theirs, nil
 }
 
-// install makes l the link, unless the present one is better: of two that
-// were dialed from different sides both sides keep the smaller id's; of two from one
-// side the newer, since that side has given the older up.
+// replaces reports whether l is better than the present link. A direct link beats a relayed one. Of
+// two that were dialed from different sides, both sides keep the smaller id's. Of two from one side
+// they keep the newer, since that side has given the older up.
+func (l *link) replaces(old *link) bool {
+	if direct := l.via == ""; direct != (old.via == "") {
+		return direct
+	}
+	return old.dialed == l.dialed || l.dialed == (l.p.m.self < l.p.id)
+}
+
+// install makes l the link, unless the present one is better.
 func (p *peer) install(l *link, theirs hello) bool {
 	for {
 		p.mu.Lock()
 		old := p.mu.link
-		if p.mu.closed || old != nil && old.dialed != l.dialed && l.dialed != (p.m.self < p.id) {
+		if p.mu.closed || old != nil && !l.replaces(old) {
 			p.mu.Unlock()
 			return false
 		}
@@ -206,7 +231,7 @@ func (p *peer) install(l *link, theirs hello) bool {
 			p.mu.grace.Stop()
 			p.mu.Unlock()
 			hint(p.wake)
-			hint(p.turn)
+			p.wakeDialers()
 			return true
 		}
 		p.mu.Unlock()
@@ -231,7 +256,7 @@ func (p *peer) lost(l *link) {
 	fail := p.dropLocked(ErrLost)
 	p.mu.Unlock()
 	fail()
-	hint(p.turn)
+	p.wakeDialers()
 }
 
 // graceOver fails what has waited for a link too long.
@@ -299,7 +324,7 @@ func (p *peer) wantLocked() error {
 		// It was left alone; now it is tried again as if it were new.
 		p.mu.since = now
 		p.mu.grace.Reset(p.m.opts.Grace)
-		hint(p.turn)
+		p.wakeDialers()
 	}
 	p.mu.wanted = now
 	if now.Sub(p.mu.since) >= p.m.opts.Grace {
@@ -344,8 +369,12 @@ func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 func (p *peer) status() Peer {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	var via wire.NodeID
+	if p.mu.link != nil {
+		via = p.mu.link.via
+	}
 	return Peer{
-		Node: p.id, Connected: p.mu.link != nil, Since: p.mu.since,
+		Node: p.id, Connected: p.mu.link != nil, Via: via, Since: p.mu.since,
 		MinLevel: p.mu.theirs.minLevel, MaxLevel: p.mu.theirs.maxLevel,
 	}
 }

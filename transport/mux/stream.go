@@ -340,7 +340,14 @@ func (m *Mux) serveStream(ctx context.Context, from wire.NodeID, o opening, s *S
 	if over {
 		cancel()
 	}
-	m.handler.Stream(ctx, from, o.method, o.body, s)
+	switch {
+	case m.opts.Relay && o.method == methodRelay:
+		m.relay(ctx, from, wire.NodeID(o.body), s)
+	case m.opts.Relay && o.method == methodRelayed:
+		m.acceptRelayed(ctx, wire.NodeID(o.body), from, s)
+	default:
+		m.handler.Stream(ctx, from, o.method, o.body, s)
+	}
 	_ = s.Close()
 }
 

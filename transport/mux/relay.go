@@ -1,0 +1,152 @@
+package mux
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+// Two nodes that cannot connect get a link through a third one, the relay. Its frames are the
+// messages of two streams:
+//
+//	source ── methodRelay(target) ──▶ relay ── methodRelayed(source) ──▶ target
+//
+// Both hops are direct links, so there are no loops. Each hop is authenticated, and the target
+// trusts the relay to name the source. A node that does not relay closes the stream.
+const (
+	methodRelayed uint8 = 254
+	methodRelay   uint8 = 255
+)
+
+const (
+	// relayDelay is the head start of the direct dial. It is below Options.Grace, so that calls
+	// wait for the relayed link.
+	relayDelay = 400 * time.Millisecond
+	// minHopAge is how long a link must have lasted to be a hop. A node that has just come back
+	// is about to have direct links, and replacing a relayed one would fail its calls.
+	minHopAge = 3 * time.Second
+	// relayTimeout bounds the hellos through one relay.
+	relayTimeout = time.Second
+	// relaysPerRound and maxRelayRetry bound the traffic that a dead node causes.
+	relaysPerRound = 3
+	maxRelayRetry  = 2 * time.Second
+)
+
+// Connect asks for a link to a node without sending anything, and returns the present state. The
+// mux keeps trying for a minute.
+func (m *Mux) Connect(id wire.NodeID) Peer {
+	p := m.peer(id)
+	if p == nil {
+		return Peer{Node: id}
+	}
+	p.mu.Lock()
+	_ = p.wantLocked() // the state says whether there is a link
+	p.mu.Unlock()
+	return p.status()
+}
+
+// runRelayDialer looks for a relay whenever a link is wanted and missing.
+func (p *peer) runRelayDialer(ctx context.Context) {
+	select {
+	case <-p.m.entered:
+	case <-ctx.Done():
+	}
+	retry := backoff.Policy{First: relayDelay, Max: maxRelayRetry}
+	if p.m.self > p.id {
+		retry.First += turnOfOther
+	}
+	for round := 0; ctx.Err() == nil; {
+		var due <-chan time.Time
+		if p.lacksLink() {
+			due = time.After(retry.Delay(round))
+		}
+		select {
+		case <-due:
+			p.tryRelays(ctx)
+			round++
+		case <-p.relayTurn:
+			round = 0
+		case <-ctx.Done():
+		}
+	}
+}
+
+func (p *peer) lacksLink() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return !p.mu.closed && p.mu.link == nil && time.Since(p.mu.wanted) <= wantedFor && time.Since(p.mu.rivals.turnedAway) > rivalPause
+}
+
+func (p *peer) tryRelays(ctx context.Context) {
+	relays := slices.DeleteFunc(p.m.Peers(), func(r Peer) bool { return !r.canBeHop() })
+	rand.Shuffle(len(relays), func(i, j int) { relays[i], relays[j] = relays[j], relays[i] })
+	for _, relay := range relays[:min(len(relays), relaysPerRound)] {
+		if !p.lacksLink() {
+			return
+		}
+		if err := p.dialThrough(ctx, relay.Node); err != nil {
+			p.m.opts.Logger.Debug("node not reached through a relay", "peer", string(p.id), "relay", string(relay.Node), "error", err)
+		}
+	}
+}
+
+func (p Peer) canBeHop() bool { return p.Connected && p.Via == "" && time.Since(p.Since) >= minHopAge }
+
+func (p *peer) dialThrough(ctx context.Context, relay wire.NodeID) error {
+	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
+	defer cancel()
+	s, err := p.m.Open(ctx, relay, methodRelay, []byte(p.id))
+	if err != nil {
+		return err
+	}
+	conn := newRelayConn(s, p.id, relay)
+	theirs, err := p.m.greet(ctx, conn, p.id, p.m.hello())
+	if err == nil {
+		p.m.install(conn, theirs, true)
+	}
+	return err
+}
+
+// relay passes frames between two nodes until either ends its stream. The windows of the streams
+// bound what it holds.
+func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream) {
+	if source == target || !m.status(source).canBeHop() || !m.status(target).canBeHop() {
+		return
+	}
+	out, err := m.Open(ctx, target, methodRelayed, []byte(source))
+	if err != nil {
+		return
+	}
+	end := func() { _ = errors.Join(in.Close(), out.Close()) }
+	defer context.AfterFunc(ctx, end)()
+	pass := func(from, to *Stream) {
+		defer end()
+		for {
+			if frame, err := from.Recv(); err != nil || to.Send(frame) != nil {
+				return
+			}
+		}
+	}
+	var back sync.WaitGroup
+	back.Go(func() { pass(out, in) })
+	pass(in, out)
+	back.Wait()
+}
+
+// acceptRelayed makes a stream the link to its source, and returns when that link has ended.
+func (m *Mux) acceptRelayed(ctx context.Context, source, relay wire.NodeID, s *Stream) {
+	if present := m.status(source); present.Connected && present.Via == "" {
+		return
+	}
+	conn := newRelayConn(s, source, relay)
+	defer func() { _ = conn.Close(transport.CloseNormal, "") }()
+	m.welcome(ctx, conn)
+	<-ctx.Done()
+}
