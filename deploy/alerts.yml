@@ -7,6 +7,31 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} does not answer. Start it, and stop no other node."}
+      - alert: QuorateNodeIsolated
+        expr: quorate_isolated == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot reach most of the cluster, and sends its clients away. Check the network and the other nodes."}
+      - alert: QuoratePeerUnreachable
+        expr: count by (peer) (quorate_peer_reachable == 0)
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $value }} nodes cannot reach node {{ $labels.peer }}. The metric quorate_peer_reachable says which."}
+      - alert: QuorateLinkRelayed
+        expr: quorate_peer_relayed == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} reaches node {{ $labels.peer }} only through another node. Check the network between the two."}
+      - alert: QuorateNodeNotReady
+        expr: quorate_ready == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} gets no clients from load balancers. Its /readyz says why."}
+      - alert: QuorateReplicaLags
+        expr: quorate_shard_applied_index < on (shard) group_left max by (shard) (quorate_shard_applied_index offset 2m)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The replica of shard {{ $labels.shard }} on {{ $labels.instance }} is more than two minutes behind. Run quorate doctor."}
       - alert: QuorateShardWithoutLeader
         expr: max by (shard) (quorate_shard_has_leader) == 0
         for: 30s

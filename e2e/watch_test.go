@@ -72,7 +72,7 @@ func TestDashboardAndAlerts(t *testing.T) {
 	want(`absent(ALERTS{severity="critical"})`)
 	c.Kill(1)
 	c.Kill(2)
-	for _, alert := range []string{"NodeDown", "ShardWithoutLeader", "MetaGroupWithoutLeader", "ShardLacksReplica"} {
+	for _, alert := range []string{"NodeDown", "NodeIsolated", "PeerUnreachable", "ShardWithoutLeader", "MetaGroupWithoutLeader", "ShardLacksReplica"} {
 		want(`ALERTS{alertname="Quorate` + alert + `"}`)
 	}
 }

@@ -59,6 +59,8 @@ const (
 	OnlineForEver         Mutant = 49 // a new leader does not look who of those that were online is gone
 	EarlyHookAck          Mutant = 50 // an event is acknowledged before its after-hook was called
 	KickKeepsLogin        Mutant = 51 // the kick of one device closes its sessions, but does not end its login
+	NoRelay               Mutant = 52 // two nodes that cannot connect do not use a third
+	IsolatedKeepsClients  Mutant = 53 // an isolated node does not ask its clients to move
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -119,6 +121,8 @@ var catalog = []struct {
 	{OnlineForEver, "OnlineForEver", "a new leader does not look who of those that were online is gone"},
 	{EarlyHookAck, "EarlyHookAck", "an event is acknowledged before its hook was called"},
 	{KickKeepsLogin, "KickKeepsLogin", "a kicked device keeps its login"},
+	{NoRelay, "NoRelay", "two nodes that cannot connect do not use a relay"},
+	{IsolatedKeepsClients, "IsolatedKeepsClients", "an isolated node does not ask its clients to move"},
 }
 
 // All returns every mutant, by number.

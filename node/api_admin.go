@@ -131,3 +131,6 @@ type Memory = adminapi.Memory
 // Usage is the resources that a node's process has used since it started. A
 // benchmark reads it before and after a run. Unlike [Memory], it is cheap to get.
 type Usage = adminapi.Usage
+
+// LinkFault is a peer to which a node has no direct connection.
+type LinkFault = adminapi.LinkFault

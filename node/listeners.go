@@ -118,7 +118,7 @@ func (s *sockets) open(_ context.Context, serve func(transport.ClientConn), web 
 	if err := s.listenQUIC(); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
-	s.gate.Open(httpfront.SplitWebSockets(s.edge.WebSocket(), s.edge.LeanMessage(web.Lean), web.Plain))
+	s.gate.Open(httpfront.SplitWebSockets(s.edge.WebSocket(), httpfront.RefuseWhile(web.Isolated, s.edge.LeanMessage(web.Lean)), web.Plain))
 	return s, nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/backups"
+	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/erasure"
@@ -86,8 +87,11 @@ type Node struct {
 	removal    *membership.RemovalWatch
 	joins      *join.Service
 
-	local  *health.Local
-	status *health.Collector
+	local      *health.Local
+	status     *health.Collector
+	writeCheck *health.WriteCheck
+	readiness  *health.Readiness
+	links      *connectivity.Monitor
 
 	interceptors *interceptors.Registry
 	pushes       *pushes.Manager

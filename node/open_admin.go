@@ -2,10 +2,10 @@ package node
 
 import (
 	"context"
+	"time"
 
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/doctor"
-	"github.com/quorate/quorate/node/internal/health"
 	"github.com/quorate/quorate/node/internal/hookqueue"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/document"
@@ -24,9 +24,9 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		return hookqueue.Settle(ctx, n.router, app, c)
 	}
 	return &admin.Handlers{
-		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, health.NewReadiness(n.local, n.mux, n.serving.Load)),
+		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck),
 		Status:      admin.NewStatus(n.status.Cluster, n.serving.Load, wasRemoved),
-		Doctor:      admin.NewDoctor(doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, wall).Examine),
+		Doctor:      admin.NewDoctor(n.examine),
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
 		Usage:       admin.NewUsage(n.process()),
 		JoinTokens:  admin.NewJoinTokens(n.cfg.Node, n.env.Certificates, n.joins),
@@ -46,4 +46,14 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Erasure:     admin.NewErasure(n.eraser.Erase),
 		Retention:   admin.NewRetention(host),
 	}
+}
+
+// doctorRefreshTimeout bounds how long the doctor waits for changes that were made through other nodes.
+const doctorRefreshTimeout = 2 * time.Second
+
+func (n *Node) examine(ctx context.Context, fix bool) []Finding {
+	refreshCtx, cancel := context.WithTimeout(ctx, doctorRefreshTimeout)
+	defer cancel()
+	_ = n.meta.Refresh(refreshCtx) // the doctor must also work without a quorum, and then names the missing nodes
+	return doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, n.env.Wall).Examine(ctx, fix)
 }

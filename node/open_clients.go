@@ -43,12 +43,12 @@ func (n *Node) serveClients(ctx context.Context) error {
 	}
 	n.doors = listeners
 	n.parts.push("listeners for clients", listeners.Close)
+	n.parts.run("connectivity", n.links.Run)
 	draining := false
 	n.parts.run("drain of sessions", eachTable(n.meta, func(t *cluster.Table) {
 		own, _ := t.Node(n.cfg.Node)
 		if own.State == cluster.NodeDraining && !draining {
-			n.sessions.Goaway(drainSpread)
-			n.requests.Go(func(context.Context) { n.lean.Goaway(drainSpread) })
+			n.moveClients(drainSpread)
 		}
 		draining = own.State == cluster.NodeDraining
 	}))
@@ -62,6 +62,12 @@ func (n *Node) serveClients(ctx context.Context) error {
 		return nil
 	})
 	return nil
+}
+
+// moveClients asks the clients of both protocols to reconnect to another node. It does not block.
+func (n *Node) moveClients(within time.Duration) {
+	n.sessions.Goaway(within)
+	n.requests.Go(func(context.Context) { n.lean.Goaway(within) })
 }
 
 // serveSession serves a session, in one goroutine after another. It needs no context: the

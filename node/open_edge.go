@@ -44,6 +44,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.meta.Table}
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.meta.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
+	n.links = n.newConnectivity()
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.meta.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
@@ -79,7 +80,7 @@ func (n *Node) newSessions(incarnation string) *sessions.Manager {
 		scheme = "http"
 	}
 	return sessions.New(sessions.Options{
-		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation,
+		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated,
 		Table: n.meta.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
 		BaseURL: func(address string) string { return BaseURL(scheme, address) },

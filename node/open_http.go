@@ -22,6 +22,8 @@ type WebHandlers struct {
 	Plain http.Handler
 	// Lean serves a WebSocket of the LeanMessage dialect.
 	Lean func(*transport.LeanSocket)
+	// Isolated returns why new LeanMessage sockets are refused, or nil. It may be nil itself.
+	Isolated func() error
 }
 
 // takePorts binds the client ports before the node joins its cluster. A port that is
@@ -53,8 +55,9 @@ func (n *Node) web() WebHandlers {
 	access.Mount(own, n.routes(access.Operator, servers))
 	rest := leanrest.Handler(host, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
 	return WebHandlers{
-		Plain: httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
-		Lean:  func(s *transport.LeanSocket) { n.lean.Serve(s) },
+		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
+		Lean:     func(s *transport.LeanSocket) { n.lean.Serve(s) },
+		Isolated: n.links.Isolated,
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/transport/mux"
@@ -39,7 +40,7 @@ func (n *Node) openMux(ctx context.Context) error {
 	}
 	n.parts.push("listener for nodes", listener.Close)
 	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, membership.NewResolver(n.peers, n.cfg.bootstrap().Nodes), n.peerServer(),
-		mux.Options{Apart: true, Displaced: n.env.Fatal, Logger: n.env.Logger})
+		mux.Options{Apart: true, Relay: !mutant.On(mutant.NoRelay), Displaced: n.env.Fatal, Logger: n.env.Logger})
 	if err != nil {
 		return err
 	}

@@ -16,8 +16,11 @@ import (
 func (n *Node) openHealth(context.Context) error {
 	n.local = &health.Local{
 		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Meta: n.meta, Replicas: n.shards, Disk: n.disk,
-		Files: n.files.Steward, Certs: n.env.Certificates, Sessions: n.sessions.Len,
+		Files: n.files.Steward, Certs: n.env.Certificates, Sessions: n.sessions.Len, Links: n.links,
 	}
+	n.writeCheck = health.NewWriteCheck(n.local, n.mux, n.serving.Load)
+	n.readiness = health.NewReadiness(n.local, n.writeCheck)
+	n.parts.run("readiness", n.readiness.Run)
 	scheme := "https"
 	if n.cfg.TLS.PlainClients {
 		scheme = "http"
@@ -61,6 +64,7 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectProcess(v, n.env.Version, n.started, n.env.Certificates.Own())
 	monitor.CollectCluster(v, n.meta)
 	monitor.CollectPeers(v, n.mux.Metrics())
+	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
 	monitor.CollectBackups(v, n.backupSchedule.Status(), n.cfg.Backup.every())
 	monitor.CollectConnections(v, n.doors.Metrics())
 	monitor.CollectSessions(v, n.local.Sessions(), n.shardClient.Pages(), n.cursors.Len())

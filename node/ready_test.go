@@ -9,17 +9,17 @@ import (
 	"time"
 )
 
-// TestReady: a node is ready while a command could be committed through it, and
-// says what is missing when none could. It is alive all the time.
+// TestReady: /healthz passes while a command could be committed through a node, and /readyz unless
+// its clients should use another. Both say what is missing. The node is alive all the time.
 func TestReady(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		pages := map[*testNode]http.Handler{}
 		for _, n := range c.nodes {
 			pages[n] = n.node.web().Plain
 		}
-		want := func(when string, n *testNode, missing string) {
+		want := func(when string, n *testNode, unhealthy, unready string) {
 			t.Helper()
-			for _, path := range []string{"/readyz", "/healthz", "/livez"} {
+			for path, missing := range map[string]string{"/readyz": unready, "/healthz": unhealthy, "/livez": ""} {
 				rw := httptest.NewRecorder()
 				pages[n].ServeHTTP(rw, httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, http.NoBody))
 				var said struct{ Status string }
@@ -27,7 +27,7 @@ func TestReady(t *testing.T) {
 					t.Fatal(err)
 				}
 				code, text := http.StatusOK, "ok"
-				if missing != "" && path != "/livez" {
+				if missing != "" {
 					code, text = http.StatusServiceUnavailable, missing
 				}
 				if rw.Code != code || !strings.Contains(said.Status, text) {
@@ -37,28 +37,28 @@ func TestReady(t *testing.T) {
 		}
 		first, others := c.nodes[0], c.nodes[1:]
 		for _, n := range c.nodes {
-			want("with all nodes", n, "")
+			want("with all nodes", n, "", "")
 		}
 		c.partition(first)
-		want("within a second", first, "") // the answer of before
+		want("within a second", first, "", "") // the answer of before
 		time.Sleep(10 * time.Second)
-		want("alone", first, "no leader is reached for 4 shards and the meta group: no answer from n2, n3")
+		want("alone", first, "no leader is reached for 4 shards and the meta group: no answer from n2, n3", "node n1 is isolated: it cannot reach [n2 n3]")
 		for _, n := range others {
-			want("two of three", n, "")
+			want("two of three", n, "", "")
 		}
 		c.join(first)
 		time.Sleep(10 * time.Second)
-		want("back", first, "")
+		want("back", first, "", "")
 
 		others[0].full.Store(true)
 		time.Sleep(10 * time.Second) // its leaderships move
-		want("with a full disk", others[0], "the disk of node n2 is full")
-		want("beside a full disk", first, "")
+		want("with a full disk", others[0], "the disk of node n2 is full", "")
+		want("beside a full disk", first, "", "")
 		others[0].full.Store(false)
 
 		c.stop(others[0])
 		c.stop(others[1])
 		time.Sleep(10 * time.Second)
-		want("with the others down", first, "no leader is reached")
+		want("with the others down", first, "no leader is reached", "node n1 is isolated")
 	})
 }

@@ -100,6 +100,9 @@ func (e *env) printStatus(s *node.Status) error {
 		}
 		fmt.Fprintf(w, "%d\t%d-%d\t%s\t%d\t%d\t%d\t%d\t%s\n", sh.ID, sh.First, sh.Last, orDash(string(sh.Leader)), sh.Term, applied, lag, len(sh.Replicas), sh.Chains)
 	}
+	if !s.Healthy && s.SeenFrom != "" {
+		fmt.Fprintf(w, "\nThis is the view of node %s.\n", s.SeenFrom)
+	}
 	if len(s.Warnings) > 0 {
 		fmt.Fprintln(w)
 	}

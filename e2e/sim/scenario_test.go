@@ -51,6 +51,9 @@ var scenarios = map[string]scenario{
 	"lonely file":    {play: lonelyFile},
 	"late notify":    {play: lateNotify},
 	"late read all":  {play: lateReadAll},
+	"cut link":       {plan: func(p *plan) { p.shards = 3 }, play: cutLink},
+	"cut link of 5":  {plan: func(p *plan) { p.nodes, p.shards = 5, 5 }, play: cutLink},
+	"isolated node":  {plan: func(p *plan) { p.shards = 3 }, play: isolatedNode},
 
 	"install": {plan: func(p *plan) {
 		p.replicas = shard.Options{SnapshotBytes: 2 << 10, TrailingBytes: 1, TrailingEntries: 8}
@@ -241,6 +244,7 @@ func outbox(s *stage) {
 		ann := s.client(a, "ann")
 		others := s.except(a)
 		s.links.cut(both([]int{a.index}, []int{others[0].index}), true)
+		allowRelay := s.preventRelay(others[1], others[0])
 		for i := range 16 {
 			user := wire.UserID(fmt.Sprintf("user%d", i))
 			_ = s.within(time.Second, func(ctx context.Context) error {
@@ -252,6 +256,7 @@ func outbox(s *stage) {
 			})
 		}
 		time.Sleep(7 * time.Second)
+		allowRelay()
 		s.mend(true)
 		time.Sleep(4 * time.Second)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/e2e/sim/load"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/shard"
@@ -102,6 +103,17 @@ func ways(from []*machine, to *machine) []way {
 		all = append(all, way{m.index, to.index})
 	}
 	return all
+}
+
+// preventRelay keeps breaking the connection between two machines, so that it is too young to relay over.
+func (s *stage) preventRelay(a, b *machine) (allow func()) {
+	ctx, allow := context.WithCancel(s.ctx)
+	s.behind.Go(func() {
+		for clock.Sleep(ctx, time.Second+time.Second/2) == nil {
+			s.links.breakAll(a.index, b.index)
+		}
+	})
+	return allow
 }
 
 // within does something that must not take longer.

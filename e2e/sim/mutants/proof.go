@@ -72,6 +72,8 @@ var proofs = []proof{
 	{mutant: mutant.OneSidedParting, seeds: true},
 	{mutant: mutant.OnlineForEver, seeds: true},
 	{mutant: mutant.KickKeepsLogin, seeds: true},
+	{mutant: mutant.NoRelay, scenario: "cut link"},
+	{mutant: mutant.IsolatedKeepsClients, scenario: "isolated node"},
 	{mutant: mutant.EarlyHookAck, pkg: "node/internal/hookqueue", test: "TestNewLeaderRepeats"},
 }
 

@@ -13,11 +13,12 @@ type Probes struct {
 	node      wire.NodeID
 	cluster   string
 	readiness http.Handler
+	writes    http.Handler
 }
 
 // NewProbes returns the probes of a node.
-func NewProbes(node wire.NodeID, clusterName string, readiness http.Handler) *Probes {
-	return &Probes{node: node, cluster: clusterName, readiness: readiness}
+func NewProbes(node wire.NodeID, clusterName string, readiness, writes http.Handler) *Probes {
+	return &Probes{node: node, cluster: clusterName, readiness: readiness, writes: writes}
 }
 
 func (h *Probes) identify(rw http.ResponseWriter, _ *http.Request) {
@@ -27,3 +28,5 @@ func (h *Probes) identify(rw http.ResponseWriter, _ *http.Request) {
 func (*Probes) live(rw http.ResponseWriter, r *http.Request) { health.Liveness(rw, r) }
 
 func (h *Probes) ready(rw http.ResponseWriter, r *http.Request) { h.readiness.ServeHTTP(rw, r) }
+
+func (h *Probes) healthy(rw http.ResponseWriter, r *http.Request) { h.writes.ServeHTTP(rw, r) }

@@ -62,7 +62,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /{$}", Access: Anyone, Handle: h.Probes.identify},
 		{Pattern: "GET /livez", Access: Anyone, Handle: h.Probes.live},
 		{Pattern: "GET /readyz", Access: Anyone, Handle: h.Probes.ready},
-		{Pattern: "GET /healthz", Access: Anyone, Handle: h.Probes.ready},
+		{Pattern: "GET /healthz", Access: Anyone, Handle: h.Probes.healthy},
 
 		{Pattern: "POST /v1/node/memory", Access: MasterKey, Handle: h.Usage.memory},
 		{Pattern: "GET /v1/node/usage", Access: MasterKey, Handle: h.Usage.usage},

@@ -22,6 +22,9 @@ type Status struct {
 	Nodes  []ProcessStatus `json:"nodes"`
 	Shards []ShardStatus   `json:"shards"`
 	Meta   MetaStatus      `json:"meta"`
+
+	// SeenFrom is the node that collected the status. The nodes that it cannot reach appear as down.
+	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
 }
 
 // ProcessStatus is the status that one node reports. If the node does not
@@ -48,6 +51,8 @@ type ProcessStatus struct {
 	// Certificates are the node's own. For a node that does not respond, they are
 	// the last ones that it presented.
 	Certificates []certs.Certificate `json:"certificates,omitempty"`
+
+	LinkFaults []LinkFault `json:"link_faults,omitempty"`
 
 	// Replicas and Meta are empty within a Status, which groups replicas by shard.
 	Replicas []ReplicaStatus `json:"replicas,omitempty"`

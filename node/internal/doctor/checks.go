@@ -39,6 +39,9 @@ func (e *examination) run() (all []adminapi.Finding) {
 			e.checkDirectory(e.status.Nodes[i].ID, v)
 		}
 	}
+	for _, text := range adminapi.CutLinks(e.status.Nodes) {
+		e.problem("nodes", "", text, "check the network and the firewalls between their peer ports, and stop no node meanwhile")
+	}
 	e.checkShards()
 	e.checkVersions()
 	e.checkBackups()

@@ -63,7 +63,7 @@ func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
 
 // Cluster queries all nodes, and combines their responses.
 func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
-	s := adminapi.Status{Cluster: c.cluster, Healthy: true, Nodes: c.Nodes(ctx)}
+	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.Nodes(ctx)}
 	table := c.local.Meta.Table()
 	for _, sh := range table.Shards() {
 		s.Shards = append(s.Shards, ShardStatus(table, &sh, s.Nodes))
@@ -86,6 +86,7 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 		s.Healthy = s.Healthy && s.Shards[i].Healthy
 	}
 	warnOfCertificates(&s, c.local.Wall())
+	warnOfCutLinks(&s)
 	warnOfDivergence(&s)
 	warnOfNoOperator(&s, table)
 	return s

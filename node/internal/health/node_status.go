@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/certs"
+	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/wire"
@@ -40,6 +41,7 @@ type Local struct {
 	Disk     *disk.Guard
 	Files    Files
 	Certs    *certs.Manager // may be nil
+	Links    *connectivity.Monitor
 	Sessions func() int
 }
 
@@ -50,6 +52,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
 		StorageFull: l.Disk.Full(), DiskFree: l.Disk.Free(), DiskSize: l.Disk.Size(),
 		UptimeMS: l.Wall().Sub(l.Started).Milliseconds(), LacksFiles: l.Files.Lacks(), Files: l.Files.Health(), Certificates: l.Certs.Own(),
+		LinkFaults: l.Links.Faults(),
 	}
 	for _, r := range l.Replicas.All() {
 		if r.Leads() {

@@ -61,6 +61,14 @@ func warnOfNoVote(s *adminapi.Status, node *adminapi.ProcessStatus, table *clust
 	}
 }
 
+// warnOfCutLinks names the running nodes that cannot connect. Even with a relay the cluster is
+// unhealthy, because it may not survive the loss of that relay.
+func warnOfCutLinks(s *adminapi.Status) {
+	cut := adminapi.CutLinks(s.Nodes)
+	s.Warnings = append(s.Warnings, cut...)
+	s.Healthy = s.Healthy && len(cut) == 0
+}
+
 // warnOfDivergence names the replicas that have diverged.
 func warnOfDivergence(s *adminapi.Status) {
 	for i := range s.Shards {

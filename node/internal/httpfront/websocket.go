@@ -25,3 +25,18 @@ func SplitWebSockets(native, lean, plain http.Handler) http.Handler {
 func wantsLeanSocket(r *http.Request) bool {
 	return transport.WantsLean(r) || r.URL.Path == leanmessage.Path
 }
+
+// RefuseWhile answers 503 while cause returns an error. LeanMessage SDKs try their next server only
+// if the upgrade itself fails. A nil cause refuses nothing.
+func RefuseWhile(cause func() error, next http.Handler) http.Handler {
+	if cause == nil {
+		return next
+	}
+	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if err := cause(); err != nil {
+			http.Error(rw, err.Error(), http.StatusServiceUnavailable)
+			return
+		}
+		next.ServeHTTP(rw, r)
+	})
+}

@@ -46,6 +46,17 @@ func CollectPeers(v *metrics.Values, m mux.Metrics) {
 	v.Count("peer_connections_lost_total", "Lost connections to other nodes.", m.Losses)
 }
 
+// CollectLinks writes which nodes this one reaches, and what that means for its clients.
+func CollectLinks(v *metrics.Values, links []mux.Peer, isolated, ready bool) {
+	for _, link := range links {
+		to := metrics.Label{Name: "peer", Value: string(link.Node)}
+		v.Flag("peer_reachable", "Whether the node has a link to the peer, direct or relayed.", link.Connected, to)
+		v.Flag("peer_relayed", "Whether that link goes through a third node.", link.Via != "", to)
+	}
+	v.Flag("isolated", "Whether the node reaches too little of the cluster, and sends its clients away.", isolated)
+	v.Flag("ready", "Whether /readyz passes.", ready)
+}
+
 // CollectBackups writes the state of scheduled backups, or nothing if status is nil.
 func CollectBackups(v *metrics.Values, status *adminapi.BackupStatus, interval time.Duration) {
 	if status == nil {

@@ -2,6 +2,7 @@ package sessions
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -25,8 +26,8 @@ func (m *Manager) nodes() (nodes []*pb.NodeInfo) {
 	return nodes
 }
 
-// ClientURLs implements [door.Host]. This node comes first unless it is stopping. The others are
-// shuffled, with those that gossip misses last.
+// ClientURLs implements [door.Host]. This node comes first unless it is stopping or isolated. The
+// others are shuffled, with those that gossip misses last, or first if this node is isolated from them.
 func (m *Manager) ClientURLs() []string {
 	up := m.alive()
 	var own, urls, away []string
@@ -41,6 +42,9 @@ func (m *Manager) ClientURLs() []string {
 		default:
 			away = append(away, n.GetHttp())
 		}
+	}
+	if m.opts.Isolated() != nil {
+		return slices.Concat(away, urls, own)
 	}
 	urls = append(urls, away...)
 	if m.stopping.Load() {

@@ -51,6 +51,8 @@ type Options struct {
 	BaseURL func(address string) string
 	// Gossip returns the cluster's gossip, or nil while there is none.
 	Gossip func() cluster.Gossip
+	// Isolated returns why clients should use another node, or nil.
+	Isolated func() error
 	// CollectGarbage runs the garbage collector. If nil, the runtime alone decides when.
 	CollectGarbage func()
 
@@ -102,6 +104,9 @@ func (m *Manager) Count(app wire.AppID, user wire.UserID) int { return m.registr
 // Started implements [session.Backend].
 func (m *Manager) Started(s *session.Session) {
 	m.registry.add(s)
+	if m.opts.Isolated() != nil {
+		s.Goaway(0)
+	}
 	m.opts.Engine(s.Identity.App).ClientOnline(describe(s), m.opts.Shards.Go)
 	m.watchToken(s)
 	m.collectIfDue()

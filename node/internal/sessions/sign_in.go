@@ -90,8 +90,12 @@ func bindDevice(id *auth.Identity, device, platform string) error {
 	return nil
 }
 
-// admit is checkUser within the app's limits on sign-ins and sessions.
+// admit is checkUser within the app's limits on sign-ins and sessions. An isolated node refuses at
+// once, so that the client tries the next one.
 func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumed int64) (userState, error) {
+	if err := m.opts.Isolated(); err != nil {
+		return userState{}, protocol.WithOp(signInOp, err)
+	}
 	limits := door.LimitsOf(m.opts.Limits, id.App)
 	if limits == nil {
 		return m.checkUser(ctx, id, resumed)

@@ -1,0 +1,136 @@
+package node
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/httpfront"
+	"github.com/quorate/quorate/node/internal/monitor"
+	"github.com/quorate/quorate/wire/leanpb"
+)
+
+func (c *testCluster) wantProbe(n *testNode, path string, code int, text string) {
+	c.t.Helper()
+	if rw := c.web(n, http.MethodGet, path, "", ""); rw.Code != code || !strings.Contains(rw.Body.String(), text) {
+		c.t.Errorf("%s of %s: %d %s, want %d and %q", path, n.id, rw.Code, rw.Body, code, text)
+	}
+}
+
+func (c *testCluster) wantMetrics(n *testNode, lines ...string) {
+	c.t.Helper()
+	rw := httptest.NewRecorder()
+	monitor.Handler(n.node.collectMetrics).ServeHTTP(rw, httptest.NewRequestWithContext(c.t.Context(), http.MethodGet, "/metrics", http.NoBody))
+	for _, line := range lines {
+		if !strings.Contains(rw.Body.String(), "\nquorate_"+line+"\n") {
+			c.t.Errorf("the metrics of %s lack %s", n.id, line)
+		}
+	}
+}
+
+func TestCutLinkIsReported(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		const text = "nodes n1 and n2 cannot reach each other directly: node n3 relays their traffic"
+		n1, log := c.nodes[0], &diary{}
+		c.stop(n1)
+		n1.tune = func(e *Env) { e.Logger = log.logger() }
+		c.start(n1)
+		c.awaitServing(n1)
+		time.Sleep(10 * time.Second)
+
+		c.net.Cut("n1", "n2")
+		c.net.Cut("n2", "n1")
+		time.Sleep(10 * time.Second)
+		for _, n := range c.nodes {
+			if s := n.node.status.Cluster(t.Context()); s.Healthy || s.SeenFrom != n.id || !slices.Equal(s.Warnings, []string{text}) {
+				t.Errorf("at %s: healthy %t, seen from %s, warnings %q", n.id, s.Healthy, s.SeenFrom, s.Warnings)
+			}
+			c.wantProbe(n, "/readyz", http.StatusOK, "ok")
+		}
+		var x Examination
+		c.operate(http.MethodPost, "/v1/cluster/doctor", x, &x)
+		if !slices.ContainsFunc(x.Findings, func(f Finding) bool { return f.Level == FindingProblem && f.Text == text }) {
+			t.Errorf("doctor finds %+v", x.Findings)
+		}
+		c.wantMetrics(n1, `peer_relayed{peer="n2"} 1`, `peer_relayed{peer="n3"} 0`, `peer_reachable{peer="n2"} 1`, "ready 1")
+
+		c.join(n1)
+		time.Sleep(3 * time.Second)
+		if s := n1.node.status.Cluster(t.Context()); !s.Healthy {
+			t.Errorf("after the repair: %q", s.Warnings)
+		}
+		logged := log.take()
+		for _, line := range []string{`WARN msg="peer is reachable only through a relay" node=n1 peer=n2 relay=n3`, "peer is reachable again"} {
+			if strings.Count(logged, line) != 1 {
+				t.Errorf("want %s once in:\n%s", line, logged)
+			}
+		}
+	})
+}
+
+// The simulator's scenario "isolated node" has the native clients.
+func TestIsolatedNodeSendsLeanMessageClientsAway(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n1 := c.nodes[0]
+		upgrade := func() int {
+			rw := httptest.NewRecorder()
+			accept := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
+			httpfront.RefuseWhile(n1.node.web().Isolated, accept).ServeHTTP(rw, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody))
+			return rw.Code
+		}
+		tom, mary := c.session("tom", n1), c.session("mary", c.nodes[1])
+		c.net.Cut("n2", "n1")
+		c.net.Cut("n3", "n1")
+		if got := tom.quiet(4*time.Second, leanpb.CommandType_goaway); len(got) != 1 {
+			t.Errorf("a client of the isolated node got %d goaways", len(got))
+		}
+		if got := mary.quiet(10*time.Second, leanpb.CommandType_goaway); len(got) > 0 {
+			t.Error("a client of the majority was sent away")
+		}
+		if urls := n1.node.host().ClientURLs(); urls[2] != "http://n1:2" || upgrade() != http.StatusServiceUnavailable {
+			t.Errorf("the isolated node routes to %v, and answers an upgrade with %d", urls, upgrade())
+		}
+		c.wantMetrics(n1, "isolated 1", "ready 0", `peer_reachable{peer="n2"} 0`)
+
+		c.join(n1)
+		time.Sleep(3 * time.Second)
+		if code := upgrade(); code != http.StatusOK {
+			t.Errorf("after the repair an upgrade gets %d", code)
+		}
+	})
+}
+
+func TestReadyDuringAPartialOutage(t *testing.T) {
+	bubbleOf(t, 5, func(_ *testing.T, c *testCluster) {
+		time.Sleep(5 * time.Second) // without a probe
+		down := c.nodes[0].node.table().Shards()[0].Placement.Voters[:2]
+		var alive []*testNode
+		for _, n := range c.nodes {
+			if slices.Contains(down, n.id) {
+				c.crash(n)
+			} else {
+				alive = append(alive, n)
+			}
+		}
+		time.Sleep(10 * time.Second)
+		for _, n := range alive {
+			c.wantProbe(n, "/readyz", http.StatusOK, "ok")
+			c.wantProbe(n, "/healthz", http.StatusServiceUnavailable, "no leader is reached")
+		}
+	})
+}
+
+func TestDrainingNodeIsNotReady(t *testing.T) {
+	bubbleOf(t, 4, func(t *testing.T, c *testCluster) {
+		n := c.nodes[3]
+		time.Sleep(5 * time.Second)
+		c.wantProbe(n, "/readyz", http.StatusOK, "ok")
+		sure(n.node.meta.Propose(t.Context(), cluster.SetNodeState{Node: n.id, From: cluster.NodeJoined, To: cluster.NodeDraining}))
+		time.Sleep(2 * time.Second)
+		c.wantProbe(n, "/readyz", http.StatusServiceUnavailable, "node n4 is draining")
+	})
+}
