@@ -127,9 +127,12 @@ func (t *Table) putApp(a App) Result {
 	if a.renewed() {
 		return refuse(RefusedInvalid, "an app begins with one key of each kind")
 	}
+	if _, closed := t.ClosedApp(a.ID); closed {
+		return refuse(RefusedConflict, "app %q is being deleted or restored: wait until that is done", a.ID)
+	}
 	i, known := findApp(t.rec.Apps, a.ID)
-	if !known && len(t.rec.Apps) >= MaxApps {
-		return refuse(RefusedLimit, "there are %d apps already", len(t.rec.Apps))
+	if !known && t.appCount() >= MaxApps {
+		return refuse(RefusedLimit, "there are %d apps already", t.appCount())
 	}
 	t.rec.Apps = put(t.rec.Apps, i, known, a)
 	return Result{}
@@ -182,6 +185,9 @@ func putSetting(t *Table, c PutSetting) Result {
 	}
 	if n := len(c.Key) + len(c.Value); n > MaxSettingBytes {
 		return refuse(RefusedInvalid, "setting %q has %d bytes, want at most %d", c.Key, n, MaxSettingBytes)
+	}
+	if c.Key == SettingOperator && t.Deleting(wire.AppID(c.Value)) {
+		return refuse(RefusedConflict, "app %q is being deleted", c.Value)
 	}
 	settings := maps.Clone(t.rec.Settings)
 	if settings == nil {

@@ -165,7 +165,7 @@ func decodeLife(kind string, body []byte) (Command, error) {
 	case Succeed{}.kind():
 		return decodeAs[Succeed](body)
 	default:
-		return nil, errUnknownCommand
+		return decodeAppCommand(kind, body)
 	}
 }
 

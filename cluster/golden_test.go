@@ -49,6 +49,11 @@ func sampleCommands() []Command {
 		Succeed{Epoch: 1, Sealed: map[wire.NodeID]uint32{"n2": 1, "n3": 1}},
 		Reshape{Epoch: 2, Parents: []wire.ShardID{1}, At: 50},
 		RenewAppKey{App: b.Apps[0].ID, Key: AppKey{Secret: "signing", Since: 1_800_000_002_000, Signing: true}},
+		CloseApp{App: b.Apps[0].ID},
+		PutSetting{Key: RestoreSetting("other"), Value: "backup 1"},
+		RestoreApp{App{ID: "other", Key: "k2", MasterKey: "m", KeySince: 5, OlderKeys: []AppKey{{Secret: "k1"}}}},
+		DeleteApp{App: "other"},
+		ReleaseApp{App: "other", Index: 1},
 	}
 }
 
@@ -83,7 +88,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

@@ -62,6 +62,7 @@ type Links struct {
 type Meta struct {
 	self      wire.NodeID
 	raft      *raft.Raft
+	log       raft.LogStore
 	board     *board
 	snapshots *snapshots
 	links     Links
@@ -101,7 +102,7 @@ func Open(self wire.NodeID, stores Stores, links Links, boot Bootstrap, opts Opt
 		return nil, err
 	}
 	m := &Meta{
-		self: self, board: newBoard(), snapshots: snaps, links: links, opts: opts,
+		self: self, log: stores.Log, board: newBoard(), snapshots: snaps, links: links, opts: opts,
 		proposals: make(chan *proposal, opts.MaxPending),
 		refreshes: make(chan chan refreshed, opts.MaxPending),
 		closed:    make(chan struct{}),

@@ -55,6 +55,9 @@ func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
 	if _, ok := c.(lifeCommand); ok && !KnowsLife(m.Table()) || addsSigningKey(c) && !Knows(m.Table(), signingLevel) {
 		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
 	}
+	if _, ok := c.(appCommand); ok && !KnowsOperations(m.Table()) {
+		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
+	}
 	data, err := encodeCommand(c)
 	if err != nil {
 		return Result{}, err

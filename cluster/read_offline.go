@@ -105,3 +105,20 @@ func readAll(f io.ReadCloser) (*record, error) {
 	}
 	return decodeRecord(data)
 }
+
+// ReadSnapshotTable reads the newest snapshot in the directory that OpenBolt was given. Unlike
+// [ReadTable] it works while the node runs, and is then about [Options.SnapshotDelay] behind.
+func ReadSnapshotTable(dir string) (*Table, error) {
+	snaps, err := surveySnapshots(filepath.Join(dir, "snapshots"))
+	if err != nil {
+		return nil, err
+	}
+	if snaps.newest == "" {
+		return nil, fmt.Errorf("%s has no snapshot of the meta group yet: try again, or stop the node", dir)
+	}
+	rec, err := readRecord(filepath.Join(snaps.newest, "state.bin"))
+	if err != nil {
+		return nil, fmt.Errorf("read the meta group's snapshot %s: %w", snaps.newest, err)
+	}
+	return newTable(rec), nil
+}

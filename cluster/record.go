@@ -20,7 +20,8 @@ const (
 	recordStores  = 3 // nodes have stores with an identity
 	recordLife    = 4 // nodes join, replicas move, shards are split and merged
 	recordSigning = 5 // apps have signing keys
-	recordVersion = recordSigning
+	recordClosed  = 6 // apps are being deleted, or filled from a backup
+	recordVersion = recordClosed
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -41,6 +42,8 @@ type record struct {
 	Reshape    *Reshape     `json:"reshape,omitempty"`     // the split or merge that is under way
 	LastShard  wire.ShardID `json:"last_shard,omitempty"`  // the highest id so far, once shards were reshaped
 	WantShards int          `json:"want_shards,omitempty"` // how many there are to be at least, since a node has joined
+
+	Closed []ClosedApp `json:"closed_apps,omitempty"` // oldest first
 }
 
 // NodeState is where a node is in its life.
@@ -90,6 +93,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if len(r.Closed) > 0 {
+		return recordClosed
+	}
 	if slices.ContainsFunc(r.Apps, func(a App) bool { return len(a.SigningKeys) > 0 }) {
 		return recordSigning
 	}
