@@ -52,6 +52,7 @@ const (
 	kindSkipOffsets kernel.Kind = 54
 	kindRestore     kernel.Kind = 56
 	kindErase       kernel.Kind = 57
+	kindDeleteApp   kernel.Kind = 100
 
 	// Of groups, message metadata, chat lists and people.
 	kindSetPolicy    kernel.Kind = 76
@@ -133,6 +134,7 @@ var commandTable = [...]commandSpec{
 	kindSkipOffsets: {"SkipOffsets", 4, empty[SkipOffsets]},
 	kindRestore:     {"Restore", 6, empty[Restore]},
 	kindErase:       {"Erase", 6, empty[Erase]},
+	kindDeleteApp:   {"DeleteApp", 12, empty[DeleteApp]},
 
 	// Groups, message metadata, chat lists and people.
 	kindSetPolicy:    {"SetPolicy", 8, empty[SetPolicy]},

@@ -185,6 +185,7 @@ func conversationCommands() []kernel.Command {
 		&kernel.Seal{Slots: wire.SlotRange{First: 515, Last: 516}},
 		&Restore{Rows: []Row{{conversationScope("app", "tea").Key(nil, tableHead), []byte("row")}}},
 		&Erase{User: "ann", Conversation: "tea", Rows: []Row{{Key: conversationScope("app", "tea").Key(nil, tableHead)}}},
+		&DeleteApp{Slots: []wire.Slot{1, 515}, UnlessData: true},
 	}
 }
 

@@ -1,0 +1,79 @@
+package kernel
+
+import (
+	"bytes"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// EachOfApp calls visit with the rows of an app from a slot on, until it returns false. It seeks
+// past the rows of other apps, except for their timers and outbox rows.
+func (v *View) EachOfApp(app wire.AppID, from wire.Slot, visit func(key, value []byte) bool) {
+	next := AppendTable(nil, from, TableRecord)
+	for key, value := v.From(next); key != nil; key, value = v.From(next) {
+		slot, table := KeySlot(key), KeyTable(key)
+		o, ok := OwnerOf(key)
+		own := ok && o.App == app
+		if own && !visit(key, value) {
+			return
+		}
+		next = appPrefix(slot, table, app)
+		switch {
+		case bytes.HasPrefix(key, next):
+			next = append(append(next[:0], key...), 0)
+		case bytes.Compare(key, next) > 0:
+			next = PrefixEnd(AppendTable(nil, slot, table))
+		}
+	}
+}
+
+// appPrefix returns what all keys of an app begin with in a slot's table. Among timers and outbox
+// rows, the keys of other apps begin with it too.
+func appPrefix(slot wire.Slot, table byte, app wire.AppID) []byte {
+	prefix := AppendTable(nil, slot, table)
+	if table == tableTimer || table == tableOutbox {
+		return prefix
+	}
+	return AppendShort(prefix, app)
+}
+
+// ScanApp is Scan for the rows of an app in a slot's table.
+func (t *Txn) ScanApp(slot wire.Slot, table byte, app wire.AppID, f func(key, value []byte) bool) {
+	prefix := appPrefix(slot, table, app)
+	t.Scan(prefix, PrefixEnd(prefix), func(key, value []byte) bool {
+		o, ok := OwnerOf(key)
+		return !ok || o.App != app || f(key, value)
+	})
+}
+
+// DeleteApp deletes the rows of an app in a slot's table. Call [Txn.DropCaches] first.
+func (t *Txn) DeleteApp(slot wire.Slot, table byte, app wire.AppID) {
+	const mostKeys = 256 // more are deleted as a range, which slows reads until it is compacted
+	var keys [][]byte
+	asRange := false
+	t.ScanApp(slot, table, app, func(key, _ []byte) bool {
+		keys = append(keys, bytes.Clone(key))
+		asRange = len(keys) > mostKeys && table != tableTimer && table != tableOutbox
+		return !asRange
+	})
+	if asRange {
+		prefix := appPrefix(slot, table, app)
+		t.DeleteRange(prefix, PrefixEnd(prefix))
+		return
+	}
+	for _, key := range keys {
+		t.Delete(key)
+		if table == tableOutbox {
+			t.core.pending.rows[targetBlock(outboxKeyTarget(key))]--
+		}
+	}
+}
+
+// DropCaches writes the rows that earlier commands of the entry have changed only in memory, and
+// empties the kernel's caches of decoded rows. The subjects may then empty theirs.
+func (t *Txn) DropCaches() {
+	t.writeBundles()
+	t.flushDirty()
+	t.core.rings.Clear()
+	t.core.halves.Clear()
+}

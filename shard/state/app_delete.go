@@ -1,0 +1,126 @@
+package state
+
+import (
+	"encoding/binary"
+
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// DeleteApp deletes all rows of the header's app in some slots. A slot is emptied at once, because
+// its rows refer to each other: a timer must never find half a conversation.
+type DeleteApp struct {
+	Slots []wire.Slot
+	// UnlessData refuses the command with [kernel.Forbidden] if one of the rows [IsData].
+	UnlessData bool
+}
+
+func (*DeleteApp) Kind() kernel.Kind { return kindDeleteApp }
+
+func (c *DeleteApp) Subject() kernel.Subject {
+	if len(c.Slots) == 0 {
+		return kernel.Subject{Slots: true}
+	}
+	return kernel.Subject{Slots: true, Slot: c.Slots[0]}
+}
+
+func (c *DeleteApp) Append(b []byte) []byte {
+	b = bin.AppendUvarint(b, uint64(len(c.Slots)))
+	for _, slot := range c.Slots {
+		b = binary.BigEndian.AppendUint16(b, uint16(slot))
+	}
+	return bin.AppendBool(b, c.UnlessData)
+}
+
+func (c *DeleteApp) Decode(in *bin.Reader) {
+	*c = DeleteApp{Slots: kernel.ReadMany(in, func(in *bin.Reader) wire.Slot { return wire.Slot(in.Uint16()) }), UnlessData: in.Bool()}
+}
+
+func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
+	if h.App == "" || h.Actor != "" {
+		return kernel.Refuse(kernel.Invalid, "only the cluster deletes an app")
+	}
+	for _, slot := range c.Slots {
+		if !t.Owns(slot) {
+			return kernel.Refuse(kernel.Moved, "a slot is another shard's")
+		}
+		if c.UnlessData && t.hasData(slot, h.App) {
+			return kernel.Refuse(kernel.Forbidden, "the app has data")
+		}
+	}
+	t.DropCaches()
+	t.conversations.Clear()
+	t.members.Clear()
+	t.pastGrew = true // empties the cache of the apps' messages
+	for _, slot := range c.Slots {
+		for table := range appTables {
+			t.reportDeleted(slot, table, h.App)
+			t.DeleteApp(slot, table, h.App)
+		}
+	}
+	return kernel.Result{}
+}
+
+// appTables yields every table that can hold rows of an app.
+func appTables(yield func(byte) bool) {
+	for table := range rowTable {
+		if kind := rowKindOf(byte(table)); kind.owner != 0 && kind.owner != ownerShard && !yield(byte(table)) {
+			return
+		}
+	}
+}
+
+func (t *txn) hasData(slot wire.Slot, app wire.AppID) (found bool) {
+	for table := range appTables {
+		t.ScanApp(slot, table, app, func(key, value []byte) bool {
+			found = found || IsData(key, value)
+			return !found
+		})
+	}
+	return found
+}
+
+// reportDeleted reports the conversations or objects in a table, so that the indexes drop them.
+func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
+	if t.told == nil {
+		return
+	}
+	t.ScanApp(slot, table, app, func(key, _ []byte) bool {
+		if table == tableHead {
+			o, _ := OwnerOf(key)
+			(&conversation{scope: conversationScope(app, o.Conversation)}).tellChanged(t)
+			return true
+		}
+		object, ok := document.KeyOfRow(key)
+		if ok {
+			t.told.Documents = append(t.told.Documents, object)
+		}
+		return ok
+	})
+}
+
+// IsData reports whether a row of an app is more than a trace of a sign-in or of event delivery.
+// Clients reconnect to a rebuilt cluster before it is restored, so an app with only such traces
+// counts as empty. [DeleteApp] depends on the answer, so changing it needs a format level.
+func IsData(key, value []byte) bool {
+	o, _ := OwnerOf(key)
+	if o.Timer || o.Pass() == 0 {
+		return false
+	}
+	switch o.table {
+	case tableUser:
+		head, err := decodeUserHead(value)
+		return err != nil || head.Banned || head.ValidAfter != 0
+	case tableCard:
+		var card Card
+		return decodeRow(value, &card) != nil || card.Updated != 0 || card.Barred || card.Status != ""
+	case tableDesk:
+		return len(o.rest) != 1 || o.rest[0] != deskHead
+	case tableUserEntry, tableUserToken, tableUserRandomToken, tableDevices, tableBroadcast, tableActiveUsers:
+		return false
+	default:
+		return true
+	}
+}
