@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/backups"
 	"github.com/quorate/quorate/node/internal/connectivity"
@@ -99,6 +100,8 @@ type Node struct {
 
 	backupSource   *backups.Source
 	backupSchedule *backups.Scheduler
+	appDeleter     *appdelete.Deleter
+	appDeletion    *appdelete.Server
 	restorer       *backups.Restorer
 	memberReplay   *memberreplay.Replayer
 	eraser         *erasure.Eraser
@@ -230,6 +233,7 @@ func (n *Node) startJobs(context.Context) error {
 	}
 	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
 	n.runRetention()
+	n.parts.run("deletion of apps", n.appDeleter.Run)
 	n.runLimiter()
 	n.runScrubs()
 	if n.cfg.Backup.To != "" {

@@ -4,13 +4,14 @@ import (
 	"cmp"
 
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/backups"
 	"github.com/quorate/quorate/node/internal/erasure"
 	"github.com/quorate/quorate/node/internal/memberreplay"
 	"github.com/quorate/quorate/node/internal/retention"
 )
 
-// newDataJobs creates backup, restore, erasure and the replay of memberships. It starts nothing.
+// newDataJobs creates backup, restore, erasure, the deletion of apps and the replay of memberships. It starts nothing.
 func (n *Node) newDataJobs() {
 	shards, b, logger := n.shardClient, n.cfg.Backup, n.env.Logger
 	n.memberReplay = memberreplay.New(n.table, shards.AskSlot, n.router, logger)
@@ -18,7 +19,9 @@ func (n *Node) newDataJobs() {
 	n.backupSource = &backups.Source{Cluster: n.cfg.Cluster, Meta: n.meta, Nodes: n.planner, Mux: n.mux, Files: n.files.Disks, Wall: n.env.Wall}
 	schedule := backups.Schedule{Destination: b.To, Open: b.Open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7)}
 	n.backupSchedule = backups.NewScheduler(schedule, n.backupSource, n.env.Wall, logger)
-	n.restorer = backups.NewRestorer(n.meta, n.router, shards, n.memberReplay, logger)
+	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
+	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
+	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)
 
 	n.eraser = erasure.NewEraser(n.table, n.planner.World, n.router, n.mux, shards.Objects())
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)

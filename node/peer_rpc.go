@@ -94,6 +94,9 @@ func (n *Node) peerStreams() map[uint8]peer.Method {
 		route.MethodPurge: n.longCall(func(ctx context.Context, body []byte, stream *mux.Stream) {
 			peer.ServeStream(ctx, body, stream, n.purger.Purge)
 		}),
+		route.MethodDeleteApp: n.longCall(func(ctx context.Context, body []byte, stream *mux.Stream) {
+			peer.ServeStream(ctx, body, stream, n.appDeletion.Serve)
+		}),
 		route.MethodCheck: n.longCall(func(ctx context.Context, body []byte, stream *mux.Stream) {
 			peer.ServeStream(ctx, body, stream, n.scrubServer.Check)
 		}),

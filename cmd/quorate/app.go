@@ -23,6 +23,7 @@ type appCmd struct {
 	Harden   appHardenCmd   `cmd:"" help:"Turn on safe settings: private conversations and rate limits."`
 	Stats    appStatsCmd    `cmd:"" help:"Show an app's daily active users."`
 	Create   appCreateCmd   `cmd:"" help:"Create an app and print its keys."`
+	Delete   appDeleteCmd   `cmd:"" help:"Delete an app with all its data."`
 	List     appListCmd     `cmd:"" help:"List all apps in the cluster."`
 	Key      appKeyCmd      `cmd:"" help:"Rotate and revoke an app's keys."`
 	Letters  appLettersCmd  `cmd:"" name:"dead-letters" aliases:"letters" help:"List, retry or drop the events that the app's server has not accepted."`

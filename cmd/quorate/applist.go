@@ -30,7 +30,7 @@ func (c *appListCmd) Run(ctx context.Context, e *env) error {
 	}
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	if !c.JSON {
-		fmt.Fprintln(w, "APP\tNAME\tSETTINGS\tOPERATOR")
+		fmt.Fprintln(w, "APP\tNAME\tSETTINGS\tOPERATOR\tSTATE")
 	}
 	for _, a := range all.Apps {
 		if c.JSON {
@@ -43,7 +43,7 @@ func (c *appListCmd) Run(ctx context.Context, e *env) error {
 		if a.Operator {
 			operator = "yes"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%d\t%s\n", oneLine(string(a.ID)), oneLine(a.Name), len(a.Settings), operator)
+		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\n", oneLine(string(a.ID)), oneLine(a.Name), len(a.Settings), operator, a.State)
 	}
 	return w.Flush()
 }

@@ -2,22 +2,25 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/offline"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
 type backupCmd struct {
-	Create  backupCreateCmd  `cmd:"" help:"Back up all apps of a running cluster."`
+	Create  backupCreateCmd  `cmd:"" help:"Back up all apps of a running cluster, or of stopped nodes."`
 	List    backupListCmd    `cmd:"" help:"List the backups in a location."`
 	Verify  backupVerifyCmd  `cmd:"" help:"Read all backups in a location and report any damage."`
-	Restore backupRestoreCmd `cmd:"" help:"Restore a backup into a cluster that does not have its apps."`
+	Restore backupRestoreCmd `cmd:"" help:"Restore a backup into a cluster in which its apps are absent or empty."`
 	Find    backupFindCmd    `cmd:"" help:"Find the backups that contain data of a user or a conversation."`
 	Prune   backupPruneCmd   `cmd:"" help:"Delete all but the newest backups."`
 }
@@ -58,10 +61,12 @@ type listedBackup struct {
 	Bytes   int64        `json:"bytes"`
 	Added   int64        `json:"added_bytes"`
 	Base    string       `json:"logs_since,omitempty"`
+
+	Missing []wire.ShardID `json:"missing_shards,omitempty"`
 }
 
 func listedOf(m *backup.Manifest) listedBackup {
-	l := listedBackup{ID: m.ID, Cluster: m.Cluster, Files: len(m.Files), Bytes: m.Bytes, Added: m.Added, Base: m.Base}
+	l := listedBackup{ID: m.ID, Cluster: m.Cluster, Files: len(m.Files), Bytes: m.Bytes, Added: m.Added, Base: m.Base, Missing: m.MissingIDs()}
 	for _, app := range m.Apps {
 		l.Apps = append(l.Apps, app.ID)
 	}
@@ -69,27 +74,39 @@ func listedOf(m *backup.Manifest) listedBackup {
 }
 
 func (a *archived) print(e *env, all ...listedBackup) error {
-	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tLOGS SINCE", func(b listedBackup) []any {
-		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base}
+	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tLOGS SINCE\tMISSING SHARDS", func(b listedBackup) []any {
+		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base, strings.Trim(fmt.Sprint(b.Missing), "[]")}
 	})
 }
 
 type backupCreateCmd struct {
 	archived
 	asking
+	FromDir []string `type:"existingdir" sep:"none" placeholder:"DIR" help:"Read this data directory of a stopped node instead of a running cluster. Repeatable."`
 }
 
 // Help is what --help adds.
 func (backupCreateCmd) Help() string {
-	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages and the apps' keys, so encrypt it or protect it like a node.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
+	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages and the apps' keys, so encrypt it or protect it like a node.\n\nWith --from-dir, no node needs to run, and nothing is written to the directories. Name all that are left: each shard is taken from its most advanced replica. Shards that none of them has are listed as missing.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
 }
 
 // Run makes a backup.
 func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
+	if len(c.FromDir) > 0 {
+		from, err := offline.OpenBackupSource(c.FromDir, clock.System, e.say)
+		if err != nil {
+			return err
+		}
+		return errors.Join(c.create(ctx, e, from), from.Close())
+	}
 	from, err := c.remote(e)
 	if err != nil {
 		return err
 	}
+	return c.create(ctx, e, from)
+}
+
+func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source) error {
 	archive, err := c.open(ctx, e, true)
 	if err != nil {
 		return err
@@ -163,7 +180,7 @@ type backupRestoreCmd struct {
 
 // Help is what --help adds.
 func (backupRestoreCmd) Help() string {
-	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids and keys, and nothing is overwritten. If the restore is interrupted, run it again.\n\nExample: quorate backup restore /mnt/backups"
+	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again.\n\nExample: quorate backup restore /mnt/backups"
 }
 
 // Run restores.
@@ -176,11 +193,15 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	r, err := archive.Restore(ctx, to, backup.Wanted{Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation})
+	p, err := c.profile()
 	if err != nil {
 		return err
 	}
-	e.say("The restored apps have their original ids and keys. To use one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY.")
+	r, err := archive.Restore(ctx, to, backup.Wanted{Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation, Caller: wire.AppID(p.App)})
+	if err != nil {
+		return err
+	}
+	e.say("The restored apps have their original ids and keys. To use one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY. \"quorate store keys\" reads lost keys from a node's directory.")
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
 }
 

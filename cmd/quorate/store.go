@@ -17,6 +17,7 @@ import (
 type storeCmd struct {
 	Show     storeShowCmd     `cmd:"" help:"Show a data directory's cluster, shards and log positions."`
 	Messages storeMessagesCmd `cmd:"" help:"List a conversation's messages from a data directory."`
+	Keys     storeKeysCmd     `cmd:"" help:"Recover the operator app's keys from a data directory."`
 	Trust    storeTrustCmd    `cmd:"" help:"Put a diverged replica back into service."`
 }
 

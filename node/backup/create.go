@@ -13,13 +13,16 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/wire"
 )
 
 // Source is a cluster of which a backup is made.
 type Source interface {
 	// Copy returns its frames, with the entries after the given ones where its logs have them.
+	// Shard 0 stands for the meta group.
 	Copy(ctx context.Context, after []Shard) (io.ReadCloser, error)
 	// File returns what is in a file. It fails with files.ErrAbsent if no node has it.
 	File(ctx context.Context, f File) (io.ReadCloser, error)
@@ -69,6 +72,7 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	if err == nil {
 		_, err = a.write(ctx, manifestsDir+"/"+c.m.ID, text)
 	}
+	a.warnIfIncomplete(&c.m)
 	return &c.m, err
 }
 
@@ -76,6 +80,9 @@ func (c *creation) shards(ctx context.Context, from Source, before *Manifest) er
 	var after []Shard
 	for _, s := range before.Shards {
 		after = append(after, Shard{Life: s.Life, Index: s.Index})
+	}
+	if before.Meta != nil && !before.Offline {
+		after = append(after, Shard{Life: cluster.Life{Shard: wire.MetaShard}, Index: before.Meta.Index})
 	}
 	r, err := from.Copy(ctx, after)
 	if err != nil {
@@ -91,6 +98,9 @@ func (c *creation) shards(ctx context.Context, from Source, before *Manifest) er
 	}
 	if before.Cluster != "" && before.Cluster != c.m.Cluster {
 		return fmt.Errorf("this location holds the backups of cluster %s: use another location for those of %s", before.Cluster, c.m.Cluster)
+	}
+	if before.ID != "" && len(c.m.Missing) > len(before.Missing) { // it would become the default of a restore, and outlast a prune
+		return fmt.Errorf("this backup would lack shards %v, and hide the more complete backup %s: add other nodes' directories, or use another location", c.m.MissingIDs(), before.ID)
 	}
 	c.m.Base = before.ID
 	for i := range c.m.Shards {

@@ -36,6 +36,33 @@ type Catalog struct {
 	Time    time.Time     `json:"time"`
 	Apps    []cluster.App `json:"apps"`
 	Shards  []Shard       `json:"shards"`
+
+	// Meta has the cluster's settings. It is nil in backups below format level 12.
+	Meta *cluster.AppState `json:"meta,omitempty"`
+	// Changes are all those of apps and settings after the index ChangesAfter. If that is 0, they are unknown.
+	Changes      []cluster.AppChange `json:"changes,omitempty"`
+	ChangesAfter uint64              `json:"changes_after,omitempty"`
+
+	// Offline marks a backup from the directories of stopped nodes. Its shards may be from different moments.
+	Offline bool `json:"offline,omitempty"`
+	// Missing are the shards that none of those directories had.
+	Missing []Shard `json:"missing,omitempty"`
+}
+
+// MissingIDs returns the ids of the shards that the backup lacks.
+func (c *Catalog) MissingIDs() (ids []wire.ShardID) {
+	for _, s := range c.Missing {
+		ids = append(ids, s.Shard)
+	}
+	return ids
+}
+
+// warnIfIncomplete says which shards a backup lacks.
+func (a *Archive) warnIfIncomplete(m *Manifest) {
+	for _, s := range m.Missing {
+		a.opts.Say("warning: backup %s lacks shard %d (slots %d-%d), which had about %.3g%% of the conversations, users and objects",
+			m.ID, s.Shard, s.First, s.Last, 100*(float64(s.Last-s.First)+1)/wire.Slots)
+	}
 }
 
 // Shard is the rows of one shard at an entry of its log.

@@ -29,13 +29,16 @@ type Step struct {
 	Level        uint32              `json:"level"`
 	App          cluster.App         `json:"app"`
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
+	Settings     map[string]string   `json:"settings,omitempty"` // of the cluster, for StepSettings
 }
 
 // The steps.
 const (
-	StepCheck = "check"
-	StepBegin = "begin"
-	StepEnd   = "end"
+	StepCheck    = "check"
+	StepBegin    = "begin"
+	StepMembers  = "members"  // rebuilds the users' lists of conversations
+	StepSettings = "settings" // names no app
+	StepEnd      = "end"
 )
 
 // Wanted says what is to be restored. Its zero value is all of the newest backup.
@@ -44,6 +47,10 @@ type Wanted struct {
 	Until        time.Time // instead: as it was then
 	App          wire.AppID
 	Conversation wire.ConversationID
+
+	// Caller is the app whose master key authorises the restore. It is restored last, because the
+	// backup's keys replace its own.
+	Caller wire.AppID
 }
 
 // Restored is what was.
@@ -52,6 +59,8 @@ type Restored struct {
 	Apps   []wire.AppID `json:"apps"`
 	Rows   int          `json:"rows"`
 	Files  int          `json:"files"`
+
+	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // that the backup lacks
 }
 
 // restoration is a restore that is under way.
@@ -71,12 +80,12 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 		r.m, err = a.Manifest(ctx, w.Backup)
 		r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, r.m, f) }
 	} else {
-		then := &moment{Archive: a, until: w.Until}
+		then := &moment{Archive: a, until: w.Until, app: w.App}
 		defer then.close()
 		r.m, err = then.open(ctx)
 		r.rows = then.rows
 	}
-	for _, step := range []func(context.Context) error{r.choose, r.step(StepCheck), r.step(StepBegin), r.files, r.passes, r.step(StepEnd)} {
+	for _, step := range []func(context.Context) error{r.choose, r.step(StepCheck), r.step(StepBegin), r.files, r.passes, r.members, r.settings, r.step(StepEnd)} {
 		if err == nil {
 			err = step(ctx)
 		}
@@ -86,7 +95,8 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 
 // choose finds the apps. It reads all rows, so that a backup which cannot be read changes nothing.
 func (r *restoration) choose(context.Context) error {
-	r.done.Backup = r.m.ID
+	r.done.Backup, r.done.MissingShards = r.m.ID, r.m.MissingIDs()
+	r.warnIfIncomplete(r.m)
 	has := map[wire.AppID]bool{}
 	if err := r.rows(func(key, _ []byte) error {
 		if o, _ := state.OwnerOf(key); o.Conversation == r.Conversation {
@@ -119,7 +129,11 @@ func (r *restoration) step(do string) func(context.Context) error {
 		if r.Conversation != "" {
 			name = fmt.Sprintf("conversation %s of %s", r.Conversation, name)
 		}
-		for _, app := range r.m.Apps {
+		apps := r.m.Apps
+		if i := slices.IndexFunc(apps, func(a cluster.App) bool { return a.ID == r.Caller }); i >= 0 {
+			apps = slices.Concat(apps[:i], apps[i+1:], apps[i:i+1])
+		}
+		for _, app := range apps {
 			if !slices.Contains(r.done.Apps, app.ID) {
 				continue
 			}
@@ -129,6 +143,30 @@ func (r *restoration) step(do string) func(context.Context) error {
 		}
 		return nil
 	}
+}
+
+// members repairs the lists of users whose shard is missing from the backup, or older than a conversation's.
+func (r *restoration) members(ctx context.Context) error {
+	if !r.m.Offline || r.Conversation != "" {
+		return nil
+	}
+	return r.step(StepMembers)(ctx)
+}
+
+// settings restores the cluster's settings, unless only a part of the backup is wanted.
+func (r *restoration) settings(ctx context.Context) error {
+	if r.App != "" || r.Conversation != "" {
+		return nil
+	}
+	if r.m.Meta == nil {
+		r.opts.Say(`this backup is from a version that did not save the cluster's settings: set them with "quorate cluster set"`)
+		return nil
+	}
+	settings := r.m.Meta.Policy()
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		r.opts.Say("restoring the cluster setting %s=%s, unless it is set here", name, settings[name])
+	}
+	return r.to.Step(ctx, Step{Do: StepSettings, Level: r.m.Level, Settings: settings})
 }
 
 func (r *restoration) files(ctx context.Context) error {

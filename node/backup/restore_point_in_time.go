@@ -23,6 +23,7 @@ import (
 type moment struct {
 	*Archive
 	until time.Time
+	app   wire.AppID // the only one that is wanted, if any
 	dir   string
 	db    *pebble.DB
 }
@@ -31,6 +32,9 @@ type moment struct {
 func (m *moment) open(ctx context.Context) (*Manifest, error) {
 	base, next, err := m.around(ctx)
 	if err != nil {
+		return nil, err
+	}
+	if next.Apps, next.Meta, err = m.records(ctx, base, next); err != nil {
 		return nil, err
 	}
 	if m.dir, err = os.MkdirTemp("", "quorate-restore-"); err != nil {

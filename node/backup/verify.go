@@ -68,6 +68,7 @@ func (v *verification) backup(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
+	v.warnIfIncomplete(m)
 	for c, of := range m.chunks {
 		if _, err := v.file(ctx, c.name(), of, id); err != nil {
 			return err

@@ -66,7 +66,7 @@ func (s *Store) historyOf(app wire.AppID, id wire.ConversationID) (*History, err
 		if c, err := h.state.Conversation(app, id); err == nil { // else it may be in the log
 			h.Flushed = c.LastSeq
 		}
-		err = s.replay(h.state, sh.ID, slot)
+		err = s.replay(h.state, sh.ID, func(entry []byte) ([]byte, error) { return only(slot, entry) })
 	}
 	if err == nil {
 		var c state.Conversation
@@ -105,8 +105,8 @@ func (s *Store) copySlot(sh cluster.Shard, slot wire.Slot) (*pebble.DB, error) {
 	return rows, nil
 }
 
-// replay applies what the log has for a slot beyond the state.
-func (s *Store) replay(st *state.State, id wire.ShardID, slot wire.Slot) error {
+// replay applies what the log has beyond the state. filter returns the part of an entry to apply, or nil.
+func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byte) ([]byte, error)) error {
 	log, err := s.stores.Group(uint32(id))
 	if err != nil {
 		return err
@@ -121,7 +121,7 @@ func (s *Store) replay(st *state.State, id wire.ShardID, slot wire.Slot) error {
 		if l.Type != raft.LogCommand {
 			continue
 		}
-		data, err := only(slot, l.Data)
+		data, err := filter(l.Data)
 		if err != nil {
 			return fmt.Errorf("read entry %d of shard %d: %w", i, id, err)
 		}

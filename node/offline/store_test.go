@@ -54,8 +54,8 @@ func unpack(t *testing.T) string {
 	}
 }
 
-// files returns all of a directory, with when it was changed.
-func files(t *testing.T, dir string) map[string]string {
+// contentsOf returns all of a directory, with when it was changed.
+func contentsOf(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	all := map[string]string{}
 	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
@@ -115,7 +115,7 @@ func texts(t *testing.T, h *History) []string {
 // TestReadsWithoutWriting reads everything, and the directory is as it was.
 func TestReadsWithoutWriting(t *testing.T) {
 	dir := unpack(t)
-	before := files(t, dir)
+	before := contentsOf(t, dir)
 	look(t, dir, func(s *Store) {
 		c, err := s.Contents()
 		if err != nil {
@@ -140,7 +140,7 @@ func TestReadsWithoutWriting(t *testing.T) {
 			t.Errorf("a conversation that is not there: %v", err)
 		}
 	})
-	if diff := cmp.Diff(before, files(t, dir)); diff != "" {
+	if diff := cmp.Diff(before, contentsOf(t, dir)); diff != "" {
 		t.Errorf("the directory has changed:\n%s", diff)
 	}
 }

@@ -35,6 +35,7 @@ const (
 	MethodSpare       uint8 = 19 // can the cluster do without the asker's data?
 	MethodConnections uint8 = 20 // which devices of some users have a session on this node?
 	MethodLimits      uint8 = 21 // what users and apps have used of their limits
+	MethodDeleteApp   uint8 = 22 // a stream: one step of deleting an app's rows and files
 )
 
 const (

@@ -12,13 +12,14 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/wire"
 )
 
 // noOperatorWarning goes to a caller who creates an app while no operator's app is chosen.
 const noOperatorWarning = `this request used the master key of an app that is not the operator's. That works only until you choose the operator's app with "quorate app operator ID"`
 
-// Apps creates and lists apps, changes their settings, and chooses the operator's app.
+// Apps creates, lists and deletes apps, changes their settings, and chooses the operator's app.
 type Apps struct {
 	meta     *cluster.Meta
 	apps     door.Apps
@@ -42,10 +43,42 @@ func (h *Apps) describe(app cluster.App) adminapi.AppInfo {
 
 func (h *Apps) list(rw http.ResponseWriter, _ *http.Request) {
 	all := []adminapi.AppInfo{}
-	for _, app := range h.meta.Table().Apps() {
+	table := h.meta.Table()
+	for _, app := range table.Apps() {
 		all = append(all, h.describe(app))
 	}
+	for _, closed := range table.ClosedApps() {
+		all = append(all, h.describeClosed(closed))
+	}
 	httpjson.Write(rw, http.StatusOK, map[string][]adminapi.AppInfo{"apps": all})
+}
+
+func (h *Apps) describeClosed(closed cluster.ClosedApp) adminapi.AppInfo {
+	info := h.describe(closed.App)
+	if info.State = "restoring"; closed.Deleting {
+		info.State = "deleting"
+	}
+	return info
+}
+
+// delete begins to delete an app. The list has the app until that is done.
+func (h *Apps) delete(rw http.ResponseWriter, r *http.Request) {
+	id := wire.AppID(r.PathValue("app"))
+	if id == h.operator() {
+		httpjson.Error(rw, http.StatusConflict, fmt.Errorf(`app %s is the operator app: first choose another with "quorate app operator ID"`, id))
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
+	defer cancel()
+	err := propose.Meta(ctx, h.meta, cluster.DeleteApp{App: id})
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok && refused.Refusal == cluster.RefusedNotFound {
+		httpjson.Error(rw, http.StatusNotFound, errors.New(refused.Text))
+		return
+	}
+	if err == nil {
+		h.logger.Info("deleting an app", "app", id, "remote", r.RemoteAddr)
+	}
+	respondIdempotent(rw, h.describeClosed(cluster.ClosedApp{App: cluster.App{ID: id}, Deleting: true}), err)
 }
 
 func (h *Apps) get(rw http.ResponseWriter, r *http.Request) {

@@ -39,7 +39,7 @@ func (a *Auth) Mount(mux *http.ServeMux, routes []Route) {
 	for _, declared := range routes {
 		mux.HandleFunc(declared.Pattern, func(rw http.ResponseWriter, r *http.Request) {
 			switch {
-			case declared.Access != Anyone && !a.authenticate(rw, r):
+			case declared.Access != Anyone && !a.authenticate(rw, r, declared):
 			case !a.allows(declared.Access, r):
 				httpjson.Error(rw, http.StatusForbidden, errNotOperator)
 			case declared.AfterUpgrade && !cluster.KnowsLife(a.table()):
@@ -53,9 +53,13 @@ func (a *Auth) Mount(mux *http.ServeMux, routes []Route) {
 
 // authenticate checks that the request has a master key of its app. If not, it
 // responds and returns false.
-func (a *Auth) authenticate(rw http.ResponseWriter, r *http.Request) bool {
+func (a *Auth) authenticate(rw http.ResponseWriter, r *http.Request, route Route) bool {
 	key, ok := bearerKey(r)
-	app := callerApp(a.table(), r)
+	table := a.table()
+	app := callerApp(table, r)
+	if closed, ok := table.ClosedApp(callerID(r)); ok && route.aboutCluster() {
+		app = closed.App // a restore may be filling the operator's own app
+	}
 	app.ID = callerID(r) // an unknown app takes the same path as a wrong key
 	_, err := door.TryKeys(r.Context(), a.apps, app, key, func(keys auth.Keys) error {
 		if !ok || !keys.IsMaster(key) {
@@ -76,6 +80,11 @@ func (a *Auth) authenticate(rw http.ResponseWriter, r *http.Request) bool {
 		})
 	}
 	return false
+}
+
+// aboutCluster reports whether the route leaves the caller's own app alone.
+func (r Route) aboutCluster() bool {
+	return r.Access == Operator || strings.Contains(r.Pattern, " /v1/cluster/")
 }
 
 // allows reports whether an authenticated request has the given access.

@@ -17,8 +17,10 @@ import (
 )
 
 const (
-	// restoreTimeout bounds one request of a restore, except the upload of a file.
+	// restoreTimeout bounds one request of a restore, except a replay of memberships and the upload of a file.
 	restoreTimeout = time.Minute
+	// replayTimeout bounds the step that replays all memberships of an app.
+	replayTimeout = 6 * time.Hour
 	// streamIdleTimeout is how long a client may take to read one MiB of a long response.
 	streamIdleTimeout = 2 * time.Minute
 )
@@ -92,11 +94,17 @@ func stream(rw http.ResponseWriter, from io.ReadCloser) {
 }
 
 func (h *Backups) restoreStep(rw http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), restoreTimeout)
-	defer cancel()
-	if s := new(backup.Step); httpjson.Read(rw, r, s) {
-		respondIdempotent(rw, struct{}{}, h.restorer.Step(ctx, s))
+	var s backup.Step
+	if !httpjson.Read(rw, r, &s) {
+		return
 	}
+	timeout := restoreTimeout
+	if s.Do == backup.StepMembers {
+		timeout = replayTimeout
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), timeout)
+	defer cancel()
+	respondIdempotent(rw, struct{}{}, h.restorer.Step(ctx, &s))
 }
 
 func (h *Backups) restoreRows(rw http.ResponseWriter, r *http.Request) {

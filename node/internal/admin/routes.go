@@ -84,6 +84,7 @@ func (h *Handlers) Routes() []Route {
 
 		{Pattern: "GET /v1/apps", Access: Operator, Handle: h.Apps.list},
 		{Pattern: "POST /v1/apps", Access: MasterKey, Handle: h.Apps.create}, // only the operator, once one is chosen
+		{Pattern: "DELETE /v1/apps/{app}", Access: Operator, Handle: h.Apps.delete},
 		{Pattern: "PUT /v1/operator", Access: Operator, Handle: h.Apps.chooseOperator},
 
 		{Pattern: "GET /v1/app", Access: MasterKey, Handle: h.Apps.get},

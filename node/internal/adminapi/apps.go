@@ -1,10 +1,13 @@
 package adminapi
 
-import "github.com/quorate/quorate/wire"
+import (
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
 
 // SettingOperator is the cluster setting that holds the id of the operator's app.
 // It is unset only in clusters that were created before the setting existed.
-const SettingOperator = "operator.app"
+const SettingOperator = cluster.SettingOperator
 
 // AppInfo describes an app to the holder of its master key. The keys are
 // returned only once, when the app is created.
@@ -16,6 +19,8 @@ type AppInfo struct {
 	Settings  map[string]string `json:"settings"` // only those that are set
 	// Operator is true for the operator's app, which can create other apps.
 	Operator bool `json:"operator,omitempty"`
+	// State is "deleting" or "restoring" for an app that is out of service.
+	State string `json:"state,omitempty"`
 	// Warning is set if the request succeeded, but will not be allowed for ever.
 	Warning string `json:"warning,omitempty"`
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
 )
 
 // snapshotTimeout bounds how long outboxes are paused while a backup opens its views of all shards.
@@ -69,7 +70,7 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 		return err
 	}
 	world := s.Nodes.World(ctx)
-	catalog := backup.Catalog{Cluster: s.Cluster, Level: cluster.FormatLevel, Apps: world.Table.Apps()}
+	catalog := backup.Catalog{Cluster: s.Cluster, Level: cluster.FormatLevel, Apps: world.Table.Apps(), Meta: cluster.AppStateOf(world.Table)}
 	for _, sh := range world.Table.Shards() {
 		request := backup.Shard{Life: sh.Life(), First: sh.First, Last: sh.Last}
 		if i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Life == request.Life }); i >= 0 {
@@ -88,8 +89,27 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 		}
 	}
 	catalog.Time = s.Wall().UTC()
+	if err := s.addChanges(&catalog, after); err != nil {
+		return err
+	}
 	text, err := json.Marshal(catalog)
 	return errors.Join(err, backup.WriteFrame(&snap.unread, append([]byte{backup.FrameCatalog}, text...)))
+}
+
+// addChanges adds the changes of apps and settings since the previous backup, if the meta group's
+// log has them and they fit into the catalog's frame.
+func (s *Source) addChanges(catalog *backup.Catalog, after []backup.Shard) error {
+	i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Shard == wire.MetaShard })
+	text, err := json.Marshal(catalog)
+	if i < 0 || err != nil {
+		return err
+	}
+	const spare = 1 << 10
+	changes, complete, err := s.Meta.AppChanges(after[i].Index, catalog.Meta.Index, backup.MaxFrameBytes-len(text)-spare)
+	if complete {
+		catalog.Changes, catalog.ChangesAfter = changes, after[i].Index
+	}
+	return err
 }
 
 // File implements [backup.Source]. A file counts as absent only while all nodes are up.

@@ -8,6 +8,6 @@
 // What always holds:
 //
 //   - A snapshot has every outbox row that was in transit, at its source, at its target or at both.
-//   - A restore overwrites nothing, and each of its steps can be repeated.
+//   - A restore overwrites no data, and each of its steps can be repeated.
 //   - An app that is being restored into the cluster is invisible until the last step.
 package backups

@@ -1,10 +1,11 @@
 package backups
 
 import (
+	"cmp"
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"log/slog"
+	"maps"
+	"slices"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/backup"
@@ -19,14 +20,17 @@ import (
 // Limits of one restore command. A single row may exceed the second.
 const maxCommandRows, maxCommandBytes = 1000, 120 << 10
 
-// Proposer proposes a command to its shard. A refusal is a result, not an error.
-type Proposer interface {
-	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
+// EmptyApps prepares an existing app for a restore.
+type EmptyApps interface {
+	HasData(ctx context.Context, app wire.AppID) (bool, error)
+	// Clear closes an app and leaves it without rows. It reports false for one that has data.
+	Clear(ctx context.Context, app wire.AppID) (bool, error)
 }
 
 // MemberReplayer adds a conversation to the conversation lists of its members.
 type MemberReplayer interface {
 	ReplayConversation(ctx context.Context, app wire.AppID, id wire.ConversationID) error
+	ReplayApp(ctx context.Context, app wire.AppID) error
 }
 
 // Restorer restores an app, or one conversation, from a backup. During a restore, a cluster setting
@@ -34,68 +38,131 @@ type MemberReplayer interface {
 type Restorer struct {
 	meta    *cluster.Meta
 	router  *route.Router
-	shards  Proposer
+	apps    EmptyApps
 	members MemberReplayer
 	logger  *slog.Logger
 }
 
 // NewRestorer returns a restorer.
-func NewRestorer(meta *cluster.Meta, router *route.Router, shards Proposer, members MemberReplayer, logger *slog.Logger) *Restorer {
-	return &Restorer{meta: meta, router: router, shards: shards, members: members, logger: logger}
+func NewRestorer(meta *cluster.Meta, router *route.Router, apps EmptyApps, members MemberReplayer, logger *slog.Logger) *Restorer {
+	return &Restorer{meta: meta, router: router, apps: apps, members: members, logger: logger}
 }
 
-// restoreSetting returns the key of the setting that marks an app's restore as in progress.
-func restoreSetting(app wire.AppID) string {
-	return fmt.Sprintf("restore.%.16x", sha256.Sum256([]byte(app)))
-}
-
-// Step checks, begins or ends a restore.
+// Step takes a step before or after the rows of a restore.
 func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	if err := r.meta.Refresh(ctx); err != nil {
 		return err
 	}
-	key := restoreSetting(s.App.ID)
-	_, appExists := r.meta.Table().App(s.App.ID)
-	switch inProgress := r.meta.Table().Setting(key); {
-	case !cluster.Knows(r.meta.Table(), s.Level):
+	table := r.meta.Table()
+	_, appExists := table.App(s.App.ID)
+	switch inProgress := table.Setting(cluster.RestoreSetting(s.App.ID)); {
+	case !cluster.Knows(table, s.Level):
 		return adminapi.Conflict("the backup is from a newer version than one of the nodes: upgrade the cluster first")
-	case inProgress != "" && inProgress != s.Name:
-		return adminapi.Conflict("app %s is half restored from %s: finish that, or use a new cluster", s.App.ID, inProgress)
-	case inProgress != "" && s.Do == backup.StepEnd:
-		return r.finish(ctx, s, appExists)
-	case inProgress != "", appExists && s.Do == backup.StepEnd:
+	case s.Do == backup.StepSettings:
+		return r.restoreSettings(ctx, s.Settings)
+	case table.Deleting(s.App.ID):
+		return adminapi.Conflict(`app %s is being deleted: restore it when "quorate app list" no longer shows it`, s.App.ID)
+	case inProgress == "" && (s.Do == backup.StepCheck || s.Do == backup.StepBegin):
+		return r.begin(ctx, table, s)
+	case inProgress == "" && !appExists:
+		return adminapi.Conflict("app %s is not being restored", s.App.ID)
+	case inProgress == "":
 		return nil // a repeated step
-	case appExists:
-		if err := r.refuseOverwrite(ctx, s); err != nil {
+	case inProgress != s.Name:
+		return adminapi.Conflict("app %s is half restored from %s: finish that, delete the app, or use a new cluster", s.App.ID, inProgress)
+	case s.Do == backup.StepMembers:
+		return r.members.ReplayApp(ctx, s.App.ID)
+	case s.Do == backup.StepEnd:
+		return r.finish(ctx, s, appExists)
+	default:
+		return nil // a repeated step
+	}
+}
+
+// begin checks that a restore overwrites nothing. For [backup.StepBegin], it then marks it as in progress.
+func (r *Restorer) begin(ctx context.Context, table *cluster.Table, s *backup.Step) (err error) {
+	_, open := table.App(s.App.ID)
+	switch _, closed := table.ClosedApp(s.App.ID); {
+	case open && s.Conversation != "":
+		err = r.refuseKnownConversation(ctx, s)
+	case open || closed:
+		err = r.takeEmptyApp(ctx, s, open)
+	}
+	if err != nil || s.Do != backup.StepBegin {
+		return err
+	}
+	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: cluster.RestoreSetting(s.App.ID), Value: s.Name})
+}
+
+// takeEmptyApp refuses an app that has data. For [backup.StepBegin], it closes and clears the app.
+// One that an interrupted restore has left closed passes the check, so that clearing can reopen it.
+func (r *Restorer) takeEmptyApp(ctx context.Context, s *backup.Step, open bool) error {
+	if !cluster.KnowsOperations(r.meta.Table()) {
+		return adminapi.Conflict("the cluster has app %s already: %w", s.App.ID, cluster.ErrOldNodes)
+	}
+	refusal := adminapi.Conflict(`the cluster has app %s already, with data: nothing is overwritten, so restore into a new cluster, or see "quorate app delete --help"`, s.App.ID)
+	if open {
+		if hasData, err := r.apps.HasData(ctx, s.App.ID); err != nil || hasData {
+			return cmp.Or(err, refusal)
+		}
+	}
+	if s.Do == backup.StepBegin {
+		if cleared, err := r.apps.Clear(ctx, s.App.ID); !cleared {
+			return cmp.Or(err, refusal)
+		}
+	}
+	return nil
+}
+
+// refuseKnownConversation refuses a conversation that the app has ever had.
+func (r *Restorer) refuseKnownConversation(ctx context.Context, s *backup.Step) error {
+	result, err := propose.As(ctx, r.router, kernel.Header{App: s.App.ID}, "restore", &state.Trim{Conversation: s.Conversation}) // trims no message
+	switch {
+	case result.Refusal == kernel.NotFound:
+		return nil
+	case err != nil && result.Refusal == kernel.None:
+		return err
+	default:
+		return adminapi.Conflict("the cluster has conversation %s, or has had it: nothing is overwritten, so restore it into another cluster", s.Conversation)
+	}
+}
+
+// restoreSettings sets those of the cluster's settings that have no value here.
+func (r *Restorer) restoreSettings(ctx context.Context, settings map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		if err := cluster.CheckPolicy(name, settings[name]); err != nil {
+			return adminapi.Conflict("%w", err)
+		}
+		if r.meta.Table().Setting(name) != "" {
+			continue
+		}
+		if err := propose.Meta(ctx, r.meta, cluster.PutSetting{Key: name, Value: settings[name]}); err != nil {
 			return err
 		}
 	}
-	if s.Do != backup.StepBegin {
-		return nil
-	}
-	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: key, Value: s.Name})
+	return nil
 }
 
-// refuseOverwrite refuses a restore into an existing app, except of a conversation that it never had.
-func (r *Restorer) refuseOverwrite(ctx context.Context, s *backup.Step) error {
-	if s.Conversation == "" {
-		return adminapi.Conflict("the cluster has app %s already: nothing is overwritten, so restore into a new cluster", s.App.ID)
-	}
-	result, err := r.shards.Change(ctx, kernel.Header{App: s.App.ID}, &state.Trim{Conversation: s.Conversation}) // trims no message
-	if err == nil && result.Refusal != kernel.NotFound {
-		return adminapi.Conflict("the cluster has conversation %s, or has had it: nothing is overwritten, so restore it into another cluster", s.Conversation)
-	}
-	return err
-}
-
-// finish makes the app visible, with its newest keys. A single restored conversation is first added
-// to its members' lists.
-func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) error {
+// finish makes the app visible. A single restored conversation is first added to its members' lists.
+func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) (err error) {
 	if s.Conversation != "" {
 		if err := r.members.ReplayConversation(ctx, s.App.ID, s.Conversation); err != nil {
 			return err
 		}
 	}
+	if cluster.KnowsOperations(r.meta.Table()) {
+		err = propose.Meta(ctx, r.meta, cluster.RestoreApp{App: s.App})
+	} else {
+		err = r.finishWithOldNodes(ctx, s, appExists)
+	}
+	if err == nil {
+		r.logger.Info("app restored", "app", s.App.ID, "from", s.Name)
+	}
+	return err
+}
+
+// finishWithOldNodes uses the commands below format level 12, and restores only the newest keys.
+func (r *Restorer) finishWithOldNodes(ctx context.Context, s *backup.Step, appExists bool) error {
 	if !appExists {
 		app := s.App
 		app.KeySince, app.MasterKeySince, app.OlderKeys, app.SigningKeys = 0, 0, nil, nil
@@ -108,13 +175,12 @@ func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) e
 			return err
 		}
 	}
-	r.logger.Info("app restored", "app", s.App.ID, "from", s.Name)
-	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: restoreSetting(s.App.ID)})
+	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: cluster.RestoreSetting(s.App.ID)})
 }
 
 // Begun returns an error unless a restore of the app is in progress.
 func (r *Restorer) Begun(ctx context.Context, app wire.AppID) error {
-	if err := r.meta.Refresh(ctx); err != nil || r.meta.Table().Setting(restoreSetting(app)) != "" {
+	if err := r.meta.Refresh(ctx); err != nil || r.meta.Table().Setting(cluster.RestoreSetting(app)) != "" && !r.meta.Table().Deleting(app) {
 		return err
 	}
 	return adminapi.Conflict("app %s is not being restored", app)

@@ -105,6 +105,11 @@ func (r *Registry) rebuild(table *cluster.Table) *snapshot {
 		}
 		next.apps[source.ID] = app
 	}
+	for id := range old.apps {
+		if _, ok := next.apps[id]; !ok {
+			delete(r.filters.apps, id)
+		}
+	}
 	r.current.Store(next)
 	return next
 }

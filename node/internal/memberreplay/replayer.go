@@ -68,6 +68,18 @@ func (r *Replayer) replayShard(ctx context.Context, app wire.AppID, sh cluster.S
 	return count
 }
 
+// ReplayApp replays the memberships of all conversations of an app. It retries until ctx is done.
+func (r *Replayer) ReplayApp(ctx context.Context, app wire.AppID) error {
+	for epoch := uint64(0); epoch != r.table().Epoch() && ctx.Err() == nil; { // again after a split or merge
+		table := r.table()
+		epoch = table.Epoch()
+		for _, sh := range table.Shards() {
+			r.replayShard(ctx, app, sh)
+		}
+	}
+	return ctx.Err()
+}
+
 // ReplayConversation replays the memberships of one conversation. Its last page may include some
 // of the following conversations.
 func (r *Replayer) ReplayConversation(ctx context.Context, app wire.AppID, id wire.ConversationID) error {

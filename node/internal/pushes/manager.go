@@ -24,7 +24,7 @@ type Manager struct {
 	services func() *push.Options
 	logger   *slog.Logger
 
-	added chan struct{} // signalled when an app may need to be started
+	added chan struct{} // signalled when an app may need to be started or stopped
 
 	mu   sync.RWMutex
 	apps map[wire.AppID]*push.App
@@ -54,18 +54,41 @@ func (m *Manager) All() []*push.App {
 func (m *Manager) Run(ctx context.Context) error {
 	var wg sync.WaitGroup
 	defer wg.Wait()
-	running := map[*push.App]bool{}
+	running := map[*push.App]context.CancelFunc{}
 	for {
 		select {
 		case <-m.added:
 		case <-ctx.Done():
 			return nil
 		}
+		previous := running
+		running = map[*push.App]context.CancelFunc{}
 		for _, app := range m.All() {
-			if !running[app] {
-				running[app] = true
-				wg.Go(func() { app.Run(ctx) })
+			if running[app] = previous[app]; running[app] == nil {
+				appCtx, stop := context.WithCancel(ctx)
+				running[app] = stop
+				wg.Go(func() { app.Run(appCtx) })
 			}
+			delete(previous, app)
+		}
+		for _, stop := range previous {
+			stop()
+		}
+	}
+}
+
+// Forget stops the apps that are gone, so that a later app of the same id does not get their credentials.
+func (m *Manager) Forget(gone func(wire.AppID) bool) {
+	m.mu.RLock()
+	apps := maps.Clone(m.apps)
+	m.mu.RUnlock()
+	for id, app := range apps {
+		if gone(id) {
+			m.mu.Lock()
+			delete(m.apps, id)
+			m.mu.Unlock()
+			app.Close()
+			tasks.Signal(m.added)
 		}
 	}
 }

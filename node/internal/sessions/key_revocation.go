@@ -12,6 +12,8 @@ import (
 
 var errKeyRevoked = wire.Errorf(wire.CodeUnauthenticated, "session", "the key that signed the session in was withdrawn, or is public now")
 
+var errAppClosed = wire.Errorf(wire.CodeUnauthenticated, "session", "the app was deleted, or is being restored")
+
 // FollowKeys returns a function to call with each new table. When an app's keys have changed, it
 // closes the native sessions that depend on a revoked key, and calls changed for other protocols.
 func (m *Manager) FollowKeys(changed func(*cluster.Table)) func(*cluster.Table) {
@@ -32,9 +34,13 @@ func sameKeys(a, b *cluster.Table) bool {
 	return slices.EqualFunc(a.Apps(), b.Apps(), func(a, b cluster.App) bool { return a.ID == b.ID && auth.SameKeys(&a, &b) })
 }
 
-// checkSigningKey closes a session whose token depends on a revoked key.
+// checkSigningKey closes a session whose token depends on a revoked key, or whose app is gone.
 func checkSigningKey(t *cluster.Table, s *session.Session) {
-	app, _ := t.App(s.Identity.App)
+	app, ok := t.App(s.Identity.App)
+	if !ok {
+		s.Close(transport.CloseUnauthenticated, errAppClosed)
+		return
+	}
 	if id := s.Token(); !auth.KeysOf(&app).Has(id.Signer, id.Through...) {
 		s.Close(transport.CloseUnauthenticated, errKeyRevoked)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"maps"
 	"sync"
 
 	"github.com/quorate/quorate/clock"
@@ -160,5 +161,11 @@ func (m *Manager) current() map[wire.AppID][]telling.Outlet {
 		}
 	}
 	m.webhooks = inUse
+	gone := func(id wire.AppID) bool {
+		_, ok := table.App(id)
+		return !ok
+	}
+	m.opts.Pushes.Forget(gone)
+	maps.DeleteFunc(m.wordReports, func(id wire.AppID, _ *moderation.Watch) bool { return gone(id) })
 	return all
 }

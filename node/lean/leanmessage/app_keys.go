@@ -49,16 +49,19 @@ func renew(s *socket, t *tenant, app cluster.App) {
 }
 
 // Renewed tells the door that apps have other keys. Sockets go by those from now
-// on, and sessions end that a withdrawn one had signed in.
+// on, and sessions end that a withdrawn one had signed in. The sockets of a deleted app are closed.
 func (d *Door) Renewed(apps func(wire.AppID) (cluster.App, bool)) {
 	for _, s := range d.all() {
 		t := s.tenant.Load()
 		if t == nil {
 			continue
 		}
-		if app, ok := apps(t.ID); ok {
-			renew(s, t, app)
+		app, ok := apps(t.ID)
+		if !ok {
+			d.host.Go(func(context.Context) { s.close(CodeAppNotAvailable, Reason(CodeAppNotAvailable)) })
+			continue
 		}
+		renew(s, t, app)
 		for _, c := range s.sessions() {
 			c.checkSigner()
 		}

@@ -1,0 +1,163 @@
+package backup
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
+
+// records returns the apps and the cluster's settings as they were at the moment, except that keys
+// which were revoked later stay revoked: a restore often follows a leak.
+func (m *moment) records(ctx context.Context, base, next *Manifest) ([]cluster.App, *cluster.AppState, error) {
+	apps, meta := base.Apps, base.Meta
+	var later *laterApps
+	if !next.hasChangesSince(base) {
+		apps = m.guessApps(base, next)
+	} else if err := base.Meta.Replay(base.Apps, next.Changes, func(at time.Time, t *cluster.Table) {
+		if later == nil && !at.After(m.until) {
+			apps, meta = t.Apps(), cluster.AppStateOf(t)
+			return
+		}
+		if later == nil {
+			later = newLaterApps(apps)
+		}
+		later.see(t.Apps())
+	}); err != nil {
+		return nil, nil, err
+	}
+	if later == nil {
+		later = newLaterApps(apps)
+	}
+	if err := m.followApps(ctx, next, later); err != nil {
+		return nil, nil, err
+	}
+	apps = slices.Clone(apps)
+	for i := range apps {
+		if m.wants(apps[i].ID) {
+			m.dropRevokedKeys(&apps[i], &later.apps[i])
+		}
+	}
+	return apps, meta, nil
+}
+
+func (m *moment) wants(id wire.AppID) bool { return m.app == "" || m.app == id }
+
+func (m *Manifest) hasChangesSince(base *Manifest) bool {
+	return base.Meta != nil && m.ChangesAfter != 0 && m.ChangesAfter == base.Meta.Index
+}
+
+// guessApps is for backups that do not say when apps changed. It prefers the earlier record, which
+// cannot have the mistake that the restore is to undo, and warns of every difference.
+func (m *moment) guessApps(base, next *Manifest) []cluster.App {
+	m.opts.Say("warning: backup %s does not record when apps and settings changed, so they are restored as in backup %s", next.ID, base.ID)
+	apps := slices.Clone(base.Apps)
+	for _, app := range next.Apps {
+		switch i, found := findApp(apps, app.ID); {
+		case !m.wants(app.ID):
+		case !found:
+			m.opts.Say("warning: app %s was created in between, and is restored with the settings in backup %s", app.ID, next.ID)
+			apps = slices.Insert(apps, i, app)
+		case !maps.Equal(apps[i].Settings, app.Settings):
+			names := slices.AppendSeq(slices.Collect(maps.Keys(app.Settings)), maps.Keys(apps[i].Settings))
+			names = slices.DeleteFunc(names, func(name string) bool { return app.Settings[name] == apps[i].Settings[name] })
+			slices.Sort(names)
+			m.opts.Say("warning: check these settings of app %s, which changed in between: %s", app.ID, strings.Join(slices.Compact(names), ", "))
+		}
+	}
+	return apps
+}
+
+func findApp(apps []cluster.App, id wire.AppID) (int, bool) {
+	return slices.BinarySearchFunc(apps, id, func(a cluster.App, id wire.AppID) int { return strings.Compare(string(a.ID), string(id)) })
+}
+
+// laterApps tracks the last known record of some apps. It stops at an app's deletion, because a
+// later app of the same id is another one.
+type laterApps struct {
+	apps    []cluster.App
+	deleted []bool
+}
+
+func newLaterApps(apps []cluster.App) *laterApps {
+	return &laterApps{apps: slices.Clone(apps), deleted: make([]bool, len(apps))}
+}
+
+func (l *laterApps) see(now []cluster.App) {
+	for i := range l.apps {
+		at, found := findApp(now, l.apps[i].ID)
+		if l.deleted[i] = l.deleted[i] || !found; !l.deleted[i] {
+			l.apps[i] = now[at]
+		}
+	}
+}
+
+// followApps passes later the apps of a backup, and every state of them that newer backups know.
+func (m *moment) followApps(ctx context.Context, previous *Manifest, later *laterApps) error {
+	later.see(previous.Apps)
+	ids, err := m.IDs(ctx)
+	for _, id := range ids[slices.Index(ids, previous.ID)+1:] {
+		next, err := m.Manifest(ctx, id)
+		if err == nil && next.hasChangesSince(previous) {
+			err = previous.Meta.Replay(previous.Apps, next.Changes, func(_ time.Time, t *cluster.Table) { later.see(t.Apps()) })
+		}
+		if err != nil {
+			m.opts.Say("warning: backup %s was not searched for revoked keys: %v", id, err)
+			continue
+		}
+		later.see(next.Apps)
+		previous = next
+	}
+	return err
+}
+
+// dropRevokedKeys removes the keys that the app's last record lacks. If that leaves none of a kind,
+// the app gets the last record's newest.
+func (m *moment) dropRevokedKeys(app, last *cluster.App) {
+	has := func(keys []cluster.AppKey, key cluster.AppKey) bool {
+		return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Secret == key.Secret })
+	}
+	hasKind := func(keys []cluster.AppKey, key cluster.AppKey) bool {
+		return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Master == key.Master && k.Signing == key.Signing })
+	}
+	var keys []cluster.AppKey
+	for _, key := range app.Keys() {
+		if has(last.Keys(), key) {
+			keys = append(keys, key)
+		} else {
+			m.opts.Say("key %s of app %s was revoked after that time, and stays revoked", key.Secret.ID(), app.ID)
+		}
+	}
+	for _, key := range last.Keys() {
+		switch {
+		case has(keys, key):
+		case hasKind(app.Keys(), key) && !hasKind(keys, key):
+			m.opts.Say("key %s of app %s was created after that time, and takes the place of a revoked key", key.Secret.ID(), app.ID)
+			keys = append(keys, key)
+		default:
+			m.opts.Say("key %s of app %s was created after that time, and is not restored", key.Secret.ID(), app.ID)
+		}
+	}
+	setKeys(app, keys)
+}
+
+// setKeys is the inverse of [cluster.App.Keys]. The keys of each kind come newest first.
+func setKeys(app *cluster.App, keys []cluster.AppKey) {
+	app.Key, app.MasterKey, app.OlderKeys, app.SigningKeys = "", "", nil, nil
+	for _, key := range keys {
+		switch {
+		case key.Signing:
+			app.SigningKeys = append(app.SigningKeys, key)
+		case key.Master && app.MasterKey == "":
+			app.MasterKey, app.MasterKeySince = key.Secret, key.Since
+		case !key.Master && app.Key == "":
+			app.Key, app.KeySince = key.Secret, key.Since
+		default:
+			app.OlderKeys = append(app.OlderKeys, key)
+		}
+	}
+}

@@ -1,0 +1,12 @@
+// Package appdelete removes the rows and files of a deleted app, and clears an empty app for a restore.
+//
+// A [Deleter] coordinates the work, and calls the [Server] of each shard's leader.
+//
+// What always holds:
+//
+//   - Rows are deleted only while the meta group has their app as a [cluster.ClosedApp].
+//   - That entry is the only state of a deletion, so any node can repeat it from the start.
+//   - A file's content is removed before the row that names it.
+//   - The id is released only when no row is left, and no request or outbox row can add one.
+//   - Raft logs are not truncated, so the next backup still allows a restore to before the deletion.
+package appdelete

@@ -1,0 +1,78 @@
+package offline
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// frameBytes is the size past which a frame takes no more rows.
+const frameBytes = 256 << 10
+
+func (r replica) slots() wire.SlotRange { return wire.SlotRange{First: r.First, Last: r.Last} }
+
+// write writes the frames of the replica as of the end of its log. Entries that the state on disk
+// lacks are applied to a temporary copy.
+func (r replica) write(ctx context.Context, w io.Writer) (err error) {
+	if r.Beyond == 0 {
+		return r.writeRows(ctx, w, r.store.stores.State())
+	}
+	dir, err := os.MkdirTemp("", "quorate-backup-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	db, err := pebble.Open(dir, &pebble.Options{DisableWAL: true, MemTableSize: 64 << 20, Logger: quiet{}})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	if err := r.eachRow(ctx, r.store.stores.State(), func(key, value []byte) error { return db.Set(key, value, pebble.NoSync) }); err != nil {
+		return fmt.Errorf("copy the rows to %s: %w", dir, err)
+	}
+	st, err := state.Open(db, r.slots(), state.Options{})
+	if err != nil {
+		return err
+	}
+	err = r.store.replay(st, r.ID, func(entry []byte) ([]byte, error) { return entry, ctx.Err() })
+	if err = errors.Join(err, st.Settle()); err != nil {
+		return err
+	}
+	return r.writeRows(ctx, w, db)
+}
+
+func (r replica) writeRows(ctx context.Context, w io.Writer, db *pebble.DB) error {
+	frame := []byte{backup.FrameRows}
+	if err := r.eachRow(ctx, db, func(key, value []byte) (err error) {
+		if frame = backup.AppendRow(frame, key, value); len(frame) > frameBytes {
+			frame, err = frame[:1], backup.WriteFrame(w, frame)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	return cmp.Or(backup.WriteFrame(w, frame), backup.WriteFrame(w, []byte{backup.FrameEnd, 0}))
+}
+
+func (r replica) eachRow(ctx context.Context, db *pebble.DB, visit func(key, value []byte) error) error {
+	view, err := kernel.ViewOf(db, r.slots())
+	if err != nil {
+		return err
+	}
+	start, end := kernel.Bounds(r.slots())
+	view.Scan(start, end, func(key, value []byte) bool {
+		view.Fail(cmp.Or(ctx.Err(), visit(key, value)))
+		return true
+	})
+	return view.Close()
+}
