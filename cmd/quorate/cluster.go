@@ -64,10 +64,20 @@ func (c *clusterStatusCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-func (a *asking) status(ctx context.Context, e *env) (s node.Status, err error) {
-	err = a.operate(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status"}, &s)
-	a.follow(&s)
+func (a *asking) status(ctx context.Context, e *env) (node.Status, error) {
+	s, _, err := a.statusAndNodes(ctx, e)
 	return s, err
+}
+
+// statusAndNodes also returns the URLs of the nodes that commands may fail over to.
+func (a *asking) statusAndNodes(ctx context.Context, e *env) (s node.Status, nodes []string, err error) {
+	var via string
+	if err := a.operate(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status", answeredBy: &via}, &s); err != nil {
+		return s, nil, err
+	}
+	nodes = nodeURLs(&s, via)
+	a.follow(nodes, via)
+	return s, nodes, nil
 }
 
 // stateOf returns a node's state, also by an earlier version, which does not say it.

@@ -14,6 +14,9 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
+// initPrefix begins the name of every cluster that "cluster init" creates.
+const initPrefix = "q-"
+
 type clusterInitCmd struct {
 	Dir string `required:"" type:"path" placeholder:"DIR" help:"The first node's data directory."`
 	whereabouts
@@ -36,7 +39,7 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return err
 	}
-	name := "q-" + strings.ToLower(rand.Text()[:10])
+	name := initPrefix + strings.ToLower(rand.Text()[:10])
 	ca, err := transport.NewCA(name, clock.System)
 	if err != nil {
 		return err

@@ -139,14 +139,7 @@ func (c *leancloudFetchCmd) authorities() (*x509.CertPool, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the CA certificate in %s: %w", c.CA, err)
 	}
-	pool, err := x509.SystemCertPool()
-	if err != nil {
-		pool = x509.NewCertPool()
-	}
-	for _, one := range named {
-		pool.AddCert(one)
-	}
-	return pool, nil
+	return withSystemRoots(named), nil
 }
 
 func partsIn(m *leancloud.Manifest, s leancloud.State) (names []string) {

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,7 +17,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -30,8 +30,12 @@ type profile struct {
 	Key       string   `json:"key"`
 	MasterKey string   `json:"master_key"`
 	CA        string   `json:"ca,omitempty"` // PEM
+	// OnlyCA says that the user has named CA, so that no other is trusted.
+	OnlyCA bool `json:"only_ca,omitempty"`
 	// Follows says that Servers are the cluster's nodes, and change with them.
 	Follows bool `json:"follows,omitempty"`
+	// Nodes are those of Servers that the cluster has named. It may take only these away again.
+	Nodes []string `json:"nodes,omitempty"`
 }
 
 // profilePath is where the profile is kept.
@@ -135,7 +139,7 @@ func (c connection) profile() (profile, error) {
 		if p.isDev() && !shareHost(given, p.Servers) {
 			p.CA = "" // that of "quorate dev" is for its own cluster
 		}
-		p.Servers, p.Follows = given, false
+		p.Servers, p.Follows, p.Nodes = given, false, nil
 	}
 	// A file of variables that was saved on Windows leaves "\r" behind the values.
 	if app := strings.TrimSpace(c.App); app != "" {
@@ -155,7 +159,7 @@ func (c connection) profile() (profile, error) {
 		if err != nil {
 			return profile{}, fmt.Errorf("read the CA certificate: %w", err)
 		}
-		p.CA = string(textfile.Decode(text)) // it may be kept in JSON, which is UTF-8
+		p.CA, p.OnlyCA = string(textfile.Decode(text)), true // it may be kept in JSON, which is UTF-8
 	}
 	switch {
 	case len(p.Servers) == 0:
@@ -169,25 +173,6 @@ func (c connection) profile() (profile, error) {
 		}
 	}
 	return p, nil
-}
-
-// follow has a profile that "cluster init" has made name the nodes of a status.
-func (c connection) follow(s *node.Status) {
-	p, err := loadProfile()
-	if err != nil || !p.Follows || len(c.Server) > 0 {
-		return
-	}
-	var servers []string
-	for i := range s.Nodes {
-		if at := s.Nodes[i].URL; at != "" {
-			servers = append(servers, at)
-		}
-	}
-	// The one that has answered stays: the others' names may mean nothing here.
-	if shareHost(servers, p.Servers) && !slices.Equal(servers, p.Servers) {
-		p.Servers = servers
-		_, _ = p.store() // one that cannot be written stays as it is
-	}
 }
 
 // shareHost tells whether two lists of servers have one in common.
@@ -215,16 +200,32 @@ func trimmed(list []string) []string {
 	return values
 }
 
-// tls returns how to check the servers.
+// tls returns how to check the servers. Nobody has chosen the CA that "cluster init" writes into
+// a profile, and the nodes may get a public certificate later, so the system's CAs count as well.
 func (p profile) tls() (*tls.Config, error) {
 	if p.CA == "" {
 		return nil, nil
 	}
-	pool, err := transport.ParseCAPool([]byte(p.CA))
+	named, err := transport.ParseAuthorities([]byte(p.CA))
 	if err != nil {
 		return nil, fmt.Errorf("read the servers' CA certificate: %w", err)
 	}
-	return transport.ClientTLS(pool), nil
+	if !p.OnlyCA && strings.HasPrefix(p.authority(), "quorate "+initPrefix) {
+		return transport.ClientTLS(withSystemRoots(named)), nil
+	}
+	return transport.ClientTLS(transport.PoolOf(named...)), nil
+}
+
+// withSystemRoots returns a pool of the named CAs and of those that this machine trusts.
+func withSystemRoots(named []*x509.Certificate) *x509.CertPool {
+	pool, err := x509.SystemCertPool()
+	if err != nil {
+		pool = x509.NewCertPool()
+	}
+	for _, one := range named {
+		pool.AddCert(one)
+	}
+	return pool
 }
 
 // signingKey is what signs users in: the app's key, or else its master key.

@@ -38,10 +38,18 @@ type question struct {
 	user         string // as whom the app asks the server API
 	serverAPI    bool   // it is an operation of the server API, not of the admin API
 	once         bool   // doing it twice would be wrong
+
+	answeredBy *string // if not nil, it gets the base URL of the server that has answered
 }
 
 // isAdmin reports whether the request goes to the admin API, where status 403 has only one cause.
 func (q question) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
+
+func (q question) answered(base string) {
+	if q.answeredBy != nil {
+		*q.answeredBy = base
+	}
+}
 
 func (p profile) client() (*http.Client, error) {
 	if p.MasterKey == "" {
@@ -66,6 +74,7 @@ func (p profile) ask(ctx context.Context, q question, into any) error {
 		answer, err := p.call(ctx, hc, base, q, len(p.Servers)-i)
 		if err == nil {
 			if err = json.Unmarshal(answer, into); err == nil {
+				q.answered(base)
 				return nil
 			}
 			err = fmt.Errorf("decode the response of %s: %w", base, err)

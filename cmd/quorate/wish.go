@@ -27,16 +27,16 @@ const (
 // grant asks for something until it is done, and says how far it is. It gives up when no node
 // has answered for as long as --timeout says.
 func (c *wishing) grant(ctx context.Context, e *env, wish cluster.Wish, done string) error {
-	told := progressTeller{began: time.Now()}
-	if p, err := c.profile(); err == nil && p.Follows {
-		_, _ = c.status(ctx, e) // updates the profile's servers, in case its only node is about to leave
-	}
+	told, accepted := progressTeller{began: time.Now()}, false
+	c.learnNodes(ctx, e, wish)
 	for answered := time.Now(); ctx.Err() == nil; _ = clock.Sleep(ctx, wishEvery) {
 		var p cluster.Progress
 		err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/work", body: wish}, &p)
 		switch {
-		case errors.As(err, new(*refusedError)), errors.As(err, new(*misuseError)), err != nil && time.Since(answered) > c.Timeout:
+		case errors.As(err, new(*refusedError)), errors.As(err, new(*misuseError)):
 			return err
+		case err != nil && time.Since(answered) > c.Timeout:
+			return lostServers(wish, accepted, err)
 		case err != nil:
 			told.tell(e, cluster.Progress{Doing: "no node is available: " + plain(err)})
 		case p.Done && c.JSON:
@@ -48,11 +48,33 @@ func (c *wishing) grant(ctx context.Context, e *env, wish cluster.Wish, done str
 			e.say("%s", done)
 			return nil
 		default:
-			answered, wish.Again = time.Now(), wish.Again || p.Begun
+			answered, accepted, wish.Again = time.Now(), true, wish.Again || p.Begun
 			told.tell(e, p)
 		}
 	}
 	return errors.New("stopped waiting. The cluster continues what it has started: run the command again to finish, or see --help for how to cancel")
+}
+
+// learnNodes updates a profile that follows the nodes. A removal may end the only server that
+// the command was given, so it also adds the other nodes to this command's servers.
+func (c *wishing) learnNodes(ctx context.Context, e *env, wish cluster.Wish) {
+	p, err := c.profile()
+	if err != nil || !p.Follows && wish.Do != cluster.Remove {
+		return
+	}
+	if _, nodes, err := c.statusAndNodes(ctx, e); err == nil && wish.Do == cluster.Remove {
+		c.Server = appendMissing(p.Servers, nodes...)
+	}
+}
+
+// lostServers explains why no server answers. During a removal it does not wrap the cause,
+// whose hint would be to start the node again.
+func lostServers(wish cluster.Wish, accepted bool, cause error) error {
+	if !accepted || wish.Do != cluster.Remove {
+		return cause
+	}
+	return fmt.Errorf(`node %s exits once it is removed, and no other server confirms the removal: check with "quorate node list --server URL" at another node (%s)`,
+		wish.Node, plain(cause))
 }
 
 // progressTeller says what is new about a wish.
