@@ -4,10 +4,12 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 // Unread counts the messages that a user has not read in some conversations; none: in all of theirs.
-// Of each conversation at most so many count.
+// Of each conversation at most so many count. A service and the user's thread of it are one conversation.
 func Unread(ctx context.Context, log Log, by Asker, conversations []string, most uint64) (uint64, error) {
 	if len(conversations) == 0 {
 		all, err := Memberships(ctx, log, by.App, by.User, 0)
@@ -25,9 +27,16 @@ func Unread(ctx context.Context, log Log, by Asker, conversations []string, most
 		return 0, err
 	}
 	var count uint64
+	counted := map[wire.ConversationID]uint64{}
 	for _, a := range answers {
 		for i := range a.Sync.Conversations {
-			count += min(a.Sync.Conversations[i].Unread, most)
+			id := a.Sync.Conversations[i].Conversation
+			if service, ok := state.ServiceOf(id); ok {
+				id = service
+			}
+			more := min(a.Sync.Conversations[i].Unread, most-counted[id])
+			counted[id] += more
+			count += more
 		}
 	}
 	return count, nil

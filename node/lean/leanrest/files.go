@@ -166,14 +166,7 @@ func (q *request) createFile(id string, f *sentFile, more ...data.Change) (*data
 
 // fileBaseURL is the address at which the client has asked: a domain of the app, which leads to
 // any node.
-func (q *request) fileBaseURL() string {
-	scheme := "http"
-	here := q.host.ClientURLs()
-	if q.http.TLS != nil || q.http.Header.Get("X-Forwarded-Proto") == "https" || len(here) > 0 && strings.HasPrefix(here[0], "https:") {
-		scheme = "https"
-	}
-	return scheme + "://" + q.http.Host
-}
+func (q *request) fileBaseURL() string { return requestedURL(q.http, q.host.ClientURLs()) }
 
 // removeFile removes a file's object, and its content.
 func (q *request) removeFile(id string, condition json.RawMessage) error {

@@ -151,3 +151,18 @@ func TestLM056_Export(t *testing.T) {
 		t.Errorf("conversations %+v", found.Results)
 	}
 }
+
+// TestServiceUnreadLimit checks that messages to all subscribers and to one user share the limit.
+func TestServiceUnreadLimit(t *testing.T) {
+	w := newWorld(t)
+	w.app.Settings["leanmessage.limit.unread"] = "3"
+	id := w.make("service-conversations", `{"name":"news"}`)
+	path := "/1.2/rtm/service-conversations/" + id
+	w.master(post, path+"/subscribers", `{"client_id":"Tom"}`).is("{}")
+	for _, want := range []string{`{"count":2}`, `{"count":3}`} {
+		w.master(post, path+"/broadcasts", `{"from_client":"bot","message":"all"}`).ok(new(sentMessage))
+		w.master(post, path+"/messages", `{"from_client":"bot","message":"one","to_clients":["Tom"]}`).ok(new(sentMessage))
+		w.client(get, "/1.2/rtm/clients/Tom/unread-count?conv_id="+id, "").is(want)
+		w.client(get, "/1.2/rtm/clients/Tom/unread-count", "").is(want)
+	}
+}
