@@ -1,12 +1,15 @@
 package node
 
 import (
+	"cmp"
 	"log/slog"
 	"net"
 	"net/netip"
+	"net/url"
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/doctor"
 )
 
 // Settings that contradict what counts keep no node from starting: their operator is
@@ -26,6 +29,22 @@ func (c Config) doubtAddresses(logger *slog.Logger) {
 				"setting", a.setting, "listens", a.listens, "others_use", a.others)
 		}
 	}
+}
+
+// doubtfulAddresses returns the advertised addresses that the doctor should try. No node uses
+// the one for HTTP, so nothing else would show that its host is wrong.
+func (c Config) doubtfulAddresses() []doctor.Address {
+	own := c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })]
+	doubtful := slices.DeleteFunc([]doctor.Address{
+		{Setting: "peer", Advertised: own.Peer, Listens: c.Listen.Peer},
+		{Setting: "gossip", Advertised: own.Gossip, Listens: c.Listen.Gossip},
+		{Setting: "quic", Advertised: own.QUIC, Listens: c.Listen.Client},
+	}, func(a doctor.Address) bool { return !elsewhere(a.Listens, a.Advertised) })
+	if u, err := url.Parse(BaseURL("http", own.HTTP)); err == nil && u.Host != "" && u.Host != c.Listen.Client {
+		address := net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), u.Scheme))
+		doubtful = append(doubtful, doctor.Address{Setting: "http", Advertised: address, Listens: c.Listen.Client})
+	}
+	return doubtful
 }
 
 // doubtPorts warns of addresses of first nodes that nobody can reach. They may be old: what

@@ -47,3 +47,21 @@ func TestDoubts(t *testing.T) {
 		}
 	})
 }
+
+func TestDoubtfulAddresses(t *testing.T) {
+	for want, own := range map[string]BootstrapNode{
+		"":                             {HTTP: "10.0.0.1:1", QUIC: "10.0.0.1:1", Peer: "n1:2"},
+		"http=chat:https":              {HTTP: "https://chat"},
+		"quic=10.0.0.2:1 http=other:1": {HTTP: "other:1", QUIC: "10.0.0.2:1"},
+		"peer=n1:8 gossip=n1:9":        {Peer: "n1:8", Gossip: "n1:9"},
+	} {
+		c := Config{Listen: Listen{Client: "10.0.0.1:1", Peer: ":2", Gossip: ":3"}, Bootstrap: Bootstrap{Nodes: []BootstrapNode{own}}}
+		var got []string
+		for _, a := range c.doubtfulAddresses() {
+			got = append(got, a.Setting+"="+a.Advertised)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%+v: got %v, want %s", own, got, want)
+		}
+	}
+}

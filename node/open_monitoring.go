@@ -36,7 +36,7 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 		Alone: len(n.cfg.Bootstrap.Nodes) == 1 && len(peer.Members(n.table())) > 1 && filepath.Dir(n.cfg.TLS.CA) != n.cfg.Dir,
 	}
 	if s, onMachine := n.doors.(*sockets); onMachine {
-		p.UDP = s.udp
+		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()
 	}
 	return p
 }

@@ -37,6 +37,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 		if v := e.vitals[i]; v != nil {
 			e.checkMachine(e.status.Nodes[i].ID, v)
 			e.checkDirectory(e.status.Nodes[i].ID, v)
+			e.checkAddresses(e.status.Nodes[i].ID, v)
 		}
 	}
 	for _, text := range adminapi.CutLinks(e.status.Nodes) {

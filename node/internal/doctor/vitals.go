@@ -33,6 +33,8 @@ type Vitals struct {
 	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
 	Fixed     []string               `json:"fixed,omitempty"`
 
+	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
+
 	skew time.Duration // a lower bound of its clock's offset from the examining node's
 }
 
@@ -50,10 +52,12 @@ type Probe struct {
 	UDP net.PacketConn
 	// Alone is reported as [Vitals.Alone].
 	Alone bool
+	// Addresses are tried for [Vitals.Unreachable].
+	Addresses []Address
 }
 
 // Measure returns the vitals. With fix, it first closes the data directory to other users.
-func (p *Probe) Measure(_ context.Context, fix bool) (Vitals, error) {
+func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
 	v := Vitals{Now: p.Wall(), Version: p.Version, Backup: p.Backup}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
 		v.SyncP99 = syncs.At(0.99)
@@ -64,6 +68,7 @@ func (p *Probe) Measure(_ context.Context, fix bool) (Vitals, error) {
 	if p.UDP == nil {
 		return v, nil
 	}
+	v.Unreachable = unreachable(ctx, new(net.Dialer).DialContext, p.Addresses)
 	receive, send := oslimit.UDPBuffers(p.UDP)
 	v.UDPBuffer, v.OpenFiles, v.Alone = min(receive, send), oslimit.OpenFiles(), p.Alone
 	if info, err := os.Stat(p.Dir); err == nil && info.Mode().Perm()&0o007 != 0 {
