@@ -60,6 +60,8 @@ type Listen struct {
 	Gossip     string `toml:"gossip" default:"required" help:"The host:port to listen on for gossip (TCP and UDP)."`
 	Metrics    string `toml:"metrics,omitempty" default:"none" help:"The host:port for Prometheus metrics and profiling. It has neither TLS nor authentication, so use loopback or a private network."`
 	PerAddress int    `toml:"per_address,omitempty" default:"200" help:"How many connections from one address (IPv6: one /64) may be waiting to sign in. The same number again may use HTTP. Further ones are refused. With tls.plain_clients the default is no limit, since a proxy has a single address. Raise it behind a load balancer that passes TLS through, or if your back end opens many connections to the REST API."`
+
+	NoWebTransport bool `toml:"no_webtransport,omitempty" default:"false" help:"Refuse WebTransport, so that browsers use WebSocket, which takes less memory."`
 }
 
 // TLS holds the files of the node's certificates, all PEM.

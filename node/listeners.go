@@ -20,11 +20,12 @@ import (
 
 	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/webtransport"
 	"github.com/quorate/quorate/transport"
 )
 
 // sockets are the doors for clients on a machine: TCP for HTTP and WebSocket, UDP
-// with the same port for QUIC.
+// with the same port for QUIC and WebTransport.
 type sockets struct {
 	cfg    Config
 	certs  *Certificates
@@ -50,6 +51,9 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 	opts := transport.EdgeOptions{Logger: s.logger, MaxPendingPerPrefix: s.cfg.Listen.PerAddress}
 	if s.cfg.TLS.PlainClients && opts.MaxPendingPerPrefix == 0 {
 		opts.MaxPendingPerPrefix = math.MaxInt
+	}
+	if !s.cfg.Listen.NoWebTransport {
+		opts.WebTransport = webtransport.Server{}
 	}
 	s.edge = transport.NewEdge(func(c transport.ClientConn) { (*s.serve.Load())(c) }, opts)
 	s.server = &http.Server{

@@ -40,6 +40,10 @@ type EdgeOptions struct {
 	// Default 500 for each processor.
 	HandshakeRate int
 
+	// WebTransport serves browsers on the port of ListenQUIC. Default: they are
+	// refused in the handshake.
+	WebTransport WebTransportServer
+
 	// Logger takes the edge's log. Default: nothing is logged.
 	Logger *slog.Logger
 }

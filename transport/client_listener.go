@@ -24,8 +24,8 @@ type ClientConn interface {
 	// strangers is free again. The reading goroutine calls it.
 	SignedIn()
 
-	// Kind returns what carries the connection, "quic", "websocket" or
-	// "memory", for logs and metrics.
+	// Kind returns what carries the connection, "quic", "webtransport",
+	// "websocket" or "memory", for logs and metrics.
 	Kind() string
 
 	// Continue has the connection served on by f, in a fresh goroutine, once
@@ -294,6 +294,10 @@ func (c *clientConn) SetReadLimit(bytes int) {
 func (c *clientConn) SignedIn() {
 	if c.signedIn.Swap(true) {
 		return
+	}
+	if f := c.ticket.onSignIn; f != nil {
+		c.ticket.onSignIn = nil
+		f()
 	}
 	c.ticket.leave()
 	c.ticket = nil // there may be many sessions, and none needs it any more

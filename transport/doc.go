@@ -3,8 +3,9 @@
 //
 // Everything above it speaks through [Conn]. Behind it stand:
 //
-//   - for clients, QUIC (ALPN "quorate/1", the first bidirectional stream) and
-//     WebSocket (subprotocol "quorate.v1"), both accepted by one [Edge], which
+//   - for clients, QUIC (ALPN "quorate/1", the first bidirectional stream),
+//     WebTransport (ALPN "h3", see [WebTransportServer]) and WebSocket
+//     (subprotocol "quorate.v1"), all accepted by one [Edge], which
 //     bounds what somebody who has not signed in can make a node hold;
 //   - between nodes, TLS 1.3 over TCP in which both ends show a certificate of
 //     the cluster's own [CA];

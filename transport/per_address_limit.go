@@ -30,6 +30,8 @@ type ticket struct {
 	gate   *gate
 	prefix netip.Prefix
 	gone   atomic.Bool
+
+	onSignIn func() // may be nil; the serving goroutine's own
 }
 
 // enter takes a place for a connection from the address, or says that there is

@@ -44,16 +44,17 @@ const (
 )
 
 // quicConn carries frames on the first bidirectional stream of a QUIC
-// connection.
+// connection or of a WebTransport session.
 type quicConn struct {
-	raw    *quic.Conn
-	stream *quic.Stream
+	raw    QUICSession
+	stream QUICStream
 	reader frameReader
 	ending ending
-	turn   turn // of who writes the stream; taken for ever after its end
+	turn   turn    // of who writes the stream; taken for ever after its end
+	peeked [1]byte // a local one would escape, and be allocated for each read
 }
 
-func newQUICConn(raw *quic.Conn, stream *quic.Stream, hold int) *quicConn {
+func newQUICConn(raw QUICSession, stream QUICStream, hold int) *quicConn {
 	c := &quicConn{raw: raw, stream: stream}
 	c.reader.src = quicSource{c}
 	c.reader.hold = hold
@@ -72,8 +73,7 @@ func (s quicSource) ready() error {
 func (s quicSource) Read(p []byte) (int, error) { return s.c.ending.read(p, s.c.stream.Read) }
 
 func (c *quicConn) peek([]byte) (int, error) {
-	var one [1]byte
-	return c.stream.Peek(one[:])
+	return c.stream.Peek(c.peeked[:])
 }
 
 func (c *quicConn) ReadFrame() ([]byte, error) {
@@ -200,7 +200,11 @@ func (e *Edge) ListenQUIC(packets net.PacketConn, tlsConf *tls.Config, identity 
 	}
 	tlsConf = tlsConf.Clone()
 	tlsConf.NextProtos = []string{Protocol}
-	listener, err := transport.Listen(tlsConf, e.quicConfig())
+	conf := e.quicConfig()
+	if e.opts.WebTransport != nil {
+		allowHTTP3(tlsConf, conf)
+	}
+	listener, err := transport.Listen(tlsConf, conf)
 	if err != nil {
 		return fmt.Errorf("listen for QUIC: %w", err)
 	}
@@ -230,7 +234,7 @@ func (e *Edge) quicConfig() *quic.Config {
 		},
 		MaxIncomingStreams:    1,
 		MaxIncomingUniStreams: -1,
-		// Nobody releases the credit, so the first stream is the only one.
+		// Nobody releases the credit, so a native client gets no further streams.
 		RequireStreamCreditRelease: true,
 		Allow0RTT:                  false,
 	}
@@ -263,6 +267,13 @@ func (e *Edge) acceptQUIC(ctx context.Context, listener *quic.Listener) {
 
 // runQUIC waits for the client's stream and serves it.
 func (e *Edge) runQUIC(ctx context.Context, raw *quic.Conn) {
+	if e.opts.WebTransport != nil {
+		if isHTTP3(raw) {
+			e.runWebTransport(ctx, raw)
+			return
+		}
+		e.refuseDatagrams(ctx, raw)
+	}
 	stream, err := e.acceptStream(ctx, raw)
 	switch {
 	case err == nil:

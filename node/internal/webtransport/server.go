@@ -1,0 +1,47 @@
+// Package webtransport lets browsers speak the native protocol over QUIC. It turns an
+// HTTP/3 connection into a session and a stream, which a [transport.Edge] then
+// limits, frames and closes as it does native QUIC.
+//
+// A connection carries one session and ends with it. HTTP/3 serves nothing else.
+package webtransport
+
+import (
+	"net/http"
+
+	"github.com/quic-go/quic-go"
+	"github.com/quic-go/quic-go/http3"
+	wt "github.com/quic-go/webtransport-go"
+
+	"github.com/quorate/quorate/transport"
+)
+
+// path names the protocol and its version, since not every browser can negotiate a subprotocol.
+const path = "/" + transport.Subprotocol
+
+// maxHeaderBytes bounds a request's headers. Browsers send no cookies with it.
+const maxHeaderBytes = 4 << 10
+
+// Server implements [transport.WebTransportServer].
+type Server struct{}
+
+// Serve implements [transport.WebTransportServer]. Like the WebSocket handler, it accepts
+// pages of any origin: the sign-in says who the user is, and no cookie does.
+func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport.QUICStream)) error {
+	server := &wt.Server{H3: &http3.Server{MaxHeaderBytes: maxHeaderBytes}, CheckOrigin: func(*http.Request) bool { return true }}
+	server.H3.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != path {
+			http.Error(rw, "HTTP/3 serves only WebTransport, at "+path, http.StatusNotFound)
+			return
+		}
+		upgraded, err := server.Upgrade(rw, r)
+		if err != nil {
+			http.Error(rw, err.Error(), http.StatusBadRequest)
+			return
+		}
+		s := newSession(raw, upgraded)
+		if first, err := upgraded.AcceptStream(r.Context()); err == nil {
+			accept(s, &stream{Stream: first})
+		}
+	})
+	return server.ServeQUICConn(raw)
+}
