@@ -22,7 +22,7 @@ import {
 } from "./gen/quorate_pb.js";
 import { newConversationId } from "./ids.js";
 import { Link, type CallOptions } from "./link.js";
-import type { Options } from "./options.js";
+import type { Options, Transport } from "./options.js";
 import { Deferred, abortable, backoff, sleep } from "./pause.js";
 import type { Answer, Name, Operation, Params } from "./requests.js";
 import { Standing } from "./standing.js";
@@ -114,6 +114,11 @@ export class Client extends Emitter<ClientEvents> {
   /** The node that the client is on; undefined while it has none. */
   get node(): string | undefined {
     return this.#stay?.welcome.node;
+  }
+
+  /** What carries the client's session; undefined while it has none. */
+  get transport(): Transport | undefined {
+    return this.#stay?.session.transport;
   }
 
   /** Why the client has ended; undefined while it lives. */

@@ -1,3 +1,4 @@
+import { Dialer } from "./dialer.js";
 import {
   QuorateError,
   asError,
@@ -45,7 +46,7 @@ export class Connector {
   background: boolean;
 
   readonly #servers: Servers;
-  readonly #WebSocket: NonNullable<Options["WebSocket"]>;
+  readonly #dialer: Dialer;
   readonly #instance = crypto.getRandomValues(new Uint8Array(16));
   /** The session token of the last welcome or refresh, until it is refused. */
   #token = "";
@@ -64,12 +65,7 @@ export class Connector {
   ) {
     this.background = options.background ?? false;
     this.#servers = new Servers(options.servers);
-    this.#WebSocket = options.WebSocket ?? globalThis.WebSocket;
-    if (!this.#WebSocket)
-      throw new QuorateError(
-        "invalid",
-        "this platform has no WebSocket: give one in the options",
-      );
+    this.#dialer = new Dialer(options);
   }
 
   /** Tries the servers round after round, until one takes the client or refuses it for good. */
@@ -140,24 +136,20 @@ export class Connector {
     } = this.options;
     const token =
       this.#token || (await abortable(this.#appToken(), this.closed));
-    const session = new Session(
-      server,
-      new this.#WebSocket(server, "quorate.v1"),
-      {
-        version: 1,
-        app,
-        token,
-        device,
-        platform,
-        background: this.background,
-        login: this.#login,
-        tag,
-        will,
-        instance: this.#instance,
-        agent: "quorate-ts",
-        reconnect: this.#user !== undefined && !!tag, // who has taken the tag meanwhile keeps it
-      },
-    );
+    const session = new Session(server, this.#dialer, {
+      version: 1,
+      app,
+      token,
+      device,
+      platform,
+      background: this.background,
+      login: this.#login,
+      tag,
+      will,
+      instance: this.#instance,
+      agent: "quorate-ts",
+      reconnect: this.#user !== undefined && !!tag, // who has taken the tag meanwhile keeps it
+    });
     const late = setTimeout(
       () =>
         session.end(

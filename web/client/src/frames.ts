@@ -55,3 +55,24 @@ export function serverFrames(message: Uint8Array): ServerFrame[] {
     frames.push(fromBinary(ServerFrameSchema, reader.bytes()));
   return frames;
 }
+
+/** No frame of a node comes near this size. It bounds what a stream can make the client buffer. */
+const maxFrameBytes = 64 * 2 ** 20;
+
+/** Returns how many of a stream's first bytes are whole frames, and throws on an impossible length. */
+export function wholeFrameBytes(bytes: Uint8Array): number {
+  for (let whole = 0; ;) {
+    let at = whole;
+    let length = 0;
+    for (let weight = 1; ; weight *= 128) {
+      const byte = bytes[at++];
+      if (byte === undefined) return whole;
+      length += (byte % 128) * weight;
+      if (length > maxFrameBytes || at - whole > 5)
+        throw new Error("the node has sent a frame that is too large");
+      if (byte < 128) break;
+    }
+    if (at + length > bytes.length) return whole;
+    whole = at + length;
+  }
+}

@@ -23,7 +23,7 @@ export { IndexedDBStore } from "./indexeddb-store.js";
 export type { CallOptions } from "./link.js";
 export type { Live, LiveEvents } from "./live.js";
 export { MemoryStore } from "./memory-store.js";
-export type { Options, Socket } from "./options.js";
+export type { Options, Socket, Transport } from "./options.js";
 export { Outbox } from "./outbox.js";
 export { People } from "./people.js";
 export type { Answer, Name, Params } from "./requests.js";

@@ -16,6 +16,9 @@ export interface Socket {
   ): void;
 }
 
+/** What carries a session. */
+export type Transport = "webtransport" | "websocket";
+
 /** Says where and as whom a client signs in. */
 export interface Options {
   /** Where to begin: `ws://`, `wss://`, `http://` or `https://`. The other nodes are learned. */
@@ -36,6 +39,21 @@ export interface Options {
   will?: { conversation: string; body: Uint8Array; contentType?: string };
   /** Default: the platform's. Node 20 has none: give that of the package `ws`. */
   WebSocket?: new (url: string, protocol: string) => Socket;
+  /**
+   * Whether to try WebTransport beside WebSocket. The one that opens first is used. By default it is
+   * tried at servers with TLS and without a path of their own, unless `WebSocket` is given.
+   */
+  webTransport?:
+    | boolean
+    | {
+        /** How long WebSocket waits, unless WebTransport fails sooner. Keep it below `attemptMillis`. Default: 0. */
+        headStartMillis?: number;
+        /** Certificates to accept in place of those from a public CA, as in the browser's API. */
+        serverCertificateHashes?: {
+          algorithm: string;
+          value: ArrayBuffer | Uint8Array<ArrayBuffer>;
+        }[];
+      };
   /** How long a node may be silent while it owes an answer, before the client leaves it. Default: 10,000. */
   silenceMillis?: number;
   /** How long connecting to one node and signing in may take. Default: 10,000. */

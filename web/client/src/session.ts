@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import type { Connection, Dialer } from "./dialer.js";
 import { QuorateError, asError, errorOf, type Code } from "./errors.js";
 import { frame, serverFrames } from "./frames.js";
 import type {
@@ -8,7 +9,7 @@ import type {
   ServerFrame,
   Welcome,
 } from "./gen/quorate_pb.js";
-import type { Socket } from "./options.js";
+import type { Transport } from "./options.js";
 import { Deferred } from "./pause.js";
 
 /** What the status of a close means, for a node that could not say it in a frame. */
@@ -42,6 +43,7 @@ export class Session {
   maxInFlight = 64;
   over = false;
 
+  readonly #connection: Connection;
   readonly #ending = new AbortController();
   /** Aborts when the session is over. */
   readonly signal = this.#ending.signal;
@@ -59,30 +61,29 @@ export class Session {
 
   constructor(
     readonly server: string,
-    private readonly socket: Socket,
+    dialer: Dialer,
     hello: MessageInitShape<typeof HelloSchema>,
   ) {
-    socket.binaryType = "arraybuffer";
-    socket.addEventListener("open", () =>
-      this.write(frame({ case: "hello", value: hello })),
-    );
-    socket.addEventListener("message", ({ data }) => this.#read(data));
-    socket.addEventListener("error", () =>
-      this.end(
-        new QuorateError(
-          "unavailable",
-          `the connection to ${server} has failed`,
+    this.#connection = dialer.dial(server, {
+      open: () => this.write(frame({ case: "hello", value: hello })),
+      message: (data) => this.#read(data),
+      ended: (status) =>
+        this.end(
+          status === undefined
+            ? new QuorateError(
+                "unavailable",
+                `the connection to ${server} has failed`,
+              )
+            : new QuorateError(
+                closeCodes[status] ?? "unavailable",
+                `${server} has closed the connection with ${status}`,
+              ),
         ),
-      ),
-    );
-    socket.addEventListener("close", ({ code }) => {
-      this.end(
-        new QuorateError(
-          closeCodes[code] ?? "unavailable",
-          `${server} has closed the connection with ${code}`,
-        ),
-      );
     });
+  }
+
+  get transport(): Transport | undefined {
+    return this.#connection.transport;
   }
 
   /** Begins to hand on what comes, and to watch the node. */
@@ -99,7 +100,7 @@ export class Session {
   write(bytes: Uint8Array<ArrayBuffer>): void {
     if (this.over) return;
     this.#wrote = Date.now();
-    this.socket.send(bytes);
+    this.#connection.send(bytes);
   }
 
   /** Asks for a move to another node. The first such wish counts. */
@@ -117,9 +118,7 @@ export class Session {
     this.over = true;
     clearInterval(this.#ticker);
     clearTimeout(this.#leave);
-    if (this.#pinged !== undefined && this.socket.terminate)
-      this.socket.terminate();
-    else this.socket.close(1000);
+    this.#connection.close(this.#pinged !== undefined);
     this.#ending.abort(reason);
     this.welcomed.reject(reason);
     this.ended.resolve(reason);
@@ -172,7 +171,11 @@ export class Session {
         );
       return;
     }
-    const patience = this.#listener?.owed() ? 1 : ticksWhileIdle;
+    // The kernel closes the TCP connections of a crashed node. Over UDP, only a ping finds out.
+    const patience =
+      this.#listener?.owed() || this.transport === "webtransport"
+        ? 1
+        : ticksWhileIdle;
     if (
       this.#quiet > patience ||
       Date.now() - this.#wrote >= this.#heartbeatMillis / 2
