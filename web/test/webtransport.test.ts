@@ -131,6 +131,27 @@ describe.skipIf(!hasChromium)("WebTransport in Chromium", () => {
     ).rejects.toThrow(/token/);
   });
 
+  test("the close code arrives", async () => {
+    const page = await browser.newPage({ bypassCSP: true });
+    onTestFinished(() => page.close());
+    await page.goto(cluster.chat);
+    const closed = await page.evaluate(
+      async ({ host, hash }) => {
+        const session = new WebTransport(`https://${host}/quorate.v1`, {
+          serverCertificateHashes: [
+            { algorithm: "sha-256", value: new Uint8Array(hash) },
+          ],
+        });
+        await session.ready;
+        const { writable } = await session.createBidirectionalStream();
+        await writable.getWriter().write(Uint8Array.of(255, 255, 3));
+        return session.closed;
+      },
+      { host: new URL(cluster.servers[0]!).host, hash },
+    );
+    expect(closed.closeCode).toBe(4); // too large
+  });
+
   test.for([
     ["the certificate is not trusted", 0, { trusted: false }],
     ["the browser has no API", 0, { before: "delete window.WebTransport;" }],

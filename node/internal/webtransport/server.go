@@ -29,7 +29,8 @@ type Server struct{}
 func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport.QUICStream)) error {
 	server := &wt.Server{H3: &http3.Server{MaxHeaderBytes: maxHeaderBytes}, CheckOrigin: func(*http.Request) bool { return true }}
 	server.H3.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != path {
+		streamer, ok := rw.(http3.HTTPStreamer)
+		if !ok || r.URL.Path != path {
 			http.Error(rw, "HTTP/3 serves only WebTransport, at "+path, http.StatusNotFound)
 			return
 		}
@@ -38,7 +39,7 @@ func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport
 			http.Error(rw, err.Error(), http.StatusBadRequest)
 			return
 		}
-		s := newSession(raw, upgraded)
+		s := newSession(raw, streamer.HTTPStream(), upgraded)
 		if first, err := upgraded.AcceptStream(r.Context()); err == nil {
 			accept(s, &stream{Stream: first})
 		}

@@ -2,14 +2,17 @@ package webtransport
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"time"
 
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
+	"github.com/quic-go/quic-go/quicvarint"
 	wt "github.com/quic-go/webtransport-go"
 
 	"github.com/quorate/quorate/transport"
@@ -19,31 +22,48 @@ import (
 // the capsule with the close code.
 const linger = transport.CloseLinger / 2
 
+// closeCapsule is the type of WT_CLOSE_SESSION, which holds a code of four bytes and a reason.
+const closeCapsule = 0x2843
+
 // session implements [transport.QUICSession].
 type session struct {
-	*wt.Session
-
-	ended context.Context //nolint:containedctx // the session's lifetime, with the cause that the library's lacks
+	raw     *quic.Conn
+	connect *http3.Stream   // of the CONNECT request
+	ended   context.Context //nolint:containedctx // the session's lifetime, with the cause that the library's lacks
+	end     context.CancelCauseFunc
 }
 
-func newSession(raw *quic.Conn, s *wt.Session) *session {
+func newSession(raw *quic.Conn, connect *http3.Stream, upgraded *wt.Session) *session {
 	ended, end := context.WithCancelCause(context.Background())
-	context.AfterFunc(s.Context(), func() {
-		_, cause := s.OpenStream() // on a closed session, it returns why
+	context.AfterFunc(upgraded.Context(), func() {
+		_, cause := upgraded.OpenStream() // on a closed session, it returns why
 		end(asNative(cause))
+	})
+	context.AfterFunc(ended, func() {
 		select {
 		case <-raw.Context().Done():
 		case <-time.After(linger):
 			_ = raw.CloseWithError(quic.ApplicationErrorCode(http3.ErrCodeNoError), "")
 		}
 	})
-	return &session{Session: s, ended: ended}
+	return &session{raw: raw, connect: connect, ended: ended, end: end}
 }
 
 func (s *session) Context() context.Context { return s.ended }
 
+func (s *session) RemoteAddr() net.Addr { return s.raw.RemoteAddr() }
+
+// CloseWithError writes the capsule itself. The library sends STOP_SENDING with it, and
+// Chromium then reports a lost connection without the code. Session flow control is off,
+// so the library writes nothing else to this stream.
 func (s *session) CloseWithError(code quic.ApplicationErrorCode, reason string) error {
-	return s.Session.CloseWithError(wt.SessionErrorCode(code), reason)
+	if s.ended.Err() != nil {
+		return nil
+	}
+	defer s.end(transport.ErrClosed)
+	body := append(binary.BigEndian.AppendUint32(nil, uint32(code)), reason...)
+	head := quicvarint.Append(quicvarint.Append(nil, closeCapsule), uint64(len(body)))
+	return errors.Join(s.connect.TryWriteAll(append(head, body...)), s.connect.Close())
 }
 
 // stream implements [transport.QUICStream]. The library has no Peek, so it reads one byte ahead.
