@@ -1,6 +1,6 @@
 import { create, toBinary } from "@bufbuild/protobuf";
 import { BinaryWriter } from "@bufbuild/protobuf/wire";
-import { ServerFrameSchema, type Options } from "@quorate/client";
+import { PingSchema, ServerFrameSchema, type Options } from "@quorate/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { wholeFrameBytes } from "../../client/src/frames.js";
 import { Deferred } from "../../client/src/pause.js";
@@ -34,7 +34,7 @@ class FakeSession {
     const writer = new BinaryWriter();
     for (const body of [
       { case: "welcome", value: { user: "t".repeat(200), chats: true } },
-      { case: "ping", value: {} },
+      { case: "ping", value: create(PingSchema) },
     ] as const)
       writer.bytes(
         toBinary(ServerFrameSchema, create(ServerFrameSchema, { body })),
