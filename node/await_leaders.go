@@ -16,8 +16,17 @@ const leadersTimeout = 5 * time.Second
 func (n *Node) awaitLeaders(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, leadersTimeout)
 	defer cancel()
-	if err := n.meta.Refresh(ctx); err != nil && !errors.Is(err, context.Canceled) {
-		n.env.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", err)
+	refreshed := make(chan error, 1)
+	go func() { refreshed <- n.meta.Refresh(ctx) }()
+	select {
+	case err := <-n.parts.failed:
+		cancel()
+		<-refreshed
+		return err
+	case err := <-refreshed:
+		if err != nil && !errors.Is(err, context.Canceled) {
+			n.env.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", err)
+		}
 	}
 	looks := time.NewTicker(20 * time.Millisecond)
 	defer looks.Stop()

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"context"
+	"crypto/tls"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -8,9 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/monitor"
+	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
@@ -104,6 +108,34 @@ func TestIsolatedNodeSendsLeanMessageClientsAway(t *testing.T) {
 	})
 }
 
+func TestListenerBehindALoadBalancerLeavesAnIsolatedNode(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		tom := c.dial("tom", c.nodes[1], nil)
+		defer c.shut(tom)
+		info := sure(tom.Create(t.Context(), client.NewConversation{Members: userIDs("jerry")}))
+		first := c.nodes[0].node.readiness
+		c.eventually("n1 is ready", first.Ready)
+		jerry := c.dial("jerry", c.nodes[0], func(o *client.Options) {
+			o.Servers = []string{"ws://balancer:2"}
+			o.Dialer = func(ctx context.Context, s client.Server, _ *tls.Config) (transport.Conn, error) {
+				if s.Address != "balancer:2" {
+					return nil, transport.ErrRefused
+				}
+				return c.doors.Dial(ctx, "client jerry", map[bool]string{true: "n1:2", false: "n2:2"}[first.Ready()])
+			}
+		})
+		defer c.shut(jerry)
+		sub := follow(t, jerry.Conversation(info.ID), 0)
+		time.Sleep(10 * time.Second)
+		began := time.Now()
+		c.partition(c.nodes[0])
+		mustSend(t, tom.Conversation(info.ID), "during")
+		if m := next(t, sub, 5*time.Second-time.Since(began)); string(m.Body) != "during" {
+			t.Errorf("got %q", m.Body)
+		}
+	})
+}
+
 func TestReadyDuringAPartialOutage(t *testing.T) {
 	bubbleOf(t, 5, func(_ *testing.T, c *testCluster) {
 		time.Sleep(5 * time.Second) // without a probe
@@ -121,6 +153,12 @@ func TestReadyDuringAPartialOutage(t *testing.T) {
 			c.wantProbe(n, "/readyz", http.StatusOK, "ok")
 			c.wantProbe(n, "/healthz", http.StatusServiceUnavailable, "no leader is reached")
 		}
+		c.stop(alive[0])
+		c.start(alive[0])
+		c.awaitServing(alive[0])
+		c.wantProbe(alive[0], "/readyz", http.StatusServiceUnavailable, "no leader is reached")
+		time.Sleep(35 * time.Second)
+		c.wantProbe(alive[0], "/readyz", http.StatusOK, "ok")
 	})
 }
 

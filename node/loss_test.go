@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -340,18 +341,25 @@ func TestLM052_RoomOfALostEdge(t *testing.T) {
 // session is cut off: the session ends when it is back, and until then learns
 // nothing that was said after.
 func TestLM014_KickWhileTheNodeIsAway(t *testing.T) {
-	bubble(t, func(t *testing.T, c *testCluster) {
-		edge := c.other(c.leader("jerry"))
+	bubbleOf(t, 5, func(t *testing.T, c *testCluster) {
+		// The session's node stays with the majority, so it is not isolated and keeps the session.
+		shard, _ := c.nodes[0].node.table().Route(wire.SlotOf(testApp, "jerry"))
+		quorum := slices.DeleteFunc(slices.Clone(c.nodes), func(n *testNode) bool { return !slices.Contains(shard.Voters[:2], n.id) })
+		edge := c.other(quorum...)
 		jerry := c.rawDial(edge, rawHello(t, "jerry"))
 		jerry.welcome()
 		time.Sleep(2 * time.Second) // tokens carry seconds
-		c.partition(edge)
+		c.partition(quorum[0])
+		c.partition(quorum[1])
+		c.net.Heal(string(quorum[0].id), string(quorum[1].id))
+		c.net.Heal(string(quorum[1].id), string(quorum[0].id))
 		time.Sleep(10 * time.Second) // of the bubble's clock
 		b := c.leader("jerry").node
 		if _, err := b.shardClient.Apply(t.Context(), "user.kick", kernel.Header{App: testApp}, &state.Kick{User: "jerry", Reason: "rules"}); err != nil {
 			t.Fatal(err)
 		}
-		c.join(edge)
+		c.join(quorum[0])
+		c.join(quorum[1])
 		began := time.Now()
 		for {
 			if _, told := jerry.read(time.Minute); told != nil {

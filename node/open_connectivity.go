@@ -1,15 +1,18 @@
 package node
 
 import (
+	"context"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/wire"
 )
 
-// isolatedSpread is the time over which an isolated node asks its clients to move.
-const isolatedSpread = 500 * time.Millisecond
+// An isolated node asks its clients to move within isolatedSpread, and closes the native sessions that
+// are left after isolatedGrace.
+const isolatedSpread, isolatedGrace = 500 * time.Millisecond, time.Second
 
 func (n *Node) newConnectivity() *connectivity.Monitor {
 	return connectivity.New(connectivity.Options{
@@ -20,10 +23,18 @@ func (n *Node) newConnectivity() *connectivity.Monitor {
 			}
 			return leader
 		},
-		OnIsolated: func() {
-			if !mutant.On(mutant.IsolatedKeepsClients) {
-				n.moveClients(isolatedSpread)
-			}
-		},
+		OnIsolated: n.evictClients,
+	})
+}
+
+func (n *Node) evictClients() {
+	if mutant.On(mutant.IsolatedKeepsClients) {
+		return
+	}
+	n.moveClients(isolatedSpread)
+	n.requests.Go(func(ctx context.Context) {
+		if clock.Sleep(ctx, isolatedGrace) == nil {
+			n.sessions.CloseIfIsolated()
+		}
 	})
 }

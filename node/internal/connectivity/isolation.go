@@ -11,7 +11,7 @@ import (
 //
 // A node cannot tell a partition from dead peers, and in the second case giving up its clients turns a
 // partial outage into a total one. So the other side must have a quorum of more shards, and this side
-// must also be the smaller one or have no shard at all. Two sides are never both isolated.
+// must also be the smaller one or have no shard at all. Of two sides, at most one is isolated.
 func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, leader func(wire.ShardID) wire.NodeID) bool {
 	var here, there int
 	for i := range shards {

@@ -41,7 +41,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 		}
 	}
 	for _, text := range adminapi.CutLinks(e.status.Nodes) {
-		e.problem("nodes", "", text, "check the network and the firewalls between their peer ports, and stop no node meanwhile")
+		e.problem("nodes", "", text, "check the network and the firewalls between their peer ports, and their certificates; stop no node meanwhile")
 	}
 	e.checkShards()
 	e.checkVersions()

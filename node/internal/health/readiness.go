@@ -5,10 +5,15 @@ import (
 	"fmt"
 	"net/http"
 	"sync/atomic"
+	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 )
+
+// firstReadyTimeout is how long a node that has started waits for all leaders. Without a bound, restarts
+// during a partial outage would take one node after another out of service.
+const firstReadyTimeout = 30 * time.Second
 
 // Readiness answers /readyz: whether a load balancer should send clients to this node.
 //
@@ -28,8 +33,9 @@ func NewReadiness(local *Local, writes *WriteCheck) *Readiness {
 
 // Run notices when the node first becomes ready, even if nobody probes it then.
 func (r *Readiness) Run(ctx context.Context) error {
+	deadline := time.Now().Add(firstReadyTimeout)
 	for !r.wasReady.Load() && clock.Sleep(ctx, checkTTL) == nil {
-		if r.writes.serving() && r.writes.check().leaderless == "" {
+		if r.writes.serving() && (time.Now().After(deadline) || r.writes.check().leaderless == "") {
 			r.wasReady.Store(true)
 		}
 	}

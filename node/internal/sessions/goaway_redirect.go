@@ -6,11 +6,26 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire/pb"
 )
 
+// lateMoveDelay is when a session that starts on an isolated node is asked to move. The next node may
+// be isolated too, so it must not be at once.
+const lateMoveDelay = 2 * time.Second
+
 // Goaway asks all native clients to reconnect to another node, spread over the time given.
 func (m *Manager) Goaway(within time.Duration) { m.registry.goaway(within) }
+
+// CloseIfIsolated closes all native sessions if the node is isolated. A client behind a load
+// balancer has no other address to move to, and dials again only when its connection ends.
+func (m *Manager) CloseIfIsolated() {
+	if err := m.opts.Isolated(); err != nil {
+		for _, s := range m.registry.native() {
+			s.Close(transport.CloseGoingAway, err)
+		}
+	}
+}
 
 // Stopping records that the node is shutting down. Sessions that end from now on are not
 // reported lost, and new clients are sent to other nodes first.

@@ -105,7 +105,7 @@ func (m *Manager) Count(app wire.AppID, user wire.UserID) int { return m.registr
 func (m *Manager) Started(s *session.Session) {
 	m.registry.add(s)
 	if m.opts.Isolated() != nil {
-		s.Goaway(0)
+		s.Goaway(lateMoveDelay)
 	}
 	m.opts.Engine(s.Identity.App).ClientOnline(describe(s), m.opts.Shards.Go)
 	m.watchToken(s)
