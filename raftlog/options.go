@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -83,6 +84,10 @@ type Options struct {
 	// store may always run one, whatever the other does. Default 2.
 	Compactions int
 
+	// Room measures how many more bytes compactions may write to the disk. One that runs out of
+	// room is discarded, and tried again later. Default: there is no limit.
+	Room func() uint64
+
 	// ReadOnly opens stores that are there, and writes nothing: each write fails.
 	ReadOnly bool
 
@@ -120,6 +125,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Stalled == nil {
 		o.Stalled = func() {}
+	}
+	if o.Room == nil {
+		o.Room = func() uint64 { return math.MaxUint64 }
 	}
 	if o.Disk == nil {
 		o.Disk = func(DiskOp) {}

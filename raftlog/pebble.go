@@ -71,7 +71,7 @@ func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 func (s *Stores) commonOptions(fs vfs.FS, side *side) *pebble.Options {
 	upper := max(1, s.opts.Compactions)
 	o := &pebble.Options{
-		FS:                          fs,
+		FS:                          guardedFS{fs, &side.space},
 		ReadOnly:                    s.opts.ReadOnly,
 		Cache:                       s.cache.Cache,
 		FormatMajorVersion:          pebbleFormat,
@@ -90,7 +90,9 @@ func (s *Stores) commonOptions(fs vfs.FS, side *side) *pebble.Options {
 			WriteStallEnd:   func() { side.stall.end() },
 		},
 	}
-	o.Experimental.CompactionScheduler = s.compactions.join()
+	scheduler := s.compactions.join()
+	scheduler.paused = side.space.paused
+	o.Experimental.CompactionScheduler = scheduler
 	return o
 }
 
@@ -102,6 +104,7 @@ type side struct {
 	fate    *fate
 	errs    chan<- error // taken by Stores.run, outside of Pebble's locks
 	stall   stall
+	space   spaceGuard
 	watched atomic.Bool // Stores.run takes errs
 	broken  atomic.Bool // Pebble has given up in the middle of something
 }

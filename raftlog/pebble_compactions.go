@@ -29,6 +29,7 @@ type compactor struct {
 	poke   chan struct{}          // cap 1: somebody may be allowed to start
 	stop   chan struct{}
 	done   sync.WaitGroup
+	paused func() bool // for lack of disk space; may be nil. Whoever ends the pause calls pokeAll
 
 	running int  // guarded by shared.mu
 	refused bool // guarded by shared.mu: the store was told to wait
@@ -119,6 +120,9 @@ func (c *compactor) grant() {
 // take reserves a compaction, if one may start now. If none may, it can note that
 // the store waits for one.
 func (c *compactor) take(note bool) bool {
+	if c.paused != nil && c.paused() {
+		return false
+	}
 	allowed := c.db.GetAllowedWithoutPermission()
 	c.shared.mu.Lock()
 	defer c.shared.mu.Unlock()

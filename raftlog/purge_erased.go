@@ -55,16 +55,16 @@ func (s *Stores) Purge(ctx context.Context) error {
 			return fmt.Errorf("begin a new write-ahead log: %w", err)
 		}
 	}
-	for name, db := range map[string]*pebble.DB{"log": s.log, "state": s.state} {
+	for side, db := range map[*side]*pebble.DB{&s.logSide: s.log, &s.stateSide: s.state} {
 		// A table that is alone would only be moved, with the keys of what it deletes. The second
 		// time all lie at the bottom, under two deletions of keys that nobody has.
 		first, last := []byte{0}, []byte{0xff, 0xff, 0xff, 0xff}
 		for range 2 {
-			if err := cmp.Or(db.Delete(first, pebble.NoSync), db.Delete(last, pebble.NoSync), db.Compact(ctx, first, last, false)); err != nil {
+			if err := cmp.Or(db.Delete(first, pebble.NoSync), db.Delete(last, pebble.NoSync), side.space.compact(ctx, db, first, last)); err != nil {
 				return fmt.Errorf("compact the stores: %w", err)
 			}
 		}
-		if err := awaitDeletion(ctx, db, s.fs, s.fs.PathJoin(s.fs.PathDir(s.stage), name)); err != nil {
+		if err := awaitDeletion(ctx, db, s.fs, s.fs.PathJoin(s.fs.PathDir(s.stage), side.name)); err != nil {
 			return err
 		}
 	}

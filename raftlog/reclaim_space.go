@@ -3,6 +3,8 @@ package raftlog
 import (
 	"context"
 	"fmt"
+
+	"github.com/cockroachdb/pebble/v2"
 )
 
 // reclaimWorth is how many bytes deleted entries must take before they are worth
@@ -18,33 +20,86 @@ func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	if err != nil {
 		return fmt.Errorf("measure the log store: %w", err)
 	}
-	deleted, err := deletedBytes(s)
+	live, err := liveBytes(s)
 	if err != nil {
-		return fmt.Errorf("measure the deleted entries: %w", err)
+		return fmt.Errorf("measure the entries that are kept: %w", err)
 	}
-	if deleted < reclaimWorth || all-min(all, deleted) > room {
+	deleted := all - min(all, live)
+	if deleted < reclaimWorth || live > room {
 		return nil
 	}
 	s.opts.Logger.Info("deleted entries give their room back", "bytes", deleted)
-	if err := s.log.Compact(ctx, []byte{0}, []byte{0xff}, false); err != nil {
+	if err := s.logSide.space.compact(ctx, s.log, []byte{0}, []byte{0xff}); err != nil {
 		return fmt.Errorf("compact the log store: %w", err)
 	}
 	return nil
 }
 
-// deletedBytes estimates what entries before the logs' first ones take.
-func deletedBytes(s *Stores) (uint64, error) {
+// liveBytes estimates what the logs' entries take. The rest was truncated, or belonged to replicas that have left.
+func liveBytes(s *Stores) (uint64, error) {
 	var sum uint64
 	for _, g := range s.allGroups() {
-		lower, upper := entryBounds(g.shard)
-		if first, _ := g.FirstIndex(); first > 0 {
-			upper = entryKey(g.shard, first-1)
+		first, _ := g.FirstIndex()
+		if first == 0 {
+			continue
 		}
-		bytes, err := s.log.EstimateDiskUsage(lower, upper)
+		_, upper := entryBounds(g.shard)
+		bytes, err := s.log.EstimateDiskUsage(entryKey(g.shard, first), upper)
 		if err != nil {
 			return 0, err
 		}
 		sum += bytes
 	}
 	return sum, nil
+}
+
+// CanFlush reports whether the stores can afford a flush that is not necessary. It needs room, and
+// flushes that no compaction can follow would pile up until the store stalls.
+func (s *Stores) CanFlush() bool {
+	return s.opts.Room() > 0 && int(s.state.Metrics().Levels[0].Sublevels) < s.stateOpts.L0CompactionThreshold
+}
+
+// ReclaimState gives the space of deleted rows back to the disk, if they may take at least worth bytes.
+// Pebble measures deletions a moment after their flush, so the newest count only in a later call.
+// It must return before Close is called.
+func (s *Stores) ReclaimState(ctx context.Context, worth uint64) error {
+	m := s.state.Metrics()
+	if s.CanFlush() {
+		if err := s.Flush(); err != nil {
+			return err
+		}
+	}
+	deleted := m.Table.Garbage.PointDeletionsBytesEstimate + m.Table.Garbage.RangeDeletionsBytesEstimate
+	if m.Keys.TombstoneCount > 0 { // those estimates leave out the rows in level 0, which is all of a small store
+		deleted += uint64(m.Levels[0].TablesSize)
+	}
+	if deleted == 0 || deleted < worth {
+		return nil
+	}
+	s.opts.Logger.Info("reclaiming the space of deleted rows", "estimated_bytes", deleted)
+	levels, err := s.state.SSTables()
+	if err != nil {
+		return fmt.Errorf("list the tables of the state store: %w", err)
+	}
+	// In pieces, each of which frees its space before the next one needs any.
+	first := []byte{0}
+	for _, last := range pieceEnds(levels[len(levels)-1], s.opts.Room()/4) {
+		if err := s.stateSide.space.compact(ctx, s.state, first, last); err != nil {
+			return fmt.Errorf("compact the state store: %w", err)
+		}
+		first = last
+	}
+	return nil
+}
+
+// pieceEnds returns ascending keys that cut a level into pieces of about the given size. The last is above all keys.
+func pieceEnds(level []pebble.SSTableInfo, size uint64) (ends [][]byte) {
+	var sum uint64
+	for i := range level {
+		if sum > size {
+			ends, sum = append(ends, level[i].Smallest.UserKey), 0
+		}
+		sum += level[i].Size
+	}
+	return append(ends, []byte{0xff, 0xff, 0xff, 0xff, 0xff})
 }

@@ -1,9 +1,12 @@
 package raftlog
 
 import (
+	"crypto/rand"
 	"errors"
+	"runtime"
 	"testing"
 
+	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
 )
@@ -36,4 +39,29 @@ func TestReclaim(t *testing.T) {
 	}
 	y.wantSpan(t, 39, 40)
 	other.wantSpan(t, 1, 40)
+}
+
+// TestReclaimState deletes rows in level 0, and then rows that have been compacted.
+func TestReclaimState(t *testing.T) {
+	s := openStores(t, vfs.NewMem(), Options{})
+	defer closeStores(t, s)
+	value := make([]byte, 1<<20)
+	for i := range byte(8) {
+		_, _ = rand.Read(value)
+		if err := s.state.Set([]byte{1, i}, value, pebble.NoSync); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, keep := range []byte{5, 2} {
+		if err := errors.Join(s.Flush(), s.state.DeleteRange([]byte{1, keep}, []byte{2}, pebble.NoSync), s.Flush()); err != nil {
+			t.Fatal(err)
+		}
+		size := func() int64 { return s.state.Metrics().Total().TablesSize >> 20 }
+		for s.state.Metrics().Keys.TombstoneCount == 0 && size() > int64(keep) { // Pebble counts in the background
+			runtime.Gosched()
+		}
+		if err := s.ReclaimState(t.Context(), 1<<20); err != nil || size() != int64(keep) {
+			t.Fatalf("ReclaimState() = %v, and leaves %d MiB, want %d", err, size(), keep)
+		}
+	}
 }

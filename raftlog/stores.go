@@ -97,6 +97,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 
 func (s *side) init(name string, stores *Stores) {
 	s.name, s.logger, s.fate, s.errs = name, stores.opts.Logger, stores.fate, stores.errs
+	s.space.room = stores.opts.Room
 }
 
 func (s *Stores) open(dir string) (err error) {
@@ -256,6 +257,9 @@ func (s *Stores) run() {
 		case err := <-s.errs:
 			_ = s.fate.fail(err)
 		case <-ticker.C:
+			if log, state := s.logSide.space.resume(), s.stateSide.space.resume(); log || state {
+				s.compactions.pokeAll()
+			}
 			if err := s.watch.advance(); err != nil {
 				_ = s.fate.fail(err)
 			}

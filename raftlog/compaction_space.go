@@ -1,0 +1,129 @@
+package raftlog
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
+
+// ErrNoRoom is the cause when a store was not compacted for lack of disk space.
+var ErrNoRoom = errors.New("raftlog: the disk has too little room to rewrite the store: free some space, or add a node")
+
+const (
+	// compactionWrites is Pebble's category for the tables that compactions write.
+	compactionWrites vfs.DiskWriteCategory = "pebble-compaction"
+	// roomCheckBytes is how much a compaction writes between two measurements of the disk.
+	roomCheckBytes = 1 << 20
+	// After a compaction has run out of room, its store starts no other for compactionBackoff, or
+	// until there is ampleRoom, which is more than an automatic compaction needs.
+	compactionBackoff = 30 * time.Second
+	ampleRoom         = 4 << 30
+)
+
+// spaceGuard cancels a store's compactions before they fill the disk. A compaction deletes its
+// input only after it has written its output, and a failed write would end the process.
+type spaceGuard struct {
+	room func() uint64 // see [Options.Room]
+
+	mu struct {
+		sync.Mutex
+		pausedUntil time.Time // zero while compactions may start
+		waiting     map[context.Context]context.CancelCauseFunc
+	}
+}
+
+// check returns the error that makes Pebble discard a compaction and plan it again, or nil.
+func (g *spaceGuard) check() error {
+	if g.room() >= roomCheckBytes {
+		return nil
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.mu.pausedUntil = time.Now().Add(compactionBackoff)
+	for _, cancel := range g.mu.waiting {
+		cancel(ErrNoRoom)
+	}
+	return pebble.ErrCancelledCompaction
+}
+
+func (g *spaceGuard) paused() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return !g.mu.pausedUntil.IsZero()
+}
+
+// resume ends the pause if it is time to, and reports whether it did.
+func (g *spaceGuard) resume() bool {
+	if !g.paused() {
+		return false
+	}
+	ample := g.room() >= ampleRoom
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if !ample && time.Now().Before(g.mu.pausedUntil) {
+		return false
+	}
+	g.mu.pausedUntil = time.Time{}
+	return true
+}
+
+// compact compacts a range of keys. It fails with ErrNoRoom where Pebble would retry for ever.
+func (g *spaceGuard) compact(ctx context.Context, db *pebble.DB, first, last []byte) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	g.mu.Lock()
+	if g.mu.waiting == nil {
+		g.mu.waiting = map[context.Context]context.CancelCauseFunc{}
+	}
+	g.mu.waiting[ctx] = cancel
+	g.mu.Unlock()
+	err := db.Compact(ctx, first, last, false)
+	g.mu.Lock()
+	delete(g.mu.waiting, ctx)
+	g.mu.Unlock()
+	if errors.Is(err, context.Canceled) {
+		return context.Cause(ctx)
+	}
+	return err
+}
+
+// guardedFS puts the writes of compactions under a spaceGuard.
+type guardedFS struct {
+	vfs.FS
+
+	guard *spaceGuard
+}
+
+// Create implements vfs.FS.
+func (g guardedFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := g.FS.Create(name, category)
+	if err != nil || category != compactionWrites {
+		return f, err
+	}
+	return &guardedFile{File: f, guard: g.guard}, nil
+}
+
+// Unwrap implements vfs.FS.
+func (g guardedFS) Unwrap() vfs.FS { return g.FS }
+
+type guardedFile struct {
+	vfs.File
+
+	guard   *spaceGuard
+	allowed int // bytes until the next check
+}
+
+// Write implements vfs.File.
+func (f *guardedFile) Write(p []byte) (int, error) {
+	if f.allowed -= len(p); f.allowed < 0 {
+		if err := f.guard.check(); err != nil {
+			return 0, err
+		}
+		f.allowed = roomCheckBytes
+	}
+	return f.File.Write(p)
+}
