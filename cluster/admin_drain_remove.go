@@ -178,7 +178,7 @@ func (g granting) moves(shards []Shard) (Progress, error) {
 			p.Doing = fmt.Sprintf("shard %d waits for node %s, which is down", s.ID, behind[0])
 		case len(behind) > 0:
 			p.Doing = fmt.Sprintf("shard %d is being copied to node %s", s.ID, behind[0])
-		case s.Placement.moves() || !slices.Equal(g.a.target(&s.Placement), s.Placement.Voters):
+		case s.Placement.moves() || !slices.Equal(g.a.target(&s), s.Placement.Voters):
 			p.Doing = fmt.Sprintf("shard %d is changing its voters", s.ID)
 		}
 	}

@@ -32,6 +32,9 @@ func (g granting) balanced(unsteady []Shard) (Progress, error) {
 	case g.a.unwell() != "":
 		return waiting("waiting until node %s is up and has its files", g.a.unwell())
 	case len(unsteady) > 0:
+		if full := those(unsteady[0].Placement.Voters, g.a.full); len(full) > 0 {
+			return waiting("shard %d waits for a node with room: the disk of node %s is full", unsteady[0].ID, full[0])
+		}
 		return waiting("shard %d waits for its replicas", unsteady[0].ID)
 	case len(Arrange(g.a.World))+len(Plan(g.a.World)) > 0:
 		return waiting("spreading replicas and leaders")

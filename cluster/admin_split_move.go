@@ -98,10 +98,13 @@ func (g granting) beginMove(s *Shard) (Progress, error) {
 	if g.Again {
 		return Progress{}, errCancelled
 	}
+	if !g.a.fits(s, g.To) {
+		return Progress{}, fmt.Errorf("node %s has no room for the %d MiB of shard %d: free some space, or choose another node", g.To, g.a.footprint(s)>>20, s.ID)
+	}
 	voters := s.Placement.Voters
 	after := func(from wire.NodeID) []wire.NodeID { return with(without(voters, from), g.To) }
 	from := cmp.Or(g.Node, slices.MaxFunc(g.a.fullestFirst(voters), func(x, y wire.NodeID) int {
-		return len(g.a.zones(after(x))) - len(g.a.zones(after(y)))
+		return g.a.crowding(after(y)) - g.a.crowding(after(x))
 	}))
 	if !slices.Contains(voters, from) {
 		return Progress{}, fmt.Errorf("node %s has no replica of shard %d: it is on %v", from, s.ID, voters)
@@ -115,7 +118,7 @@ func (g granting) stay(s *Shard) (Progress, error) {
 	switch {
 	case !p.moves():
 		return Progress{Done: true}, nil
-	case !slices.Equal(g.a.target(&Placement{Voters: p.Voters}), p.Voters):
+	case !slices.Equal(g.a.target(&Shard{ID: s.ID, Placement: Placement{Voters: p.Voters}}), p.Voters):
 		return Progress{}, fmt.Errorf("shard %d has to move: it lacks a replica, or has one on a node that is draining or lost", s.ID)
 	case len(p.Voters) == len(p.Target) && !slices.Equal(p.Voters, p.Target):
 		return proposing(s.place(func(p *Placement) { p.Target, p.Pinned = p.Voters, true }))

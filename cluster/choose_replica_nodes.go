@@ -82,17 +82,25 @@ func (a *arrangement) takes(id wire.NodeID) bool {
 	return n.State == NodeJoined && a.Nodes[id].Up && !a.Nodes[id].Full
 }
 
-// choose returns the best node for a replica beside others: the heir, or else one in
+// chooseNeeded returns a node for a replica that the shard cannot do without: the heir, or else the
+// best one. A filling disk is the last resort, since a missing replica is the greater risk.
+func (a *arrangement) chooseNeeded(s *Shard, others []wire.NodeID, heir wire.NodeID) (wire.NodeID, bool) {
+	if a.fits(s, heir) && !slices.Contains(others, heir) {
+		return heir, true
+	}
+	if id, ok := a.choose(s, others, a.fitsEasily); ok {
+		return id, true
+	}
+	return a.choose(s, others, a.fits)
+}
+
+// choose returns the best node for a replica beside others, among those where it fits: one in
 // the zone that has fewest of them, which holds least.
-func (a *arrangement) choose(others []wire.NodeID, heir wire.NodeID) (wire.NodeID, bool) {
+func (a *arrangement) choose(s *Shard, others []wire.NodeID, fits func(*Shard, wire.NodeID) bool) (wire.NodeID, bool) {
 	zones := a.zones(others)
 	var best *Node
 	for _, n := range a.Table.Nodes() {
-		switch {
-		case !a.takes(n.ID) || slices.Contains(others, n.ID):
-		case n.ID == heir:
-			return heir, true
-		case best == nil || better(&n, best, zones, a.held):
+		if fits(s, n.ID) && !slices.Contains(others, n.ID) && (best == nil || better(&n, best, zones, a.held)) {
 			best = &n
 		}
 	}
@@ -109,6 +117,15 @@ func (a *arrangement) zones(nodes []wire.NodeID) map[string]int {
 		zones[n.Zone]++
 	}
 	return zones
+}
+
+// crowding returns how many pairs of the nodes share a zone. Unlike the number of zones, it
+// tells 2+2+1 replicas, which survive the loss of any zone, from 3+1+1.
+func (a *arrangement) crowding(nodes []wire.NodeID) (pairs int) {
+	for _, n := range a.zones(nodes) {
+		pairs += n * (n - 1) / 2
+	}
+	return pairs
 }
 
 // MetaVoters returns the nodes that vote in the meta group while all is well. A lost node

@@ -21,10 +21,10 @@ func (a *arrangement) repair(s *Shard) Command {
 	if view.Leader == "" || Reshaping(a.Table).Ends(s.ID) {
 		return nil
 	}
-	if len(view.Wrong) > 0 && len(view.Ready) > len(p.Voters)/2 {
+	if len(view.Wrong) > 0 && len(a.readyWithRoom(s)) > len(p.Voters)/2 {
 		return s.place(func(p *Placement) { p.seat(view.Wrong[0]) })
 	}
-	if target := a.target(p); !slices.Equal(target, p.goal()) && (p.moves() || a.moving < maxMoves) {
+	if target := a.target(s); !slices.Equal(target, p.goal()) && (p.moves() || a.moving < maxMoves) {
 		return a.move(s, target)
 	}
 	if p.moves() {

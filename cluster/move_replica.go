@@ -14,38 +14,51 @@ func (a *arrangement) move(s *Shard, target []wire.NodeID) Command {
 	for _, id := range s.Placement.goal() {
 		a.held[id]--
 	}
-	for _, id := range target {
-		a.held[id]++
-	}
+	a.book(s, target)
 	return s.place(func(p *Placement) { p.Target = target })
 }
 
+// book counts the replicas of a shard that has, or is moving to, the given voters.
+func (a *arrangement) book(s *Shard, goal []wire.NodeID) {
+	p := &s.Placement
+	for _, id := range goal {
+		a.held[id]++
+		if !p.votes(id) {
+			a.incoming[id] += a.footprint(s)
+		} else if a.Nodes[id].LacksFiles { // files follow the vote
+			a.incoming[id] += a.Shards[s.ID].FileBytes
+		}
+	}
+	for _, id := range without(slices.Concat(p.Voters, p.Nonvoters), goal...) {
+		a.shedding[id] = true
+	}
+}
+
 // target returns the voters that a shard needs. A node that is down keeps its replica
-// until another node can take it: only draining makes copies fewer.
-func (a *arrangement) target(p *Placement) []wire.NodeID {
-	target := p.goal()
-	want := min(DefaultReplicas, len(a.Table.rec.nodesIn(NodeJoined, NodeLost)))
-	for _, id := range p.goal() {
+// until another node can take it: only draining and the setting make copies fewer.
+func (a *arrangement) target(s *Shard) []wire.NodeID {
+	p, kept := &s.Placement, a.trim(s)
+	target := kept
+	want := min(a.policy.Replicas, len(a.Table.rec.nodesIn(NodeJoined, NodeLost)))
+	for _, id := range kept {
 		n, _ := a.Table.Node(id)
-		voter := slices.Contains(p.Voters, id)
-		if n.State == NodeJoined && (voter || a.Nodes[id].Down < giveUpAfter) {
+		if n.State == NodeJoined && (p.votes(id) || a.Nodes[id].Down < giveUpAfter && !a.full(id)) {
 			continue
 		}
 		rest := without(target, id)
-		if next, ok := a.choose(rest, n.Heir); ok {
+		switch next, ok := a.chooseNeeded(s, rest, n.Heir); {
+		case ok:
 			target = with(rest, next)
-		} else if n.State == NodeDraining && len(rest) >= want {
+		case n.State == NodeDraining && len(rest) >= want:
 			target = rest
+		case a.full(id) && !p.votes(id): // the copy cannot finish, so the voter that it was to replace stays
+			target = rest
+			if leaving := without(p.Voters, rest...); len(leaving) > 0 {
+				target = with(rest, leaving[0])
+			}
 		}
 	}
-	for len(target) < want {
-		next, ok := a.choose(target, "")
-		if !ok {
-			break
-		}
-		target = with(target, next)
-	}
-	return target
+	return a.extend(s, target, want)
 }
 
 // giveUpAfter is how long a move waits for a node that was to get a replica.
@@ -89,7 +102,9 @@ func (a *arrangement) changeVoter(s *Shard, view ShardView) Command {
 	if len(p.Voters) > len(p.Target) {
 		id := slices.Concat(without(leaving, view.Ready...), leaving)[0]
 		// Only those count who say that they vote: one that died before it got its vote leaves two.
-		if rest := len(without(view.Ready, id)); rest >= len(p.Target) && rest > (len(p.Voters)-1)/2 {
+		// One that is behind because its disk is full must not hold the move up: it is the next to go.
+		behind := len(without(those(without(p.Voters, leaving...), a.full), view.Ready...))
+		if rest := len(without(view.Ready, id)); rest+behind >= len(p.Target) && rest > (len(p.Voters)-1)/2 {
 			return s.place(func(p *Placement) { p.demote(id) })
 		}
 	}

@@ -31,6 +31,8 @@ func (p *Placement) Holds(node wire.NodeID) bool {
 	return slices.Contains(p.Voters, node) || slices.Contains(p.Nonvoters, node)
 }
 
+func (p *Placement) votes(node wire.NodeID) bool { return slices.Contains(p.Voters, node) }
+
 // storeBits is how many bits of a server's generation count the node's stores.
 const storeBits = 10
 

@@ -16,6 +16,7 @@ type Policy struct {
 	SplitMiB      uint64        // a larger shard is split; 0: none
 	SplitCommands uint64        // and one with more commands a second
 	SplitBusy     uint64        // and one whose apply takes more per cent of the time
+	Replicas      int           // of each shard, where there are so many nodes: 3 or 5
 }
 
 // PolicySetting is one of those settings.
@@ -33,6 +34,7 @@ func (p *Policy) settings() []PolicySetting {
 	return []PolicySetting{
 		{settingBalance, "on", "Keep replicas and leaders evenly spread, and split shards when nodes join.", &p.Balance},
 		{"lost.after", "10m", "Replace the replicas of a node that has been down this long. 0: never.", &p.LostAfter},
+		{SettingReplicas, strconv.Itoa(DefaultReplicas), "The number of replicas of each shard and uploaded file: 3 tolerate one failure, and 5 tolerate two.", &p.Replicas},
 		{"scrub.every", "168h", "Read all data back and compare the replicas at this interval. 0: never.", &p.ScrubEvery},
 		{"split.mib", "32768", "Split a shard that is larger than this many MiB. 0: never.", &p.SplitMiB},
 		{"split.commands", "50000", "Split a shard that handles more commands per second than this, over a minute. 0: never.", &p.SplitCommands},
@@ -75,6 +77,10 @@ func (s PolicySetting) read(value string) (err error) {
 	case *time.Duration:
 		if *into, err = time.ParseDuration(value); err != nil || *into != 0 && *into < time.Second {
 			return fmt.Errorf("%s is %q, expected a duration such as %s, or 0", s.Name, value, s.Value)
+		}
+	case *int: // more replicas than the meta group has voters would tolerate no further failure
+		if *into, err = strconv.Atoi(value); err != nil || *into != DefaultReplicas && *into != maxMetaVoters {
+			return fmt.Errorf("%s is %q, expected %d or %d", s.Name, value, DefaultReplicas, maxMetaVoters)
 		}
 	case *uint64:
 		if *into, err = strconv.ParseUint(value, 10, 32); err != nil {

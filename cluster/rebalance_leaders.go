@@ -56,7 +56,7 @@ func Plan(w World) []Step {
 		home := s.Placement.Preferred
 		switch {
 		case view.Leader == "" || view.Leader == home:
-		case home == "" || !slices.Contains(view.Ready, home):
+		case home == "" || !slices.Contains(w.readyWithRoom(s), home):
 			homeless = append(homeless, s)
 		default:
 			move(s, view.Leader, home)
@@ -64,11 +64,16 @@ func Plan(w World) []Step {
 	}
 	for _, s := range homeless {
 		view := w.Shards[s.ID]
-		if to, ok := leastLed(s, view.Ready, led); ok && led[view.Leader] >= led[to]+2 {
+		if to, ok := leastLed(s, w.readyWithRoom(s), led); ok && led[view.Leader] >= led[to]+2 {
 			move(s, view.Leader, to)
 		}
 	}
 	return steps[:min(len(steps), maxTransfers)]
+}
+
+// readyWithRoom returns the ready voters of a shard whose disks are not full.
+func (w World) readyWithRoom(s *Shard) []wire.NodeID {
+	return those(w.Shards[s.ID].Ready, func(id wire.NodeID) bool { return !w.Nodes[id].Full })
 }
 
 // leastLed returns the ready voter of the shard that leads the fewest shards.

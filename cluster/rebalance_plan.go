@@ -27,6 +27,9 @@ func Arrange(w World) []Command {
 			commands = append(commands, c)
 		}
 	}
+	if len(commands) == 0 {
+		commands = a.evacuate()
+	}
 	switch {
 	case len(commands) > 0 || a.moving > 0 || Reshaping(w.Table) != nil:
 		return commands
@@ -43,15 +46,16 @@ type arrangement struct {
 	policy Policy
 	held   map[wire.NodeID]int // replicas, once the moves so far have ended
 	moving int
+
+	incoming map[wire.NodeID]uint64 // the bytes that those moves bring to a node
+	shedding map[wire.NodeID]bool   // one of them takes a replica from the node
 }
 
 func newArrangement(w World) *arrangement {
-	a := &arrangement{World: w, held: map[wire.NodeID]int{}}
+	a := &arrangement{World: w, held: map[wire.NodeID]int{}, incoming: map[wire.NodeID]uint64{}, shedding: map[wire.NodeID]bool{}}
 	a.policy, _ = PolicyOf(w.Table)
 	for s := range a.shards() {
-		for _, id := range s.Placement.goal() {
-			a.held[id]++
-		}
+		a.book(s, s.Placement.goal())
 		if s.Placement.moves() && w.Shards[s.ID].Leader != "" { // one that is stuck holds up no other
 			a.moving++
 		}
@@ -82,6 +86,8 @@ type NodeView struct {
 	Down       time.Duration // for how long it has not been, as far as the leader of the meta group has seen
 	Full       bool          // its disk
 	LacksFiles bool          // of the shards that it has got
+	Disk       DiskSpace
+	Freeing    bool // it has just deleted a replica, whose space may not show in Disk yet
 }
 
 // ShardView is what is known of a shard's replicas now.
@@ -98,4 +104,6 @@ type ShardView struct {
 	Bytes    uint64  // on the leader's disk
 	Commands float64 // a second, in the last minute
 	Busy     float64 // the part of that time which apply took
+
+	FileBytes uint64 // of its uploaded files, on each replica's disk
 }

@@ -22,6 +22,7 @@ type model struct {
 	table *Table
 	down  map[wire.NodeID]time.Duration
 	gone  map[string]bool // servers that were released
+	disks *disks          // nil: all have room
 	out   strings.Builder
 }
 
@@ -49,6 +50,9 @@ func (m *model) world() World {
 			leader := ready[max(0, slices.Index(ready, p.Preferred))]
 			w.Shards[s.ID] = ShardView{Leader: leader, Ready: ready, Follows: p.Version, CaughtUp: those(slices.Concat(p.Voters, p.Nonvoters), up)}
 		}
+	}
+	if m.disks != nil {
+		m.disks.describe(w)
 	}
 	return w
 }

@@ -16,10 +16,11 @@ func (a *arrangement) unwell() wire.NodeID {
 	return ""
 }
 
-// steady tells whether a shard is where it should be, with all its voters.
+// steady tells whether a shard is where it should be, with all its voters, none of them on a full disk.
 func (a *arrangement) steady(s *Shard) bool {
 	view := a.Shards[s.ID]
-	return view.Leader != "" && !s.Placement.moves() && view.Follows == s.Placement.Version && len(without(s.Placement.Voters, view.Ready...)) == 0
+	return view.Leader != "" && !s.Placement.moves() && view.Follows == s.Placement.Version && len(without(s.Placement.Voters, view.Ready...)) == 0 &&
+		!slices.ContainsFunc(s.Placement.Voters, a.full)
 }
 
 // improve returns a split, or moves that make replicas even, or what makes leaders even.
@@ -45,7 +46,7 @@ func (a *arrangement) improve() []Command {
 	return a.evenLeaders()
 }
 
-// evener returns voters that are in more zones than the shard's, or in as many with replicas
+// evener returns voters that are spread better over zones than the shard's, or as well with replicas
 // spread more evenly; nil: there are none.
 func (a *arrangement) evener(s *Shard) []wire.NodeID {
 	p := &s.Placement
@@ -54,9 +55,9 @@ func (a *arrangement) evener(s *Shard) []wire.NodeID {
 	}
 	for _, from := range a.fullestFirst(p.Voters) {
 		rest := without(p.Voters, from)
-		to, ok := a.choose(rest, "")
+		to, ok := a.choose(s, rest, a.fitsEasily)
 		target := with(rest, to)
-		if more := len(a.zones(target)) - len(a.zones(p.Voters)); ok && (more > 0 || more == 0 && a.held[from] >= a.held[to]+2) {
+		if more := a.crowding(p.Voters) - a.crowding(target); ok && (more > 0 || more == 0 && a.held[from] >= a.held[to]+2) {
 			return target
 		}
 	}

@@ -154,6 +154,8 @@ func TestReferenceOfSettings(t *testing.T) {
 	for _, s := range all {
 		values := "a whole number"
 		switch {
+		case s.Name == cluster.SettingReplicas:
+			values = "3, 5"
 		case cluster.CheckPolicy(s.Name, "off") == nil:
 			values = "on, off"
 		case cluster.CheckPolicy(s.Name, "1h") == nil:

@@ -29,6 +29,10 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 			httpjson.Error(rw, http.StatusBadRequest, err)
 			return
 		}
+		if name == cluster.SettingReplicas && !cluster.KnowsOperations(h.meta.Table()) {
+			httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+			return
+		}
 	}
 	for name, value := range settings {
 		if !proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: name, Value: value}) {
