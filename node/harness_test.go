@@ -84,6 +84,7 @@ type testNode struct {
 	fs    *vfs.MemFS
 	wall  clock.Wall
 	full  atomic.Bool   // its disk has only 1 MiB left
+	used  atomic.Uint64 // otherwise, the percentage of its disk that is used
 	tune  func(*Env)    // changes what its next life stands on
 	start Start         // what the operator says when it is started
 	edit  func(*Config) // changes its configuration
@@ -189,7 +190,7 @@ func (n *testNode) measure(string) (free, total uint64, err error) {
 	if n.full.Load() {
 		return 1 << 20, 1 << 40, nil
 	}
-	return 1 << 40, 1 << 40, nil
+	return (100 - n.used.Load()) << 40 / 100, 1 << 40, nil
 }
 
 // start starts a node. It serves a little later.

@@ -61,7 +61,10 @@ type Node struct {
 	shards *replicas.Set
 	router *route.Router
 	edge   *tail.Edge
-	disk   *disk.Guard
+
+	disk      *disk.Guard
+	admission *disk.Admission
+	diskWatch *rebalance.DiskWatch
 
 	requests    *tasks.Scope // the goroutines of requests, which end with the node
 	apps        *apps.Directory
@@ -188,9 +191,11 @@ func (n *Node) openStores(context.Context) error {
 		return fmt.Errorf("measure the disk of %s: %w", n.cfg.Dir, err)
 	}
 	n.parts.run("disk guard", n.disk.Run)
+	n.admission = disk.NewAdmission(n.disk.Level)
 
 	opts := n.env.Stores
 	opts.Fatal, opts.Stalled, opts.Logger = n.env.Fatal, n.stalled, n.env.Logger
+	opts.Room = n.disk.CompactionRoom
 	if n.env.DiskOp != nil {
 		opts.Disk = func(raftlog.DiskOp) { n.env.DiskOp() }
 	}
@@ -204,7 +209,6 @@ func (n *Node) openStores(context.Context) error {
 	n.stores = stores
 
 	n.parts.push("stores", stores.Close)
-	n.parts.run("disk space reclamation", func(ctx context.Context) error { return n.disk.RunReclaim(ctx, stores) })
 	return nil
 }
 
@@ -224,6 +228,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.parts.run("event sinks", n.sinks.Run)
 	n.parts.run("push notifications", n.pushes.Run)
 	n.runRebalancing()
+	n.runDiskJobs()
 	n.newDataJobs()
 	n.runMembershipJobs()
 	if n.env.Certificates != nil { // on a machine

@@ -14,7 +14,7 @@ func (n *Node) openShards(ctx context.Context) error {
 	n.shards = replicas.NewSet(replicas.Options{
 		Self:   raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
 		Stores: n.stores, Network: n.raftNetwork(), Meta: n.meta,
-		NewSinks: n.sinks.NewDelivery, Observer: n.pushes, DiskFull: n.disk.Full, LeaderChanged: n.env.LeaderChanged,
+		NewSinks: n.sinks.NewDelivery, Observer: n.pushes, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
 		Tuning: n.env.Replicas, Processors: n.env.Processors, Memory: n.env.Memory, DecodedRows: n.env.DecodedRows,
 		Wall: n.env.Wall, Fatal: n.env.Fatal, Logger: n.env.Logger,
 	})

@@ -73,6 +73,10 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 		route.MethodLimits: {Handle: func(_ context.Context, from wire.NodeID, body []byte) ([]byte, error) {
 			return nil, n.limiter.Receive(from, body)
 		}},
+		route.MethodDiskChanged: {Inline: func(_ []byte, reply func([]byte, error)) {
+			n.diskWatch.Wake()
+			reply(nil, nil)
+		}},
 		route.MethodIsThere: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return n.sessions.ServeProbe(ctx, body)
 		}},

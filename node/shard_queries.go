@@ -65,6 +65,9 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		if r == nil || !r.Slots.Contains(q.Slot) {
 			return nil, false, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
 		}
+		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // it may have missed deletions and removals for a long time
+			return nil, false, replicas.NotLeader(r)
+		}
 		response, enough, err := answerQuery(ctx, handlers, r, q)
 		if r.Ended() { // its rows may have been deleted during the query
 			return nil, false, replicas.ErrReshaped

@@ -32,6 +32,9 @@ type Options struct {
 	// Disk must be set if the log does not wait for its syncs.
 	Disk Disk
 
+	// Space keeps a follower from filling its disk. Nil: it writes all that it is sent.
+	Space Space
+
 	// Busy tells whether rounds follow each other closely. While they do, one follower that the
 	// majority does not need gets its entries a little later. It wants Applied. Nil: all
 	// get them at once.
@@ -78,6 +81,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Members == nil {
 		o.Members = func() []Member { return nil }
+	}
+	if o.Space == nil {
+		o.Space = unlimitedSpace{}
 	}
 	o.Generation = max(o.Generation, 1)
 	if o.Installs == nil {

@@ -133,6 +133,9 @@ func (s *server) serveOne(q incoming) {
 			s.counters.skipped.Add(1)
 		}
 		s.sawTerm(m.Term)
+		if !s.admits(m) {
+			return
+		}
 	}
 	a, ok := s.ask(raft.RPC{Command: q.command})
 	if !ok {
@@ -146,11 +149,15 @@ func (s *server) serveOne(q incoming) {
 		holdAnswer(s.opts.Disk, func() { s.answer(q.from, q.id, a, Now) })
 		return
 	}
-	u := Now
+	s.answer(q.from, q.id, a, q.urgency())
+}
+
+// urgency returns how soon the request must be answered.
+func (q *incoming) urgency() Urgency {
 	if q.soon {
-		u = Soon
+		return Soon
 	}
-	s.answer(q.from, q.id, a, u)
+	return Now
 }
 
 // ask hands a request to raft's main goroutine and waits for its answer; false

@@ -73,11 +73,12 @@ func (s *server) beginInstall(from wire.NodeID, id uint64, m *raft.InstallSnapsh
 	}
 	a.mu.taken, a.mu.arrived = 1, 1
 
+	room := s.opts.Space.AdmitSnapshot()
 	s.arrivals.Lock()
 	current, last := s.arrivals.current, s.arrivals.last
 	known := current != nil && current.id == id && current.from == from
 	finished := last.id == id && last.from == from
-	accepted := !known && !finished && current == nil && s.opts.Installs.take()
+	accepted := !known && !finished && current == nil && room && s.opts.Installs.take()
 	if accepted {
 		// Only what raft will be given is accepted: nothing else ends an arrival.
 		if accepted = s.offer(incoming{from: from, id: id, command: m, stream: a}); accepted {
@@ -233,6 +234,10 @@ func (a *arrival) Read(p []byte) (int, error) {
 
 // next waits for the next chunk.
 func (a *arrival) next() {
+	if !a.s.opts.Space.AdmitSnapshot() {
+		a.err = errNoSpace
+		return
+	}
 	if a.taking {
 		a.taking = false
 		a.mu.Lock()

@@ -72,6 +72,9 @@ type Options struct {
 	// for each command. Default: never.
 	Full func() bool
 
+	// AdmitWhenFull reports whether a command is proposed in spite of Full. Default: none is.
+	AdmitWhenFull func(command []byte) bool
+
 	// Fatal is told of an error after which this replica must not go on: its
 	// stores failed, or a newer version wrote an entry it does not understand.
 	// It is expected to stop the process. Default: panic.
@@ -105,6 +108,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Full == nil {
 		o.Full = func() bool { return false }
+	}
+	if o.AdmitWhenFull == nil {
+		o.AdmitWhenFull = func([]byte) bool { return false }
 	}
 	if o.Fatal == nil {
 		o.Fatal = func(err error) { panic(err) }

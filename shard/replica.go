@@ -211,7 +211,7 @@ func KeyOf(app wire.AppID, root string) uint64 {
 // is refused at once (not the leader, overloaded, storage full, closed),
 // otherwise later from a goroutine of the replica.
 func (r *Replica) Submit(key uint64, cmd []byte, done func(Outcome)) {
-	if r.IsLeader() && r.opts.Full() {
+	if r.IsLeader() && r.opts.Full() && !r.opts.AdmitWhenFull(cmd) {
 		done(Outcome{Err: ErrStorageFull})
 		return
 	}

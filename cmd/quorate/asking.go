@@ -85,6 +85,8 @@ func hint(err error) string {
 		return "Add --passphrase-file FILE, or set QUORATE_PASSPHRASE_FILE."
 	case errors.Is(err, context.DeadlineExceeded) && wire.CodeOf(err) == wire.CodeLimit:
 		return "A limit has held the request back. Try again later, or wait for it with a longer --timeout."
+	case wire.CodeOf(err) == wire.CodeStorageFull:
+		return `Free some space, delete data, or add a node. "quorate doctor" shows which disks are full.`
 	case errors.Is(err, syscall.ECONNREFUSED): // other nodes may run, and lack a majority
 		return `A node that refuses connections is not running, and the cluster needs a quorum (two of three nodes). Start the node with "quorate serve --config FILE". If you have no cluster yet, "quorate dev" starts one on this machine.`
 	case errors.Is(err, context.DeadlineExceeded):

@@ -36,6 +36,7 @@ const (
 	MethodConnections uint8 = 20 // which devices of some users have a session on this node?
 	MethodLimits      uint8 = 21 // what users and apps have used of their limits
 	MethodDeleteApp   uint8 = 22 // a stream: one step of deleting an app's rows and files
+	MethodDiskChanged uint8 = 23 // the caller's disk is full, or no longer
 )
 
 const (

@@ -43,6 +43,7 @@ type ProcessStatus struct {
 	StorageFull bool        `json:"storage_full"`
 	DiskFree    uint64      `json:"disk_free_bytes"`
 	DiskSize    uint64      `json:"disk_size_bytes"`
+	DiskReserve uint64      `json:"disk_reserve_bytes,omitempty"`
 	UptimeMS    int64       `json:"uptime_ms"`
 	// LacksFiles is true while uploaded files still have to be copied to its disk.
 	LacksFiles bool         `json:"lacks_files,omitempty"`
@@ -57,6 +58,11 @@ type ProcessStatus struct {
 	// Replicas and Meta are empty within a Status, which groups replicas by shard.
 	Replicas []ReplicaStatus `json:"replicas,omitempty"`
 	Meta     *MetaStatus     `json:"meta,omitempty"`
+}
+
+// Disk returns the space on the node's disk.
+func (s *ProcessStatus) Disk() cluster.DiskSpace {
+	return cluster.DiskSpace{Free: s.DiskFree, Size: s.DiskSize, Reserve: s.DiskReserve}
 }
 
 // MetaStatus is the state of the meta group, as one node sees it.
@@ -99,6 +105,7 @@ type ReplicaStatus struct {
 	Generation uint32 `json:"generation,omitempty"` // see raftnet.Server; older versions omit it
 	Follows    uint64 `json:"follows,omitempty"`    // see cluster.ShardView
 	Load       Load   `json:"load,omitzero"`        // only on the leader
+	FileBytes  uint64 `json:"file_bytes,omitempty"` // of uploaded files, as of the last hourly scan
 }
 
 // Life returns the incarnation of the shard that the replica belongs to.

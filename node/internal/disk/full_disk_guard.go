@@ -10,11 +10,17 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 )
 
-// measureInterval is how often the free space is measured.
-const measureInterval = 500 * time.Millisecond
+const (
+	// measureInterval is how often the free space is measured.
+	measureInterval = 500 * time.Millisecond
+	// Below tightBytes of free space, which a busy node writes in a few seconds, it is tightInterval.
+	tightBytes    = 1 << 30
+	tightInterval = 50 * time.Millisecond
+)
 
 // Options configure a [Guard].
 type Options struct {
@@ -32,20 +38,40 @@ type Options struct {
 // Guard watches the free space of a disk, and reports when writes must be refused.
 type Guard struct {
 	opts    Options
-	changed chan struct{} // capacity 1
+	changed atomic.Pointer[chan struct{}]
 
-	full atomic.Bool
-	free atomic.Uint64
-	size atomic.Uint64
+	level atomic.Int32
+	free  atomic.Uint64
+	size  atomic.Uint64
 }
 
 // NewGuard returns a guard that has not measured yet.
 func NewGuard(opts Options) *Guard {
-	return &Guard{opts: opts, changed: make(chan struct{}, 1)}
+	g := &Guard{opts: opts}
+	g.changed.Store(new(make(chan struct{})))
+	return g
 }
 
-// Full reports whether commands must be refused.
-func (g *Guard) Full() bool { return g.full.Load() }
+// Level returns the level at the last measurement.
+func (g *Guard) Level() Level { return Level(g.level.Load()) }
+
+// Full reports whether the free space is below the reserve.
+func (g *Guard) Full() bool { return g.Level() != Normal }
+
+// Space returns the last measurement.
+func (g *Guard) Space() cluster.DiskSpace {
+	return cluster.DiskSpace{Free: g.Free(), Size: g.Size(), Reserve: g.reserve(g.Size())}
+}
+
+// CompactionRoom measures how many more bytes compactions may write. They free space, so they may use
+// more of the reserve than commands do. What they leave of the default reserve holds a memtable.
+func (g *Guard) CompactionRoom() uint64 {
+	free, total, err := g.opts.Measure(g.opts.Dir)
+	if err != nil { // Run reports it
+		free, total = g.Free(), g.Size()
+	}
+	return free - min(free, g.reserve(total)/8*3)
+}
 
 // NearlyFull reports whether files must be refused. Files leave twice the reserve free, so that
 // users who fill the disk with pictures can still send messages.
@@ -59,8 +85,8 @@ func (g *Guard) Free() uint64 { return g.free.Load() }
 // Size returns the total bytes at the last measurement.
 func (g *Guard) Size() uint64 { return g.size.Load() }
 
-// Changed returns a channel that is signalled when Full changes. Only one goroutine may receive from it.
-func (g *Guard) Changed() <-chan struct{} { return g.changed }
+// Changed returns a channel that is closed at the next change of the level.
+func (g *Guard) Changed() <-chan struct{} { return *g.changed.Load() }
 
 // Measure measures the disk once.
 func (g *Guard) Measure() error {
@@ -72,16 +98,21 @@ func (g *Guard) Measure() error {
 	g.size.Store(total)
 	reserve := g.reserve(total)
 	// Writes resume a little above the reserve, so that one freed block does not make the state flap.
-	if g.full.Load() {
+	if g.Full() {
 		reserve += reserve / 8
 	}
-	if full := free < reserve; g.full.Swap(full) != full {
-		tasks.Signal(g.changed)
-		if full {
-			g.opts.Logger.Error("storage full: writes are refused, reads continue", "free_bytes", free, "reserve_bytes", reserve)
-		} else {
-			g.opts.Logger.Info("storage has room again: writes resume", "free_bytes", free)
-		}
+	level := LevelOf(free < reserve, g.Space())
+	if Level(g.level.Swap(int32(level))) == level {
+		return nil
+	}
+	close(*g.changed.Swap(new(make(chan struct{}))))
+	switch level {
+	case Normal:
+		g.opts.Logger.Info("storage has room again: writes resume", "free_bytes", free)
+	case Full:
+		g.opts.Logger.Error("storage full: writes are refused, reads and deletions continue", "free_bytes", free, "reserve_bytes", reserve)
+	case Exhausted:
+		g.opts.Logger.Error("storage full: half of the reserve is used, so deletions are refused too", "free_bytes", free, "reserve_bytes", reserve)
 	}
 	return nil
 }
@@ -93,21 +124,22 @@ func (g *Guard) reserve(total uint64) uint64 {
 
 // Run measures periodically until ctx is done.
 func (g *Guard) Run(ctx context.Context) error {
-	ticks := time.NewTicker(measureInterval)
-	defer ticks.Stop()
-	for {
-		select {
-		case <-ticks.C:
-			switch err := g.Measure(); {
-			case errors.Is(err, fs.ErrNotExist): // the open files would accept writes that a restart cannot find
-				g.opts.Fatal(fmt.Errorf(`its directory %s is gone: put it back, or see "quorate serve --disk-lost"`, g.opts.Dir))
-			case err != nil:
-				g.opts.Logger.Warn("measure the disk", "error", err)
-			}
-		case <-ctx.Done():
-			return nil
+	for clock.Sleep(ctx, g.interval()) == nil {
+		switch err := g.Measure(); {
+		case errors.Is(err, fs.ErrNotExist): // the open files would accept writes that a restart cannot find
+			g.opts.Fatal(fmt.Errorf(`its directory %s is gone: put it back, or see "quorate serve --disk-lost"`, g.opts.Dir))
+		case err != nil:
+			g.opts.Logger.Warn("measure the disk", "error", err)
 		}
 	}
+	return nil
+}
+
+func (g *Guard) interval() time.Duration {
+	if g.Free() < tightBytes {
+		return tightInterval
+	}
+	return measureInterval
 }
 
 // Space returns the free and the total bytes of the file system that holds dir.

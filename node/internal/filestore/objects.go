@@ -31,29 +31,42 @@ func (o *Objects) Each(visit func(files.Place, files.Content) bool) error {
 			return wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d has not caught up", r.ID)
 		}
 	}
-	for _, app := range o.meta.Table().Apps() {
-		for _, r := range local {
-			if r.Difference() != nil {
-				return wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d is out of service", r.ID)
-			}
-			more := true
-			err := r.State.Documents.Each(app.ID, files.Class, func(d *document.Document) bool {
-				for _, c := range d.Columns {
-					if content, ok := files.ContentOf(c.Value); ok && c.Name == files.ColumnContent {
-						more = visit(files.Place{App: app.ID, ID: d.ID}, content)
-					}
-				}
-				return more
-			})
-			if r.Ended() {
-				return replicas.ErrReshaped
-			}
-			if err != nil || !more {
-				return err
-			}
+	for _, r := range local {
+		if more, err := o.eachIn(r, visit); err != nil || !more {
+			return err
 		}
 	}
 	return nil
+}
+
+// eachIn visits the files of one replica. A complete scan records their size, for the planner.
+func (o *Objects) eachIn(r *replicas.Replica, visit func(files.Place, files.Content) bool) (more bool, err error) {
+	var bytes uint64
+	more = true
+	for _, app := range o.meta.Table().Apps() {
+		if r.Difference() != nil {
+			return false, wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d is out of service", r.ID)
+		}
+		err := r.State.Documents.Each(app.ID, files.Class, func(d *document.Document) bool {
+			for _, c := range d.Columns {
+				if content, ok := files.ContentOf(c.Value); ok && c.Name == files.ColumnContent {
+					more = visit(files.Place{App: app.ID, ID: d.ID}, content)
+					if content.Bucket == "" {
+						bytes += uint64(content.Size)
+					}
+				}
+			}
+			return more
+		})
+		if r.Ended() {
+			return false, replicas.ErrReshaped
+		}
+		if err != nil || !more {
+			return false, err
+		}
+	}
+	r.SetFileBytes(bytes)
+	return true, nil
 }
 
 // EachBegun implements [files.Begun]. It visits the unfinished uploads in the shards that the node leads.

@@ -50,7 +50,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 	own, _ := l.Meta.Table().Node(l.ID)
 	s := adminapi.ProcessStatus{
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
-		StorageFull: l.Disk.Full(), DiskFree: l.Disk.Free(), DiskSize: l.Disk.Size(),
+		StorageFull: l.Disk.Full(), DiskFree: l.Disk.Free(), DiskSize: l.Disk.Size(), DiskReserve: l.Disk.Space().Reserve,
 		UptimeMS: l.Wall().Sub(l.Started).Milliseconds(), LacksFiles: l.Files.Lacks(), Files: l.Files.Health(), Certificates: l.Certs.Own(),
 		LinkFaults: l.Links.Faults(),
 	}
@@ -74,7 +74,7 @@ func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
 		Term: s.Leadership.Term, LastIndex: s.LastIndex, CommitIndex: s.CommitIndex, Applied: s.Applied,
 		Chain: fmt.Sprintf("%016x", s.Chain), Checkpoints: s.Checkpoints,
 		Differs: differs, OutOfService: differs != nil, Trusted: r.Trusted, NoVote: !s.Votes,
-		Since: r.Life.Since, Generation: r.Generation, Follows: r.PlacementVersion(), Load: adminapi.Load(r.Load()),
+		Since: r.Life.Since, Generation: r.Generation, Follows: r.PlacementVersion(), Load: adminapi.Load(r.Load()), FileBytes: r.FileBytes(),
 	}
 }
 
@@ -83,7 +83,7 @@ func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
 type Leaderships struct {
 	Shards []wire.ShardID `json:"shards,omitempty"`
 	Meta   bool           `json:"meta,omitempty"` // it leads the meta group
-	Full   bool           `json:"full,omitempty"` // its disk is full, so it refuses commands
+	Full   bool           `json:"full,omitempty"` // it refuses commands, for its own full disk or those of a quorum
 }
 
 // Leaderships returns what this node leads, without sealed shards. It does not block.
@@ -92,6 +92,7 @@ func (l *Local) Leaderships() Leaderships {
 	for _, r := range l.Replicas.All() {
 		if r.Leads() && !r.Sealed() {
 			led.Shards = append(led.Shards, r.ID)
+			led.Full = led.Full || l.Replicas.Full(r.ID)
 		}
 	}
 	return led

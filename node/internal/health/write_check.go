@@ -154,7 +154,7 @@ func (r *WriteCheck) check() obstacles {
 	if r.local.Disk.Full() {
 		found.full = fmt.Sprintf("the disk of node %s is full, so it accepts no commands", self)
 	} else if search.full != "" && found.leaderless == "" {
-		found.full = fmt.Sprintf("the disk of node %s, which leads shards, is full", search.full)
+		found.full = fmt.Sprintf("the disk of node %s, which leads shards, is full, or those of its followers are", search.full)
 	}
 	return found
 }

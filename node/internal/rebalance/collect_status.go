@@ -36,27 +36,28 @@ func worldOf(table *cluster.Table, nodes []adminapi.ProcessStatus) cluster.World
 	w := cluster.World{Table: table, Shards: map[wire.ShardID]cluster.ShardView{}, Nodes: map[wire.NodeID]cluster.NodeView{}}
 	for i := range nodes {
 		o := &nodes[i]
-		w.Nodes[o.ID] = cluster.NodeView{Up: o.Up, Full: o.StorageFull, LacksFiles: o.LacksFiles}
+		w.Nodes[o.ID] = cluster.NodeView{Up: o.Up, Full: o.StorageFull, LacksFiles: o.LacksFiles, Disk: o.Disk()}
 		if o.Meta != nil && o.Meta.Leader == o.ID {
 			w.MetaVoters = append(o.Meta.Voters, o.ID) // a leader counts until its demotion is committed
 		}
 	}
 	for _, sh := range table.Shards() {
-		w.Shards[sh.ID] = viewOf(health.ShardStatus(table, &sh, nodes), w.Nodes)
+		w.Shards[sh.ID] = viewOf(health.ShardStatus(table, &sh, nodes))
 	}
 	return w
 }
 
-func viewOf(s adminapi.ShardStatus, nodes map[wire.NodeID]cluster.NodeView) cluster.ShardView {
+func viewOf(s adminapi.ShardStatus) cluster.ShardView {
 	view := cluster.ShardView{Leader: s.Leader, Bytes: s.Load.Bytes, Commands: s.Load.Commands, Busy: s.Load.Busy}
 	for _, r := range s.Replicas {
+		view.FileBytes = max(view.FileBytes, r.FileBytes)
 		if r.Node == s.Leader {
 			view.Follows = r.Follows
 		}
 		if r.OutOfService && !r.Differs.Tie {
 			view.Wrong = append(view.Wrong, r.Node)
 		}
-		if r.OutOfService || r.Applied == 0 || r.Lag > maxLag || nodes[r.Node].Full {
+		if r.OutOfService || r.Applied == 0 || r.Lag > maxLag {
 			continue
 		}
 		view.CaughtUp = append(view.CaughtUp, r.Node)

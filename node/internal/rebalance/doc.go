@@ -7,6 +7,7 @@
 //     node leads until they match the table.
 //   - [Leaders] runs on every node. It transfers leaderships to balance them, and before the
 //     node stops.
+//   - The [DiskWatch] runs on every node. It finds the shards that lack a quorum with disk space.
 //
 // All progress is in the table or in the Raft logs, so any node can stop at any step and the next
 // leader continues.

@@ -7,15 +7,16 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/wire"
 )
 
-// Disk reports whether this node's disk is full.
+// Disk reports how full this node's disk is.
 type Disk interface {
-	Full() bool
-	// Changed returns a channel that is signalled when Full changes.
+	Level() disk.Level
+	// Changed returns a channel that is closed at the next change of the level.
 	Changed() <-chan struct{}
 }
 
@@ -29,8 +30,8 @@ type Leaders struct {
 }
 
 // NewLeaders returns a Leaders for the replicas of a set.
-func NewLeaders(meta *cluster.Meta, set *replicas.Set, disk Disk, statuses StatusFunc, logger *slog.Logger) *Leaders {
-	return &Leaders{meta: meta, replicas: set, disk: disk, statuses: statuses, logger: logger}
+func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Disk, statuses StatusFunc, logger *slog.Logger) *Leaders {
+	return &Leaders{meta: meta, replicas: set, disk: own, statuses: statuses, logger: logger}
 }
 
 // Run keeps leaders balanced until ctx is done. Each node transfers the shards that it leads and
@@ -38,14 +39,15 @@ func NewLeaders(meta *cluster.Meta, set *replicas.Set, disk Disk, statuses Statu
 func (l *Leaders) Run(ctx context.Context) error {
 	ticks := time.NewTicker(IdleInterval)
 	defer ticks.Stop()
-	for changed := l.meta.Changed(); ; {
+	for changed, diskChanged := l.meta.Changed(), l.disk.Changed(); ; {
 		select {
 		case <-changed:
 			if changed = l.meta.Changed(); !l.leadsUnpreferred() {
 				continue
 			}
 		case <-ticks.C:
-		case <-l.disk.Changed():
+		case <-diskChanged:
+			diskChanged = l.disk.Changed()
 		case <-ctx.Done():
 			return nil
 		}
@@ -62,14 +64,15 @@ func (l *Leaders) leadsUnpreferred() bool {
 }
 
 // balance makes those transfers of [cluster.Plan] that concern this node. A node whose disk is
-// full gives up every shard that another node can lead.
+// full gives up every shard that a node with more room can lead.
 func (l *Leaders) balance(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	world := worldOf(l.meta.Table(), l.statuses(ctx))
-	if l.disk.Full() {
+	if own := l.disk.Level(); own != disk.Normal {
 		for _, sh := range world.Table.Shards() {
-			if ready := world.Shards[sh.ID].Ready; len(ready) > 0 {
+			ready := slices.DeleteFunc(world.Shards[sh.ID].Ready, func(id wire.NodeID) bool { return levelOf(world.Nodes[id]) >= own })
+			if len(ready) > 0 {
 				l.transfer(ctx, sh.ID, ready[int(sh.ID)%len(ready)])
 			}
 		}

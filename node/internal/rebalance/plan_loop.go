@@ -3,6 +3,7 @@ package rebalance
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -14,8 +15,11 @@ import (
 // planInterval is how often the planner runs while something moves or has just changed.
 const planInterval = 200 * time.Millisecond
 
+// freeingTime is how long a node may take to reclaim the space of a replica that it has deleted.
+const freeingTime = 30 * time.Second
+
 // Planner proposes the steps of [cluster.Arrange] while this node leads the meta group. Its only
-// state is since when each node has been down, and the next leader starts counting again.
+// state is since when each node has been down and when it gave up a replica. The next leader starts counting again.
 type Planner struct {
 	meta     *cluster.Meta
 	sealer   *Sealer
@@ -32,6 +36,7 @@ func NewPlanner(meta *cluster.Meta, sealer *Sealer, statuses StatusFunc, serving
 // Run plans until ctx is done. It runs less often the longer the table stays unchanged.
 func (p *Planner) Run(ctx context.Context) error {
 	downSince := map[wire.NodeID]time.Time{}
+	shedAt := map[wire.NodeID]time.Time{}
 	for lastChange := time.Now(); ; {
 		changed := p.meta.Changed()
 		switch table := p.meta.Table(); {
@@ -39,7 +44,7 @@ func (p *Planner) Run(ctx context.Context) error {
 			clear(downSince)
 		case cluster.Reshaping(table) != nil && p.finishReshape(ctx, table):
 		default:
-			p.step(ctx, downSince)
+			p.step(ctx, downSince, shedAt)
 		}
 		longest := IdleInterval
 		if cluster.Reshaping(p.meta.Table()) != nil { // commands are waiting
@@ -63,8 +68,9 @@ func (p *Planner) finishReshape(ctx context.Context, table *cluster.Table) bool 
 }
 
 // step proposes the commands that are due now.
-func (p *Planner) step(ctx context.Context, downSince map[wire.NodeID]time.Time) {
+func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]time.Time) {
 	world := p.World(ctx)
+	markFreeing(world, shedAt)
 	for id, view := range world.Nodes {
 		if view.Up {
 			delete(downSince, id)
@@ -78,6 +84,21 @@ func (p *Planner) step(ctx context.Context, downSince map[wire.NodeID]time.Time)
 	}
 	if err := p.Propose(ctx, cluster.Arrange(world)); err != nil {
 		p.logger.Debug("planner step failed", "error", err)
+	}
+}
+
+// markFreeing notes in shedAt which nodes are giving up a replica, and marks those that did so lately.
+func markFreeing(world cluster.World, shedAt map[wire.NodeID]time.Time) {
+	for _, sh := range world.Table.Shards() {
+		for _, id := range sh.Placement.Nonvoters {
+			if !slices.Contains(sh.Placement.Target, id) {
+				shedAt[id] = time.Now()
+			}
+		}
+	}
+	for id, view := range world.Nodes {
+		view.Freeing = time.Since(shedAt[id]) < freeingTime
+		world.Nodes[id] = view
 	}
 }
 

@@ -112,11 +112,12 @@ func (r *Reconfigurer) reconfigure(ctx context.Context, g ledGroup, caughtUp fun
 		if g.replica != nil && len(raftnet.Surplus(members, want)) == 0 && g.replica.Raft.Membership().Committed(members) {
 			g.replica.SetPlacementVersion(sh.Placement.Version)
 		}
+		policy, _ := cluster.PolicyOf(table)
 		change := raftnet.Toward(members, want, caughtUp)
 		switch {
 		case change.Do == raftnet.Nothing:
 			return sameMembers(members, want)
-		case g.replica == nil && change.Do == raftnet.Demote && CountVoters(members) <= min(CountVoters(want), cluster.DefaultReplicas):
+		case g.replica == nil && change.Do == raftnet.Demote && CountVoters(members) <= min(CountVoters(want), policy.Replicas):
 			// Promote the new voter first, as the planner does for shards. Two voters would not survive a lost disk.
 			return false
 		case fresh:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
@@ -86,7 +87,9 @@ func CheckQuorumWithout(ctx context.Context, id wire.NodeID, meta *cluster.Meta,
 	}
 	world := observe(ctx)
 	for _, sh := range world.Table.Shards() {
-		if view := world.Shards[sh.ID]; sh.Placement.Holds(id) && (view.Leader == "" || len(view.Ready) <= len(sh.Placement.Voters)/2) {
+		view := world.Shards[sh.ID]
+		ready := slices.DeleteFunc(view.Ready, func(voter wire.NodeID) bool { return world.Nodes[voter].Full })
+		if sh.Placement.Holds(id) && (view.Leader == "" || len(ready) <= len(sh.Placement.Voters)/2) {
 			return wire.Errorf(wire.CodeUnavailable, "", "shard %d has no majority", sh.ID)
 		}
 	}

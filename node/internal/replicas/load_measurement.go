@@ -21,6 +21,12 @@ type loadSample struct {
 	metrics shard.Metrics
 }
 
+// FileBytes returns the size of the shard's uploaded files on this node, as of their last scan.
+func (r *Replica) FileBytes() uint64 { return r.fileBytes.Load() }
+
+// SetFileBytes sets what FileBytes returns.
+func (r *Replica) SetFileBytes(bytes uint64) { r.fileBytes.Store(bytes) }
+
 // Load returns the shard's load, or zero if the replica does not lead.
 func (r *Replica) Load() Load {
 	if !r.Leads() {

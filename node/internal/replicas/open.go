@@ -103,7 +103,7 @@ func (s *Set) startRaft(r *Replica, net raftnet.Network, group *raftlog.Group, s
 	var opened atomic.Pointer[shard.Replica] // vote requests can arrive before shard.Open returns
 	r.Transport = raftnet.New(s.opts.Self.Node, r.ID, net, raftnet.Options{
 		Generation: r.Generation,
-		Gate:       gate, Disk: eager, Busy: s.beat.Busy,
+		Gate:       gate, Disk: eager, Space: s.opts.Admission.Of(r.ID), Busy: s.beat.Busy,
 		Applied: func() uint64 { return r.State.Record().Applied }, Installs: s.installs, Logger: s.opts.Logger,
 		Members: func() (members []raftnet.Member) {
 			if raft := opened.Load(); raft != nil {
@@ -138,7 +138,9 @@ func (s *Set) raftOptions(r *Replica) shard.Options {
 	o := s.opts.Tuning
 	o.Beat, o.Bundles = s.beat, func() bool { return cluster.KnowsBundles(s.opts.Meta.Table()) }
 	o.Level = func() uint32 { return cluster.ReachedLevel(s.opts.Meta.Table()) }
-	o.Clock, o.Full, o.Fatal, o.Scrubs, o.Logger = s.opts.Wall, s.opts.DiskFull, s.opts.Fatal, r.Scrubber, s.opts.Logger
+	admission := s.opts.Admission.Of(r.ID)
+	o.Full, o.AdmitWhenFull = admission.Full, admission.AdmitCommand
+	o.Clock, o.Fatal, o.Scrubs, o.Logger = s.opts.Wall, s.opts.Fatal, r.Scrubber, s.opts.Logger
 	o.LeaderChanged = func(l shard.Leadership) {
 		r.setLeader(l.Leads && l.Ready)
 		tasks.Signal(s.leaderChanged)

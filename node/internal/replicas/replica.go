@@ -69,6 +69,7 @@ type Replica struct {
 	difference       atomic.Pointer[shard.Difference]
 	placementVersion atomic.Uint64
 	load             atomic.Pointer[loadSample]
+	fileBytes        atomic.Uint64
 
 	cancelJobs   context.CancelFunc // nil until the jobs have started
 	jobs         sync.WaitGroup

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/holding"
+	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/hookqueue"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
@@ -56,8 +57,8 @@ type Options struct {
 	// NewSinks creates the event delivery and the hook queue of a replica that is being opened.
 	NewSinks func(*state.State, *slog.Logger) (*telling.Replica, *hookqueue.Replica)
 	Observer Observer
-	// DiskFull reports whether commands must be refused.
-	DiskFull func() bool
+	// Admission decides what the replicas may write when disks are full.
+	Admission *disk.Admission
 	// LeaderChanged is called as [shard.Options] describes. It may be nil.
 	LeaderChanged func(cluster.Life, shard.Leadership)
 	// Tuning is the base of each replica's options. The set overwrites the fields that it owns.
@@ -169,6 +170,9 @@ func (s *Set) HaveLeaders() bool {
 // LeaderChanged returns a channel that is signalled when a replica may have begun to lead.
 // Only one goroutine may receive from it.
 func (s *Set) LeaderChanged() <-chan struct{} { return s.leaderChanged }
+
+// Full reports whether a shard refuses new data here, because this disk or those of its quorum are full.
+func (s *Set) Full(id wire.ShardID) bool { return s.opts.Admission.Of(id).Full() }
 
 // Self returns this node, with the generation of its store.
 func (s *Set) Self() raftnet.Server { return s.opts.Self }

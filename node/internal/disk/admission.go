@@ -1,0 +1,102 @@
+package disk
+
+import (
+	"sync/atomic"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// inFlightBytes is how much an exhausted disk still takes for shards that have stopped accepting
+// commands. Their entries in flight must commit, or no election or move could follow them.
+const inFlightBytes = 4 << 20
+
+// Level says which commands a disk has room for. A higher level allows fewer.
+type Level int32
+
+// The levels.
+const (
+	Normal    Level = iota // all
+	Full                   // those of [state.MayUseReserve]
+	Exhausted              // none
+)
+
+// LevelOf returns the level of a disk. full is not derived from space, since it has hysteresis.
+func LevelOf(full bool, space cluster.DiskSpace) Level {
+	switch {
+	case !full:
+		return Normal
+	case space.Exhausted():
+		return Exhausted
+	default:
+		return Full
+	}
+}
+
+// Quorum describes the disks of a shard's voters. The zero value stands for unknown.
+type Quorum struct {
+	// Level is the best level that a majority of the voters has.
+	Level Level
+	// HasRoom is set if the shard commits without its replicas on full disks.
+	HasRoom bool
+}
+
+// Admission decides what the replicas of a node may write, from its own disk and those of their quorums.
+type Admission struct {
+	level    func() Level
+	quorums  atomic.Pointer[map[wire.ShardID]Quorum]
+	overdraw atomic.Int64 // the part of inFlightBytes that is used
+}
+
+// NewAdmission returns an Admission that knows only the level of the node's own disk.
+func NewAdmission(level func() Level) *Admission {
+	a := &Admission{level: level}
+	a.SetQuorums(nil)
+	return a
+}
+
+// SetQuorums replaces what is known of the shards. The map must not change afterwards.
+func (a *Admission) SetQuorums(quorums map[wire.ShardID]Quorum) {
+	a.quorums.Store(&quorums)
+	if a.level() != Exhausted {
+		a.overdraw.Store(0)
+	}
+}
+
+// Of returns the admission of one shard's replica.
+func (a *Admission) Of(id wire.ShardID) ShardAdmission { return ShardAdmission{a, id} }
+
+// ShardAdmission decides for one replica. It implements raftnet.Space.
+type ShardAdmission struct {
+	node *Admission
+	id   wire.ShardID
+}
+
+func (s ShardAdmission) quorum() Quorum { return (*s.node.quorums.Load())[s.id] }
+
+func (s ShardAdmission) level() Level { return max(s.node.level(), s.quorum().Level) }
+
+// Full reports whether the replica, as leader, must refuse ordinary commands.
+func (s ShardAdmission) Full() bool { return s.level() != Normal }
+
+// AdmitCommand reports whether the leader may propose a command in spite of Full.
+func (s ShardAdmission) AdmitCommand(command []byte) bool {
+	return s.level() != Exhausted && state.MayUseReserve(command)
+}
+
+// AdmitEntries reports whether the replica, as follower, may append commands. On a full disk it
+// falls behind, and saves the reserve for the time when its shard cannot commit without it.
+func (s ShardAdmission) AdmitEntries(bytes int) bool {
+	switch s.node.level() {
+	case Normal:
+		return true
+	case Full:
+		return !s.quorum().HasRoom
+	default:
+		return s.quorum().Level == Exhausted && s.node.overdraw.Add(int64(bytes)) <= inFlightBytes
+	}
+}
+
+// AdmitSnapshot reports whether the replica may receive a snapshot, whose size is not known in advance.
+func (s ShardAdmission) AdmitSnapshot() bool { return s.node.level() == Normal }
