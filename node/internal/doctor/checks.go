@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/oslimit"
 	"github.com/quorate/quorate/wire"
@@ -28,6 +27,8 @@ type examination struct {
 	vitals []*Vitals // in the order of status.Nodes; nil for a node that did not respond
 	now    time.Time
 	found  []adminapi.Finding
+
+	replicas int // the cluster's setting
 }
 
 // run returns the findings, grouped by check.
@@ -76,8 +77,8 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 	}
 	const freeSpace = "free some space, or add a node"
 	if node.StorageFull {
-		e.problem("disks", node.ID, "its disk is full, so it accepts no commands", freeSpace)
-	} else if node.DiskFree < node.DiskSize/8 {
+		e.problem("disks", node.ID, "its disk is full, so it accepts no new data", freeSpace)
+	} else if node.DiskFree < node.DiskSize/8 || node.Disk().Filling() {
 		e.warn("disks", node.ID, fmt.Sprintf("only %d MiB of its disk are free", node.DiskFree>>20), freeSpace)
 	}
 	if node.Files.Lost > 0 {
@@ -131,7 +132,6 @@ func (e *examination) checkDirectory(node wire.NodeID, v *Vitals) {
 }
 
 func (e *examination) checkShards() {
-	underReplicated := 0
 	for i := range e.status.Shards {
 		switch s := &e.status.Shards[i]; {
 		case s.Leader == "":
@@ -141,13 +141,10 @@ func (e *examination) checkShards() {
 				`a replica that differs from most others is rebuilt automatically; see "quorate cluster status"`)
 		case len(s.Missing()) > 0:
 			e.problem("shards", "", fmt.Sprintf("shard %d lacks its replica on %v", s.ID, s.Missing()), "do not stop another node until it is back")
-		case len(s.Voters) < cluster.DefaultReplicas:
-			underReplicated++
 		}
 	}
-	if underReplicated > 0 {
-		e.warn("shards", "", fmt.Sprintf("%d shards have fewer than three replicas, and tolerate no failure", underReplicated), `add nodes: "quorate cluster token"`)
-	}
+	e.checkReplicaCount()
+	e.checkZones()
 }
 
 func (e *examination) checkVersions() {

@@ -39,6 +39,8 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
 	e.found = append(e.found, openFindings(d.table().Apps())...)
+	policy, _ := cluster.PolicyOf(d.table())
+	e.replicas = policy.Replicas
 	ctx, cancel = context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	e.vitals = make([]*Vitals, len(e.status.Nodes))
