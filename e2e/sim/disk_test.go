@@ -11,7 +11,8 @@ type disk struct {
 	w     *world
 	slow  atomic.Int64 // how much longer a synced write takes, at most, in nanoseconds
 	full  atomic.Bool
-	hangs atomic.Bool // it hangs, or did so a moment ago
+	used  atomic.Uint64 // per cent, unless it is full
+	hangs atomic.Bool   // it hangs, or did so a moment ago
 
 	mu struct {
 		sync.Mutex
@@ -80,5 +81,5 @@ func (d *disk) measure(string) (free, total uint64, err error) {
 	if d.full.Load() {
 		return 1 << 20, 1 << 40, nil
 	}
-	return 1 << 40, 1 << 40, nil
+	return (100 - d.used.Load()) << 40 / 100, 1 << 40, nil
 }

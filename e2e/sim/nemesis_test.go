@@ -101,6 +101,7 @@ func (n *nemesis) do(ctx context.Context, k kind) {
 		kill: n.kills, powerOne: n.cutsPower(1), powerTwo: n.cutsPower(2), powerAll: n.cutsPower(len(n.w.nodes)), stop: n.stops,
 		partition: n.partitions, oneWay: n.cutsOneWay, flapping: n.flaps, breaking: n.breaks, losing: n.loses, delaying: n.delays,
 		slowDisk: n.slowsDisk, hungDisk: n.hangsDisk, fullDisk: n.fillsDisk, clockJump: n.movesClock,
+		fillingDisk: n.fillsSlowly, replicaCount: n.changesReplicas,
 		transfer: n.transfers, snapshots: n.snaps, noDoors: n.closesDoors, noClients: n.dropsClients, lostDisk: n.losesDisk, oldCopy: n.putsBack,
 	}
 	if clock.Sleep(ctx, n.dice.duration(0, 2*time.Second)) == nil {
@@ -466,6 +467,7 @@ func (w *world) mend(up bool) {
 		m.disk.unhang()
 		m.disk.slow.Store(0)
 		m.disk.full.Store(false)
+		m.disk.used.Store(0)
 		m.wall.Store(0)
 		if up {
 			m.remount()

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -58,11 +59,14 @@ func (o *operator) draw(shards []node.ShardStatus) cluster.Wish {
 
 // finish has all nodes take part again, and waits until nothing moves.
 func (o *operator) finish(ctx context.Context) {
-	if !o.w.plan.operated {
+	if p := &o.w.plan; !p.operated && !slices.Contains(p.kinds, fillingDisk) && !slices.Contains(p.kinds, fullDisk) { // those move replicas too
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, restsWithin)
 	defer cancel()
+	if slices.Contains(o.w.plan.kinds, replicaCount) {
+		o.w.setReplicas(ctx, "3")
+	}
 	for _, m := range o.w.nodes {
 		o.w.wish(ctx, cluster.Wish{Do: cluster.Drain, Node: m.id, Cancel: true})
 	}

@@ -79,5 +79,6 @@ func drawPlan(seed uint64) plan {
 		p.load.Users, p.load.Pause, p.load.Keeping, p.load.Filing = 4, 500*time.Millisecond, 2*time.Second, 4*time.Second
 		p.load.Chatting = 2 * time.Second
 	}
+	p.drawCapacity(seed)
 	return p
 }
