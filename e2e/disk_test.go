@@ -143,15 +143,18 @@ func TestNoSpaceAtAll(t *testing.T) {
 	agree(t, c)
 	remove := fill(t, disk, 30)
 	out, _ := c.Try(nil, "message", "send", "--as", "tom", conv, strings.Repeat("x", 5000)+"%d", "--count", "40000", "--timeout", "3s", "--json")
-	line := c.lastLine(0)
+	logged, err := os.ReadFile(c.log(0)) // all of it: a full node goes on to log what it reclaims
+	if err != nil {
+		t.Fatal(err)
+	}
 	switch {
-	case strings.Contains(line, "storage full"):
+	case c.alive(0) && strings.Contains(string(logged), "storage full"):
 		t.Log("the node has seen it in time")
 		c.Kill(0)
 		c.awaitEnd(0)
 	default:
 		c.awaitEnd(0)
-		if line = c.lastLine(0); !strings.Contains(line, "node n1 is exiting") || !strings.Contains(line, "no space left") {
+		if line := c.lastLine(0); !strings.Contains(line, "node n1 is exiting") || !strings.Contains(line, "no space left") {
 			t.Errorf("it ended with %q, want a line that says why", line)
 		}
 	}
