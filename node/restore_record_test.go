@@ -89,6 +89,9 @@ func TestRestoreFillsEmptyApp(t *testing.T) {
 		c.startAll()
 		early := c.dial("jerry", c.nodes[0], func(o *client.Options) { o.Tag = "phone" })
 		defer c.shut(early)
+		if _, err := archive.Create(t.Context(), c.remote(testApp)); err == nil || !strings.Contains(err.Error(), "new and empty") {
+			t.Fatalf("a backup before the restore: %v", err)
+		}
 		if _, err := archive.Restore(t.Context(), c.beforeRequests(func(path string) error {
 			if strings.HasPrefix(path, backup.PathRows) {
 				return io.ErrClosedPipe
@@ -106,6 +109,7 @@ func TestRestoreFillsEmptyApp(t *testing.T) {
 		sure(archive.Restore(t.Context(), c.remote(testApp), backup.Wanted{}))
 		c.say("tom", "b", "tea")
 		expect(t, "messages", c.texts("tea"), "1:a 2:b")
+		sure(archive.Create(t.Context(), c.remote(testApp)))
 	})
 }
 

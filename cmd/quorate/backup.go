@@ -32,13 +32,14 @@ type archived struct {
 	JSON           bool   `name:"json" help:"Print JSON, one object per line."`
 }
 
-func (a *archived) open(ctx context.Context, e *env, create bool) (*backup.Archive, error) {
-	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, backup.Options{Wall: clock.System, Make: create, Say: e.say})
+func (a *archived) open(ctx context.Context, e *env, opts backup.Options) (*backup.Archive, error) {
+	opts.Wall, opts.Say = clock.System, e.say
+	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, opts)
 }
 
 // each calls f with all backups, the oldest first.
 func (a *archived) each(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
-	archive, err := a.open(ctx, e, false)
+	archive, err := a.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
 	}
@@ -75,19 +76,20 @@ func listedOf(m *backup.Manifest) listedBackup {
 
 func (a *archived) print(e *env, all ...listedBackup) error {
 	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tLOGS SINCE\tMISSING SHARDS", func(b listedBackup) []any {
-		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base, strings.Trim(fmt.Sprint(b.Missing), "[]")}
+		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base, strings.ReplaceAll(strings.Trim(fmt.Sprint(b.Missing), "[]"), " ", ",")}
 	})
 }
 
 type backupCreateCmd struct {
 	archived
 	asking
-	FromDir []string `type:"existingdir" sep:"none" placeholder:"DIR" help:"Read this data directory of a stopped node instead of a running cluster. Repeatable."`
+	FromDir            []string `type:"existingdir" sep:"none" placeholder:"DIR" help:"Read this data directory of a stopped node instead of a running cluster. Repeatable."`
+	AllowMissingShards bool     `help:"With --from-dir, make the backup even if no directory has some of the shards."`
 }
 
 // Help is what --help adds.
 func (backupCreateCmd) Help() string {
-	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages and the apps' keys, so encrypt it or protect it like a node.\n\nWith --from-dir, no node needs to run, and nothing is written to the directories. Name all that are left: each shard is taken from its most advanced replica. Shards that none of them has are listed as missing.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
+	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages and the apps' keys, so encrypt it or protect it like a node.\n\nWith --from-dir, no node needs to run, and nothing is written to the directories. Name all that are left: each shard is taken from its most advanced replica. If none of them has a shard, the command fails without --allow-missing-shards.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
 }
 
 // Run makes a backup.
@@ -107,7 +109,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
 }
 
 func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source) error {
-	archive, err := c.open(ctx, e, true)
+	archive, err := c.open(ctx, e, backup.Options{Make: true, AllowMissingShards: c.AllowMissingShards})
 	if err != nil {
 		return err
 	}
@@ -140,11 +142,13 @@ func (c *backupListCmd) Run(ctx context.Context, e *env) error {
 type backupVerifyCmd struct {
 	archived
 	Repair bool `help:"Rebuild damaged files from their parity. Delete chunks that cannot be rebuilt, so that the next backup writes them again."`
+
+	AllowMissingShards bool `help:"Do not fail because a backup lacks shards."`
 }
 
 // Run verifies.
 func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
-	archive, err := c.open(ctx, e, false)
+	archive, err := c.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
 	}
@@ -153,6 +157,8 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 	case err != nil:
 	case c.JSON:
 		err = e.printJSON(v)
+	case len(v.Damaged) == 0 && len(v.Incomplete) > 0:
+		_, err = fmt.Fprintf(e.stdout, "backups: %d, files: %d, none damaged, backups that lack shards: %d\n", v.Backups, v.Files, len(v.Incomplete))
 	case len(v.Damaged) == 0:
 		_, err = fmt.Fprintf(e.stdout, "backups: %d, files: %d, all whole\n", v.Backups, v.Files)
 	default:
@@ -166,6 +172,9 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 			err = fmt.Errorf("%s (%s) is damaged: run this with --repair", d.File, d.Of)
 		}
 	}
+	if err == nil && len(v.Incomplete) > 0 && !c.AllowMissingShards {
+		return fmt.Errorf("shards are missing from backup %s: accept that with --allow-missing-shards", joined(v.Incomplete))
+	}
 	return err
 }
 
@@ -176,6 +185,8 @@ type backupRestoreCmd struct {
 	Until            time.Time           `xor:"when" placeholder:"TIME" help:"Restore the state at this time between two backups, such as 2027-01-05T14:30:00Z."`
 	OnlyApp          wire.AppID          `placeholder:"ID" help:"Restore only this app."`
 	OnlyConversation wire.ConversationID `placeholder:"ID" help:"Restore only this conversation, without its files. Its app may already exist."`
+
+	AllowMissingShards bool `help:"Restore the backup even if it lacks shards."`
 }
 
 // Help is what --help adds.
@@ -189,7 +200,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	archive, err := c.open(ctx, e, false)
+	archive, err := c.open(ctx, e, backup.Options{AllowMissingShards: c.AllowMissingShards})
 	if err != nil {
 		return err
 	}
@@ -261,7 +272,7 @@ func (c *backupPruneCmd) Run(ctx context.Context, e *env) error {
 	if c.Keep < 1 || !c.Yes {
 		return misused("this deletes all but the newest backups: set --keep to 1 or more, and add --yes")
 	}
-	archive, err := c.open(ctx, e, false)
+	archive, err := c.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,8 @@ type Options struct {
 	Passphrase string
 	// Make makes the archive if the place has none.
 	Make bool
+	// AllowMissingShards permits creating and restoring a backup that lacks shards.
+	AllowMissingShards bool
 	// Say is told sentences about progress, and about damage that was mended in passing.
 	Say func(format string, args ...any)
 }

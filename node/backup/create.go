@@ -41,6 +41,8 @@ type creation struct {
 	m    Manifest
 	have map[string]bool // names of the chunks that the place has
 	said time.Time
+
+	hasData bool // see [Catalog.isData]
 }
 
 // Create makes a backup. It reads everything, and stores what the archive does not have yet.
@@ -63,6 +65,9 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 		before = new(Manifest) // one that cannot be read is all the more reason for a new one
 	}
 	if err := c.shards(ctx, from, before); err != nil {
+		return nil, err
+	}
+	if err := c.checkRebuilt(ctx, before); err != nil {
 		return nil, err
 	}
 	if err := c.files(ctx, from, before); err != nil {
@@ -99,8 +104,8 @@ func (c *creation) shards(ctx context.Context, from Source, before *Manifest) er
 	if before.Cluster != "" && before.Cluster != c.m.Cluster {
 		return fmt.Errorf("this location holds the backups of cluster %s: use another location for those of %s", before.Cluster, c.m.Cluster)
 	}
-	if before.ID != "" && len(c.m.Missing) > len(before.Missing) { // it would become the default of a restore, and outlast a prune
-		return fmt.Errorf("this backup would lack shards %v, and hide the more complete backup %s: add other nodes' directories, or use another location", c.m.MissingIDs(), before.ID)
+	if err := c.checkMissing(before); err != nil {
+		return err
 	}
 	c.m.Base = before.ID
 	for i := range c.m.Shards {
@@ -127,6 +132,7 @@ func (c *creation) shard(ctx context.Context, r io.Reader, s *Shard) error {
 		default:
 			err = EachRow(content, func(key, value []byte) (err error) {
 				c.noteFile(key, value)
+				c.hasData = c.hasData || c.m.isData(key, value)
 				// Where a chunk ends depends on that row alone, so a change makes no other chunk a new one.
 				if rows = AppendRow(rows, key, value); xxhash.Sum64(key)%chunkBytes < uint64(len(key)+len(value)) || len(rows) > partBytes {
 					rows, err = rows[:0], c.store(ctx, rows, &s.Rows)

@@ -72,6 +72,7 @@ func (a *Archive) idle(ctx context.Context, kind string) error {
 }
 
 // Prune deletes all but the newest backups, and the chunks that only they had. It returns their ids.
+// A backup that lacks shards does not count towards keep.
 func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
 	leave, err := a.enter(ctx, deleting, writing)
 	if err != nil {
@@ -82,12 +83,14 @@ func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	old := ids[:max(0, len(ids)-max(keep, 1))]
-	needed := map[string]bool{}
-	for _, id := range ids[len(old):] {
-		m, err := a.Manifest(ctx, id)
+	old, needed := ids, map[string]bool{}
+	for keep = max(keep, 1); keep > 0 && len(old) > 0; old = old[:len(old)-1] {
+		m, err := a.Manifest(ctx, old[len(old)-1])
 		if err != nil {
 			return nil, err
+		}
+		if len(m.Missing) == 0 {
+			keep--
 		}
 		for c := range m.chunks {
 			needed[c.name()] = true

@@ -85,7 +85,9 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 		r.m, err = then.open(ctx)
 		r.rows = then.rows
 	}
-	for _, step := range []func(context.Context) error{r.choose, r.step(StepCheck), r.step(StepBegin), r.files, r.passes, r.members, r.settings, r.step(StepEnd)} {
+	for _, step := range []func(context.Context) error{
+		r.checkMissing, r.choose, r.step(StepCheck), r.warnOfRevokedKeys, r.step(StepBegin), r.files, r.passes, r.members, r.settings, r.step(StepEnd),
+	} {
 		if err == nil {
 			err = step(ctx)
 		}
@@ -93,10 +95,18 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 	return r.done, err
 }
 
+// checkMissing refuses a backup that lacks shards, unless that is allowed.
+func (r *restoration) checkMissing(context.Context) error {
+	r.warnIfIncomplete(r.m)
+	if r.done.MissingShards = r.m.MissingIDs(); len(r.m.Missing) > 0 && !r.opts.AllowMissingShards {
+		return fmt.Errorf("backup %s lacks shards %v: restore another, or accept that with --allow-missing-shards", r.m.ID, r.done.MissingShards)
+	}
+	return nil
+}
+
 // choose finds the apps. It reads all rows, so that a backup which cannot be read changes nothing.
 func (r *restoration) choose(context.Context) error {
-	r.done.Backup, r.done.MissingShards = r.m.ID, r.m.MissingIDs()
-	r.warnIfIncomplete(r.m)
+	r.done.Backup = r.m.ID
 	has := map[wire.AppID]bool{}
 	if err := r.rows(func(key, _ []byte) error {
 		if o, _ := state.OwnerOf(key); o.Conversation == r.Conversation {

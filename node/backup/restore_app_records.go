@@ -76,8 +76,8 @@ func findApp(apps []cluster.App, id wire.AppID) (int, bool) {
 	return slices.BinarySearchFunc(apps, id, func(a cluster.App, id wire.AppID) int { return strings.Compare(string(a.ID), string(id)) })
 }
 
-// laterApps tracks the last known record of some apps. It stops at an app's deletion, because a
-// later app of the same id is another one.
+// laterApps tracks the last known record of some apps. After a deletion, an app of the same id is
+// the same app only if it shares a key, as a restored one does.
 type laterApps struct {
 	apps    []cluster.App
 	deleted []bool
@@ -90,23 +90,37 @@ func newLaterApps(apps []cluster.App) *laterApps {
 func (l *laterApps) see(now []cluster.App) {
 	for i := range l.apps {
 		at, found := findApp(now, l.apps[i].ID)
-		if l.deleted[i] = l.deleted[i] || !found; !l.deleted[i] {
+		if l.deleted[i] = !found || !l.continuesAs(i, &now[at]); !l.deleted[i] {
 			l.apps[i] = now[at]
 		}
 	}
 }
 
+// continuesAs reports whether a record is a later one of app i. One with an unknown original key is
+// not: it was created anew, perhaps from a configuration whose keys were revoked long ago.
+func (l *laterApps) continuesAs(i int, app *cluster.App) bool {
+	known, shares := l.apps[i].Keys(), false
+	for _, key := range app.Keys() {
+		if hasKey(known, key) {
+			shares = true
+		} else if key.Since == 0 {
+			return false
+		}
+	}
+	return shares || !l.deleted[i]
+}
+
 // followApps passes later the apps of a backup, and every state of them that newer backups know.
-func (m *moment) followApps(ctx context.Context, previous *Manifest, later *laterApps) error {
+func (a *Archive) followApps(ctx context.Context, previous *Manifest, later *laterApps) error {
 	later.see(previous.Apps)
-	ids, err := m.IDs(ctx)
+	ids, err := a.IDs(ctx)
 	for _, id := range ids[slices.Index(ids, previous.ID)+1:] {
-		next, err := m.Manifest(ctx, id)
+		next, err := a.Manifest(ctx, id)
 		if err == nil && next.hasChangesSince(previous) {
 			err = previous.Meta.Replay(previous.Apps, next.Changes, func(_ time.Time, t *cluster.Table) { later.see(t.Apps()) })
 		}
 		if err != nil {
-			m.opts.Say("warning: backup %s was not searched for revoked keys: %v", id, err)
+			a.opts.Say("warning: backup %s was not searched for revoked keys: %v", id, err)
 			continue
 		}
 		later.see(next.Apps)
@@ -115,18 +129,36 @@ func (m *moment) followApps(ctx context.Context, previous *Manifest, later *late
 	return err
 }
 
+// warnOfRevokedKeys names the keys that an older backup makes valid again.
+func (r *restoration) warnOfRevokedKeys(ctx context.Context) error {
+	if !r.Until.IsZero() { // they were dropped
+		return nil
+	}
+	later := newLaterApps(r.m.Apps)
+	err := r.followApps(ctx, r.m, later)
+	for i, app := range r.m.Apps {
+		for _, key := range app.Keys() {
+			if slices.Contains(r.done.Apps, app.ID) && !hasKey(later.apps[i].Keys(), key) {
+				r.opts.Say(`warning: key %s of app %s was revoked after this backup: if "quorate app key list" shows it after the restore, revoke it again`, key.Secret.ID(), app.ID)
+			}
+		}
+	}
+	return err
+}
+
+func hasKey(keys []cluster.AppKey, key cluster.AppKey) bool {
+	return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Secret == key.Secret })
+}
+
 // dropRevokedKeys removes the keys that the app's last record lacks. If that leaves none of a kind,
 // the app gets the last record's newest.
 func (m *moment) dropRevokedKeys(app, last *cluster.App) {
-	has := func(keys []cluster.AppKey, key cluster.AppKey) bool {
-		return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Secret == key.Secret })
-	}
 	hasKind := func(keys []cluster.AppKey, key cluster.AppKey) bool {
 		return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Master == key.Master && k.Signing == key.Signing })
 	}
 	var keys []cluster.AppKey
 	for _, key := range app.Keys() {
-		if has(last.Keys(), key) {
+		if hasKey(last.Keys(), key) {
 			keys = append(keys, key)
 		} else {
 			m.opts.Say("key %s of app %s was revoked after that time, and stays revoked", key.Secret.ID(), app.ID)
@@ -134,7 +166,7 @@ func (m *moment) dropRevokedKeys(app, last *cluster.App) {
 	}
 	for _, key := range last.Keys() {
 		switch {
-		case has(keys, key):
+		case hasKey(keys, key):
 		case hasKind(app.Keys(), key) && !hasKind(keys, key):
 			m.opts.Say("key %s of app %s was created after that time, and takes the place of a revoked key", key.Secret.ID(), app.ID)
 			keys = append(keys, key)

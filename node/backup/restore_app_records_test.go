@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
 )
 
 // Backups of earlier releases do not say when an app changed.
@@ -31,5 +32,38 @@ func TestRecordsWithoutChanges(t *testing.T) {
 		if !strings.Contains(said.String(), want) {
 			t.Errorf("%q is not in %q", want, said.String())
 		}
+	}
+}
+
+func TestLaterRecordsOfAnApp(t *testing.T) {
+	then := cluster.App{ID: "shop", Key: "k", MasterKey: "second", MasterKeySince: 1}
+	rotated := cluster.App{ID: "shop", Key: "k", MasterKey: "third", MasterKeySince: 2}
+	for name, c := range map[string]struct {
+		later [][]cluster.App
+		want  cluster.App
+	}{
+		"rotated after a rollback":       {[][]cluster.App{nil, {then}, {rotated}}, rotated},
+		"rebuilt with the original keys": {[][]cluster.App{{{ID: "shop", Key: "k", MasterKey: "first"}}}, then},
+		"another app of the same id":     {[][]cluster.App{nil, {{ID: "shop", Key: "x", KeySince: 3, MasterKey: "y", MasterKeySince: 3}}}, then},
+	} {
+		l := newLaterApps([]cluster.App{then})
+		for _, apps := range c.later {
+			l.see(apps)
+		}
+		if diff := cmp.Diff(c.want, l.apps[0]); diff != "" {
+			t.Errorf("%s:\n%s", name, diff)
+		}
+	}
+}
+
+func TestOlderBackupNamesRevokedKeys(t *testing.T) {
+	a := open(t, inMemory(), "")
+	var said []string
+	a.opts.Say = func(format string, args ...any) { said = append(said, fmt.Sprintf(format, args...)) }
+	older := addManifest(t, a, Catalog{Apps: []cluster.App{{ID: "shop", Key: "k", MasterKey: "leaked"}}})
+	addManifest(t, a, Catalog{Apps: []cluster.App{{ID: "shop", Key: "k", MasterKey: "new", MasterKeySince: 1}}})
+	r := &restoration{Archive: a, m: older, done: Restored{Apps: []wire.AppID{"shop"}}}
+	if err := r.warnOfRevokedKeys(t.Context()); err != nil || len(said) != 1 || !strings.Contains(said[0], older.Apps[0].MasterKey.ID().String()) {
+		t.Errorf("said %q, %v", said, err)
 	}
 }

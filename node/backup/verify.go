@@ -29,6 +29,8 @@ type Verified struct {
 	Backups int       `json:"backups"`
 	Files   int       `json:"files"`
 	Damaged []*Damage `json:"damaged"`
+
+	Incomplete []string `json:"incomplete,omitempty"` // the backups that lack shards
 }
 
 // verification is one that is under way.
@@ -68,7 +70,10 @@ func (v *verification) backup(ctx context.Context, id string) error {
 	if err != nil {
 		return err
 	}
-	v.warnIfIncomplete(m)
+	if len(m.Missing) > 0 {
+		v.warnIfIncomplete(m)
+		v.Incomplete = append(v.Incomplete, id)
+	}
 	for c, of := range m.chunks {
 		if _, err := v.file(ctx, c.name(), of, id); err != nil {
 			return err

@@ -35,7 +35,7 @@ func newLocation(t *testing.T) *location {
 		return now
 	}
 	var err error
-	if l.Archive, err = backup.Open(t.Context(), backup.Directory{FS: vfs.NewMem(), Path: "/b"}, backup.Options{Wall: wall, Make: true, Say: l.say}); err != nil {
+	if l.Archive, err = backup.Open(t.Context(), backup.Directory{FS: vfs.NewMem(), Path: "/b"}, backup.Options{Wall: wall, Make: true, AllowMissingShards: true, Say: l.say}); err != nil {
 		t.Fatal(err)
 	}
 	return l
