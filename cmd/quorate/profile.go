@@ -30,8 +30,8 @@ type profile struct {
 	Key       string   `json:"key"`
 	MasterKey string   `json:"master_key"`
 	CA        string   `json:"ca,omitempty"` // PEM
-	// OnlyCA says that the user has named CA, so that no other is trusted.
-	OnlyCA bool `json:"only_ca,omitempty"`
+	// SystemCAs says whether the system's CAs are trusted beside CA. See [profile.withDefaultTrust].
+	SystemCAs *bool `json:"system_cas,omitempty"`
 	// Follows says that Servers are the cluster's nodes, and change with them.
 	Follows bool `json:"follows,omitempty"`
 	// Nodes are those of Servers that the cluster has named. It may take only these away again.
@@ -134,6 +134,7 @@ func (c connection) profile() (profile, error) {
 	if err != nil {
 		return profile{}, err
 	}
+	p = p.withDefaultTrust()
 	if len(c.Server) > 0 {
 		given := trimmed(c.Server)
 		if p.isDev() && !shareHost(given, p.Servers) {
@@ -159,7 +160,7 @@ func (c connection) profile() (profile, error) {
 		if err != nil {
 			return profile{}, fmt.Errorf("read the CA certificate: %w", err)
 		}
-		p.CA, p.OnlyCA = string(textfile.Decode(text)), true // it may be kept in JSON, which is UTF-8
+		p.CA, p.SystemCAs = string(textfile.Decode(text)), new(false) // it may be kept in JSON, which is UTF-8
 	}
 	switch {
 	case len(p.Servers) == 0:
@@ -200,8 +201,16 @@ func trimmed(list []string) []string {
 	return values
 }
 
-// tls returns how to check the servers. Nobody has chosen the CA that "cluster init" writes into
-// a profile, and the nodes may get a public certificate later, so the system's CAs count as well.
+// withDefaultTrust has a profile of "cluster init" trust the system's CAs too: nobody has chosen
+// its CA, and the nodes may get a public certificate later. In other profiles, the CA is a pin.
+func (p profile) withDefaultTrust() profile {
+	if p.SystemCAs == nil && p.Follows && strings.HasPrefix(p.authority(), "quorate "+initPrefix) {
+		p.SystemCAs = new(true)
+	}
+	return p
+}
+
+// tls returns how to check the servers.
 func (p profile) tls() (*tls.Config, error) {
 	if p.CA == "" {
 		return nil, nil
@@ -210,7 +219,7 @@ func (p profile) tls() (*tls.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the servers' CA certificate: %w", err)
 	}
-	if !p.OnlyCA && strings.HasPrefix(p.authority(), "quorate "+initPrefix) {
+	if p.SystemCAs != nil && *p.SystemCAs {
 		return transport.ClientTLS(withSystemRoots(named)), nil
 	}
 	return transport.ClientTLS(transport.PoolOf(named...)), nil

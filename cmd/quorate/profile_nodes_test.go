@@ -81,23 +81,34 @@ func TestProfileRoots(t *testing.T) {
 	t.Setenv("QUORATE_PROFILE", filepath.Join(t.TempDir(), "profile.json"))
 	file := filepath.Join(t.TempDir(), "ca.crt")
 	for _, c := range []struct {
-		cluster, flag string
-		system        bool
-	}{{"q-abcdefghij", "", true}, {"q-abcdefghij", file, false}, {"chat", "", false}} {
+		cluster        string
+		saved          connection // the flags of "profile save"
+		byInit, system bool
+	}{
+		{"q-a", connection{}, true, true},
+		{"q-a", connection{Server: []string{"https://proxy"}}, true, true},
+		{"q-a", connection{CA: file}, true, false},
+		{"q-a", connection{}, false, false}, // an earlier version has saved it with --ca
+		{"chat", connection{}, true, false},
+	} {
 		ca, err := transport.NewCA(c.cluster, clock.System)
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, err = profile{Servers: []string{"https://a"}, App: "a", CA: string(ca.Pair().CertPEM())}.store()
+		_, err = profile{Servers: []string{"https://a"}, Follows: c.byInit, App: "a", CA: string(ca.Pair().CertPEM())}.store()
 		want, noRoots := x509.SystemCertPool()
 		if err := errors.Join(err, noRoots, writeSecret(file, ca.Pair().CertPEM())); err != nil {
 			t.Fatal(err)
+		}
+		p, err := c.saved.profile()
+		if _, notStored := p.store(); err != nil || notStored != nil {
+			t.Fatal(err, notStored)
 		}
 		if !c.system {
 			want = x509.NewCertPool()
 		}
 		want.AddCert(ca.Pair().Leaf)
-		if _, conf, err := (connection{CA: c.flag}).resolve(); err != nil || !conf.RootCAs.Equal(want) {
+		if _, conf, err := (connection{}).resolve(); err != nil || !conf.RootCAs.Equal(want) {
 			t.Errorf("%+v: it trusts other roots (%v)", c, err)
 		}
 	}
