@@ -295,11 +295,7 @@ func (c *clientConn) SignedIn() {
 	if c.signedIn.Swap(true) {
 		return
 	}
-	if f := c.ticket.onSignIn; f != nil {
-		c.ticket.onSignIn = nil
-		f()
-	}
-	c.ticket.leave()
+	c.ticket.signIn()
 	c.ticket = nil // there may be many sessions, and none needs it any more
 	c.Conn.SetReadLimit(c.edge.opts.FrameBytes)
 	_ = c.Conn.SetReadDeadline(time.Time{})

@@ -51,6 +51,15 @@ func (g *gate) enter(remote string) (*ticket, error) {
 	return &ticket{gate: g, prefix: prefix}, nil
 }
 
+// signIn runs onSignIn and gives the place back.
+func (t *ticket) signIn() {
+	if f := t.onSignIn; f != nil {
+		t.onSignIn = nil
+		f()
+	}
+	t.leave()
+}
+
 // leave gives the place back.
 func (t *ticket) leave() {
 	if t.gone.Swap(true) {

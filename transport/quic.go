@@ -268,11 +268,11 @@ func (e *Edge) acceptQUIC(ctx context.Context, listener *quic.Listener) {
 // runQUIC waits for the client's stream and serves it.
 func (e *Edge) runQUIC(ctx context.Context, raw *quic.Conn) {
 	if e.opts.WebTransport != nil {
+		e.refuseDatagrams(ctx, raw)
 		if isHTTP3(raw) {
 			e.runWebTransport(ctx, raw)
 			return
 		}
-		e.refuseDatagrams(ctx, raw)
 	}
 	stream, err := e.acceptStream(ctx, raw)
 	switch {

@@ -61,9 +61,9 @@ func isHTTP3(raw *quic.Conn) bool {
 	return raw.ConnectionState().TLS.NegotiatedProtocol == http3Protocol
 }
 
-// refuseDatagrams closes a native connection that sends a datagram before it has signed in.
+// refuseDatagrams closes a connection that sends a datagram before it has signed in.
 // quic-go queues 128 of them outside the receive window, which is more than a stranger may
-// cost and less than a session's window.
+// cost and less than a session's window. HTTP/3 reads them only if the client's settings say so.
 func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	ctx, cancel := context.WithCancel(ctx)
 	ticketOf(raw).onSignIn = cancel
@@ -73,6 +73,14 @@ func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 			_ = raw.CloseWithError(quic.ApplicationErrorCode(CloseProtocol), "a datagram")
 		}
 	})
+}
+
+// sessionTicket returns a ticket that frees the connection's place only at the sign-in. A
+// connection outlives a session that fails, and must count until it ends.
+func sessionTicket(conn *ticket) *ticket {
+	t := &ticket{onSignIn: conn.signIn}
+	t.gone.Store(true) // it has no place of its own
+	return t
 }
 
 // runWebTransport serves the first session of an HTTP/3 connection. A second one closes
@@ -85,7 +93,7 @@ func (e *Edge) runWebTransport(ctx context.Context, raw *quic.Conn) {
 	firstInTime := context.AfterFunc(ctx, hangUp)
 	defer firstInTime()
 	err := e.opts.WebTransport.Serve(raw, func(session QUICSession, stream QUICStream) {
-		serve := func() { e.run(newQUICConn(session, stream, 0), "webtransport", ticketOf(raw)) }
+		serve := func() { e.run(newQUICConn(session, stream, 0), "webtransport", sessionTicket(ticketOf(raw))) }
 		if !firstInTime() || e.start(serve) != nil {
 			hangUp()
 		}

@@ -7,6 +7,7 @@ package webtransport
 
 import (
 	"net/http"
+	"sync/atomic"
 
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
@@ -28,7 +29,14 @@ type Server struct{}
 // pages of any origin: the sign-in says who the user is, and no cookie does.
 func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport.QUICStream)) error {
 	server := &wt.Server{H3: &http3.Server{MaxHeaderBytes: maxHeaderBytes}, CheckOrigin: func(*http.Request) bool { return true }}
+	var requested atomic.Bool
 	server.H3.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		// The stream limit does not bound handlers: Upgrade waits for the client's
+		// settings even after the client has reset the request.
+		if requested.Swap(true) {
+			_ = raw.CloseWithError(quic.ApplicationErrorCode(http3.ErrCodeExcessiveLoad), "a second request")
+			return
+		}
 		streamer, ok := rw.(http3.HTTPStreamer)
 		if !ok || r.URL.Path != path {
 			http.Error(rw, "HTTP/3 serves only WebTransport, at "+path, http.StatusNotFound)

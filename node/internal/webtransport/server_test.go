@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quic-go/quic-go"
+	"github.com/quic-go/quic-go/http3"
 	"github.com/quic-go/quic-go/testutils/simnet"
 	wt "github.com/quic-go/webtransport-go"
 
@@ -167,14 +168,48 @@ func TestConnectionWithoutStreamEnds(t *testing.T) {
 	}
 }
 
-func TestNativeDatagramIsRefused(t *testing.T) {
+func (f *fixture) wantHangUp(raw *quic.Conn, want quic.ApplicationErrorCode) {
+	f.Helper()
+	<-raw.Context().Done()
+	err := context.Cause(raw.Context())
+	if closed, ok := errors.AsType[*quic.ApplicationError](err); !ok || closed.ErrorCode != want {
+		f.Errorf("the connection ended with %v, want code %#x", err, want)
+	}
+}
+
+func TestDatagramIsRefused(t *testing.T) {
+	for _, alpn := range []string{transport.Protocol, "h3"} {
+		withEdge(t, transport.EdgeOptions{}, func(f *fixture) {
+			raw := must(f.dial(alpn))
+			_ = raw.SendDatagram([]byte("x"))
+			f.wantHangUp(raw, quic.ApplicationErrorCode(transport.CloseProtocol))
+		})
+	}
+}
+
+func TestSecondRequestIsRefused(t *testing.T) {
 	withEdge(t, transport.EdgeOptions{}, func(f *fixture) {
-		raw := must(f.dial(transport.Protocol))
-		_ = raw.SendDatagram([]byte("x"))
-		<-raw.Context().Done()
-		err := context.Cause(raw.Context())
-		if closed, ok := errors.AsType[*quic.ApplicationError](err); !ok || transport.CloseCode(closed.ErrorCode) != transport.CloseProtocol {
-			f.Errorf("it ended with %v", err)
+		raw := must(f.dial("h3"))
+		client := new(http3.Transport).NewClientConn(raw)
+		for range 2 {
+			if response, err := client.RoundTrip(must(http.NewRequestWithContext(f.Context(), http.MethodGet, "https://n1"+path, nil))); err == nil {
+				_ = response.Body.Close()
+			}
+		}
+		f.wantHangUp(raw, quic.ApplicationErrorCode(http3.ErrCodeExcessiveLoad))
+	})
+}
+
+func TestConnectionCountsAfterItsSession(t *testing.T) {
+	withEdge(t, transport.EdgeOptions{}, func(f *fixture) {
+		s, stream := f.open()
+		f.exchange(stream, "\x01a", "\x01a")
+		_ = s.CloseWithError(0, "")
+		for _, want := range []int{1, 0} {
+			time.Sleep(linger * 3 / 4)
+			if m := f.edge.Metrics(); m.Pending != want {
+				f.Errorf("metrics: %+v, want %d pending", m, want)
+			}
 		}
 	})
 }
