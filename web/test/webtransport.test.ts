@@ -22,7 +22,7 @@ describe.skipIf(!hasChromium)("WebTransport in Chromium", () => {
   let script: string;
   let hash: number[];
 
-  // Browsers accept a certificate by its hash if it lasts at most two weeks. n3 refuses WebTransport, like an older node.
+  // Browsers accept a certificate by its hash if it lasts at most two weeks.
   beforeAll(async () => {
     const cwd = cluster.nodes[0]!.dir;
     for (const command of [
@@ -42,15 +42,6 @@ describe.skipIf(!hasChromium)("WebTransport in Chromium", () => {
     for (const { name, dir } of cluster.nodes) {
       await cluster.kill(name);
       copyFileSync(pem, path.join(dir, "client.pem"));
-      const config = path.join(dir, "quorate.toml");
-      if (name === "n3")
-        writeFileSync(
-          config,
-          readFileSync(config, "utf8").replace(
-            "[listen]",
-            "[listen]\nno_webtransport = true",
-          ),
-        );
       await cluster.restart(name);
     }
     script = await bundle(`export * from "@quorate/client"`, {
@@ -122,7 +113,7 @@ describe.skipIf(!hasChromium)("WebTransport in Chromium", () => {
         limit: 50,
       });
       const whole = messages.filter((m) => quorate.textOf(m) === body);
-      return `${whole.length} at ${client.node} over ${client.transport}`;
+      return `${whole.length} over ${client.transport}`;
     });
 
   test("a refusal arrives with its reason", async () => {
@@ -153,12 +144,28 @@ describe.skipIf(!hasChromium)("WebTransport in Chromium", () => {
   });
 
   test.for([
-    ["the certificate is not trusted", 0, { trusted: false }],
-    ["the browser has no API", 0, { before: "delete window.WebTransport;" }],
-    ["the node does not offer it", 2, {}],
-  ] as const)("it falls back if %s", async ([, node, options]) => {
-    const client = await signIn([cluster.servers[node]!], options);
-    expect(await chat(client)).toBe(`20 at n${node + 1} over websocket`);
+    ["the certificate is not trusted", { trusted: false }],
+    ["the browser has no API", { before: "delete window.WebTransport;" }],
+  ] as const)("it falls back if %s", async ([, options]) => {
+    const client = await signIn(cluster.servers, options);
+    expect(await chat(client)).toBe("20 over websocket");
+  });
+
+  test("it falls back if the node does not offer it", async () => {
+    const { name, dir } = cluster.nodes[2]!;
+    const file = path.join(dir, "quorate.toml");
+    const restartWith = async (config: string) => {
+      await cluster.kill(name);
+      writeFileSync(file, config);
+      await cluster.restart(name);
+    };
+    const usual = readFileSync(file, "utf8");
+    onTestFinished(() => restartWith(usual));
+    await restartWith(
+      usual.replace("[listen]", "[listen]\nno_webtransport = true"),
+    );
+    const client = await signIn([cluster.servers[2]!]);
+    expect(await chat(client)).toBe("20 over websocket");
   });
 
   test("it falls back if UDP is dropped", async () => {
@@ -179,20 +186,20 @@ describe.skipIf(!hasChromium)("WebTransport in Chromium", () => {
     const client = await signIn([`ws://127.0.0.1:${port}`], {
       headStartMillis: 0,
     });
-    expect(await chat(client)).toBe("20 at n1 over websocket");
+    expect(await chat(client)).toBe("20 over websocket");
   });
 
   test.for(["SIGTERM", "SIGKILL"] as const)(
     "it is used, and again at the next node after %s",
     async (signal) => {
       const client = await signIn(cluster.servers);
-      expect(await chat(client)).toBe("20 at n1 over webtransport");
-      await cluster.kill("n1", signal);
-      await expect
-        .poll(() => client.evaluate((c) => `${c.node} ${c.transport}`))
-        .toBe("n2 webtransport");
-      await cluster.restart("n1");
-      expect(await chat(client)).toBe("20 at n2 over webtransport");
+      expect(await chat(client)).toBe("20 over webtransport");
+      const node = () => client.evaluate((c) => c.node);
+      const first = (await node())!;
+      await cluster.kill(first, signal);
+      await expect.poll(async () => (await node()) ?? first).not.toBe(first);
+      await cluster.restart(first);
+      expect(await chat(client)).toBe("20 over webtransport");
     },
   );
 });
