@@ -83,15 +83,16 @@ func (a *arrangement) takes(id wire.NodeID) bool {
 }
 
 // chooseNeeded returns a node for a replica that the shard cannot do without: the heir, or else the
-// best one. A filling disk is the last resort, since a missing replica is the greater risk.
+// best one. A filling disk is the last resort, since a missing replica or zone is the greater risk.
 func (a *arrangement) chooseNeeded(s *Shard, others []wire.NodeID, heir wire.NodeID) (wire.NodeID, bool) {
 	if a.fits(s, heir) && !slices.Contains(others, heir) {
 		return heir, true
 	}
-	if id, ok := a.choose(s, others, a.fitsEasily); ok {
-		return id, true
+	best, found := a.choose(s, others, a.fits)
+	if roomy, ok := a.choose(s, others, a.fitsEasily); ok && a.crowding(with(others, roomy)) <= a.crowding(with(others, best)) {
+		return roomy, true
 	}
-	return a.choose(s, others, a.fits)
+	return best, found
 }
 
 // choose returns the best node for a replica beside others, among those where it fits: one in

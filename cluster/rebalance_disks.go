@@ -35,6 +35,16 @@ func (a *arrangement) copiesFiles(id wire.NodeID) bool {
 	return a.Nodes[id].LacksFiles && !a.filling(id)
 }
 
+// onlyFileHolder returns the one of several voters that has all uploaded files while the others lack some, or "".
+// It must keep its replica: a node deletes the files of a shard that has left, whoever else has them.
+func (a *arrangement) onlyFileHolder(voters []wire.NodeID) wire.NodeID {
+	holders := those(voters, func(id wire.NodeID) bool { return !a.Nodes[id].LacksFiles })
+	if len(holders) != 1 || len(voters) == 1 {
+		return ""
+	}
+	return holders[0]
+}
+
 // evacuate begins moves off disks that are full or filling, the largest shards first.
 func (a *arrangement) evacuate() (commands []Command) {
 	largestFirst := func(x, y *Shard) int { return cmp.Compare(a.footprint(y), a.footprint(x)) }
@@ -71,6 +81,9 @@ func (a *arrangement) roomier(s *Shard) []wire.NodeID {
 // replaceOne returns the shard's voters with the first candidate replaced for which a node has room, or nil.
 func (a *arrangement) replaceOne(s *Shard, candidates []wire.NodeID, keepZones bool) []wire.NodeID {
 	voters := s.Placement.Voters
+	if holder := a.onlyFileHolder(voters); slices.Contains(candidates, holder) {
+		candidates = without(voters, holder) // they have no room for the files, so they go first
+	}
 	for _, from := range candidates {
 		rest := without(voters, from)
 		to, ok := a.choose(s, rest, a.fitsEasily)

@@ -15,6 +15,8 @@ import (
 type disks struct {
 	other map[wire.NodeID]uint64 // GiB that are not replicas
 	shard uint64                 // GiB of each replica, half of them files
+
+	lackFiles []wire.NodeID
 }
 
 func (d *disks) describe(w World) {
@@ -30,6 +32,7 @@ func (d *disks) describe(w World) {
 	for id, view := range w.Nodes {
 		view.Disk = DiskSpace{Free: (1000 - min(used[id], 1000)) << 30, Size: 1000 << 30, Reserve: 50 << 30}
 		view.Full = view.Disk.Free < view.Disk.Reserve
+		view.LacksFiles = slices.Contains(d.lackFiles, id)
 		w.Nodes[id] = view
 	}
 }
@@ -158,5 +161,43 @@ func TestReplicaCountRespectsZones(t *testing.T) {
 		if CheckPolicy(SettingReplicas, value) == nil {
 			t.Errorf("replicas=%s is accepted", value)
 		}
+	}
+}
+
+// TestLastCopyOfFilesStays: the other voters have no room for the files that they lack.
+func TestLastCopyOfFilesStays(t *testing.T) {
+	for _, replicas := range []string{"3", "5"} {
+		m := newModel(t, 7, 1)
+		m.do(setting(SettingReplicas, replicas))
+		m.rest()
+		m.do(setting(SettingReplicas, "3"))
+		voters := m.table.Shards()[0].Placement.Voters
+		holder := voters[0]
+		m.disks = &disks{other: map[wire.NodeID]uint64{holder: 930}, shard: 40, lackFiles: voters[1:]}
+		for _, id := range voters[1:] {
+			m.disks.other[id] = 870
+		}
+		for range 100 {
+			m.do(Arrange(m.world())...)
+			if goal := m.table.Shards()[0].Placement.goal(); len(without(those(goal, m.table.Shards()[0].Placement.votes), voters[1:]...)) == 0 {
+				t.Fatalf("from %s replicas: no voter that stays in %v has the files", replicas, goal)
+			}
+		}
+		if held := m.rest(); held[0] != 0 {
+			t.Errorf("from %s replicas: the full disk is not relieved: %v", replicas, held)
+		}
+	}
+}
+
+func TestNeededReplicaPrefersAZoneToRoom(t *testing.T) {
+	m := newModel(t, 3, 1)
+	m.setZones("abc")
+	m.do(setting(settingBalance, "off"))
+	m.disks = &disks{other: map[wire.NodeID]uint64{"n5": 880}, shard: 1}
+	m.join("a")
+	m.join("c")
+	m.down["n3"] = time.Hour
+	if got := m.rest(); !slices.Equal(got, []int{1, 1, 0, 0, 1}) {
+		t.Errorf("the nodes have %v replicas, want one in each zone", got)
 	}
 }

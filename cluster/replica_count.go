@@ -33,7 +33,8 @@ func (a *arrangement) trim(s *Shard) []wire.NodeID {
 	unfit := func(id wire.NodeID) bool { return !a.takes(id) }
 	learning := func(id wire.NodeID) bool { return !s.Placement.votes(id) }
 	for len(target) > a.policy.Replicas {
-		target = without(target, slices.MinFunc(target, func(x, y wire.NodeID) int {
+		candidates := without(target, a.onlyFileHolder(those(target, s.Placement.votes)))
+		target = without(target, slices.MinFunc(candidates, func(x, y wire.NodeID) int {
 			return cmp.Or(
 				trueFirst(unfit(x), unfit(y)),
 				trueFirst(learning(x), learning(y)),
