@@ -15,8 +15,8 @@ var reserveKinds = map[kernel.Kind]bool{
 	kindDestroyConversation: true, kindDeleteMessage: true, kindRecallMessage: true, kindHide: true, kindClear: true,
 	kindTrim: true, kindRetain: true, kindEndIdle: true, kindErase: true, kindDeleteApp: true, document.KindDelete: true, document.KindRenounce: true,
 
-	// What it takes to sign in and read.
-	kindLogin: true, kindLogout: true, kindSetWill: true, kindSessionsLost: true,
+	// What it takes to sign in and read. A sign-out revokes the token that the device's sign-in has recorded.
+	kindSignInDevice: true, kindLogin: true, kindLogout: true, kindSetWill: true, kindSessionsLost: true,
 	kindEnterRoom: true, kindLeaveRoom: true, kindOpenChats: true, kindEnlist: true,
 
 	// While users can read, it must be possible to stop them.
