@@ -21,7 +21,7 @@ func (n *Node) awaitLeaders(ctx context.Context) error {
 	select {
 	case err := <-n.parts.failed:
 		cancel()
-		<-refreshed
+		<-refreshed //nolint:errcheck // it was cancelled
 		return err
 	case err := <-refreshed:
 		if err != nil && !errors.Is(err, context.Canceled) {
