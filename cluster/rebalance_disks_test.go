@@ -149,6 +149,8 @@ func TestReplicaCountRespectsZones(t *testing.T) {
 	m.setZones("aaaabbc")
 	want(5, 2)
 	m.do(setting(settingBalance, "off"), setting(SettingReplicas, ""))
+	want(5, 2)
+	m.do(setting(SettingReplicas, "3"))
 	want(3, 1)
 	m.do(setting(SettingReplicas, "5"))
 	want(5, 2)

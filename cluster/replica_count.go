@@ -24,10 +24,11 @@ func (a *arrangement) extend(s *Shard, target []wire.NodeID, want int) []wire.No
 }
 
 // trim returns the shard's goal without the replicas beyond the setting. It keeps them while a node
-// copies files, since they may have the only other copies.
+// copies files, since they may have the only other copies. Without the setting, a cluster keeps what
+// [Bootstrap.Replicas] gave it.
 func (a *arrangement) trim(s *Shard) []wire.NodeID {
 	target := s.Placement.goal()
-	if slices.ContainsFunc(those(target, s.Placement.votes), a.copiesFiles) {
+	if a.Table.Setting(SettingReplicas) == "" || slices.ContainsFunc(those(target, s.Placement.votes), a.copiesFiles) {
 		return target
 	}
 	unfit := func(id wire.NodeID) bool { return !a.takes(id) }

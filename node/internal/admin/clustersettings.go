@@ -2,6 +2,7 @@ package admin
 
 import (
 	"net/http"
+	"strconv"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/httpjson"
@@ -35,6 +36,9 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 		}
 	}
 	for name, value := range settings {
+		if name == cluster.SettingReplicas && value == "" { // only a stored number removes replicas
+			value = strconv.Itoa(cluster.DefaultReplicas)
+		}
 		if !proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: name, Value: value}) {
 			return
 		}
