@@ -17,7 +17,7 @@ import (
 func TestChatSet(t *testing.T) {
 	// As many conversations as these users can have direct chats.
 	data := ChatData{Users: 200, Population: 4000, Conversations: 19_800, Online: 0.5, BodyBytes: 8}
-	if err := (Chat{Load: Load{Rate: 1, Limit: 1, Duration: 1}, ChatData: data}).Validate(); err != nil {
+	if err := (Chat{Load: Load{Rate: 1, Limit: 1, Duration: time.Second}, ChatData: data}).Validate(); err != nil {
 		t.Fatal(err)
 	}
 	s := newChatSet("a", data)
