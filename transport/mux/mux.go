@@ -332,6 +332,9 @@ type Peer struct {
 	Via                wire.NodeID // the relay, if the link is not direct
 }
 
+// Direct reports whether there is a link without a relay.
+func (p Peer) Direct() bool { return p.Connected && p.Via == "" }
+
 // status returns what is known of a node, without asking for a link to it.
 func (m *Mux) status(id wire.NodeID) Peer {
 	m.mu.RLock()

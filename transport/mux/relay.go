@@ -97,7 +97,7 @@ func (p *peer) tryRelays(ctx context.Context) {
 	}
 }
 
-func (p Peer) canBeHop() bool { return p.Connected && p.Via == "" && time.Since(p.Since) >= minHopAge }
+func (p Peer) canBeHop() bool { return p.Direct() && time.Since(p.Since) >= minHopAge }
 
 func (p *peer) dialThrough(ctx context.Context, relay wire.NodeID) error {
 	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
@@ -142,7 +142,7 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 
 // acceptRelayed makes a stream the link to its source, and returns when that link has ended.
 func (m *Mux) acceptRelayed(ctx context.Context, source, relay wire.NodeID, s *Stream) {
-	if present := m.status(source); present.Connected && present.Via == "" {
+	if m.status(source).Direct() {
 		return
 	}
 	conn := newRelayConn(s, source, relay)

@@ -192,7 +192,7 @@ func (d *Deleter) awaitNodes(ctx context.Context, index uint64) error {
 
 // members returns the nodes that a deletion waits for.
 func (d *Deleter) members() []cluster.Node {
-	return slices.DeleteFunc(slices.Clone(peer.Members(d.meta.Table())), func(n cluster.Node) bool { return n.State == cluster.NodeLost })
+	return slices.DeleteFunc(peer.Members(d.meta.Table()), func(n cluster.Node) bool { return n.State == cluster.NodeLost })
 }
 
 // callLeaders calls the leaders of all shards concurrently, and merges their responses.

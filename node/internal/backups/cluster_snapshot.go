@@ -100,8 +100,11 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 // log has them and they fit into the catalog's frame.
 func (s *Source) addChanges(catalog *backup.Catalog, after []backup.Shard) error {
 	i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Shard == wire.MetaShard })
+	if i < 0 {
+		return nil
+	}
 	text, err := json.Marshal(catalog)
-	if i < 0 || err != nil {
+	if err != nil {
 		return err
 	}
 	const spare = 1 << 10

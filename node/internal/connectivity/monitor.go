@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
@@ -56,17 +57,13 @@ func New(opts Options) *Monitor { return &Monitor{opts: opts} }
 
 // Run checks the links until ctx is done.
 func (m *Monitor) Run(ctx context.Context) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(checkInterval):
-		}
+	for clock.Sleep(ctx, checkInterval) == nil {
 		links := m.Links()
 		m.countMisses(links)
 		m.logChanges(links)
 		m.checkIsolation(links)
 	}
+	return nil
 }
 
 // Links returns the present state of the link to every other node.
@@ -91,8 +88,6 @@ func (m *Monitor) Isolated() error {
 	return nil
 }
 
-func direct(link mux.Peer) bool { return link.Connected && link.Via == "" }
-
 func unreachable(links []mux.Peer) (nodes []wire.NodeID) {
 	for _, link := range links {
 		if !link.Connected {
@@ -107,7 +102,7 @@ func (m *Monitor) countMisses(links []mux.Peer) {
 	defer m.mu.Unlock()
 	misses := map[wire.NodeID]int{}
 	for _, link := range links {
-		if !direct(link) {
+		if !link.Direct() {
 			misses[link.Node] = m.misses[link.Node] + 1
 		}
 	}
@@ -118,7 +113,7 @@ func (m *Monitor) faults(links []mux.Peer) (faults []adminapi.LinkFault) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, link := range links {
-		if !direct(link) && m.misses[link.Node] >= faultChecks {
+		if !link.Direct() && m.misses[link.Node] >= faultChecks {
 			faults = append(faults, adminapi.LinkFault{Peer: link.Node, Via: link.Via})
 		}
 	}
@@ -138,7 +133,7 @@ func (m *Monitor) logChanges(links []mux.Peer) {
 		}
 	}
 	for _, link := range links {
-		if _, was := m.logged[link.Node]; was && direct(link) {
+		if _, was := m.logged[link.Node]; was && link.Direct() {
 			m.opts.Logger.Info("peer is reachable again", "peer", link.Node)
 		}
 	}
