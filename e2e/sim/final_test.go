@@ -2,16 +2,13 @@ package sim
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/e2e/sim/inspect"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/shard/kernel"
-	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -115,176 +112,28 @@ func (w *world) sample(ctx context.Context) {
 
 // readAll reads what each replica holds, from its own state, into the history.
 func (w *world) readAll() {
-	conversations, users := w.known()
-	chats := w.knownChats()
+	h := w.rec.History()
 	for _, m := range w.nodes {
 		up := m.running()
 		if up == nil {
 			continue
 		}
 		for _, r := range up.Replicas() {
-			one, err := readReplica(r, conversations, users)
+			one, err := inspected(r).Read(h)
 			if err != nil {
 				w.problem("read the replica of shard %d on %s: %v", r.Shard(), m.id, err)
 				continue
 			}
-			if one.Transcripts, err = readTranscripts(r, chats); err != nil {
-				w.problem("read the chats of shard %d on %s: %v", r.Shard(), m.id, err)
+			status := r.Status()
+			one.Node, one.Shard, one.Applied, one.Chain = m.id, groupOf(r.Shard(), r.Since()), status.Applied, status.Chain
+			for _, c := range status.Checkpoints {
+				one.Checkpoints = append(one.Checkpoints, history.Checkpoint{Index: c.Index, Chain: c.Chain})
 			}
-			one.Node = m.id
 			w.rec.Replica(one)
 		}
 	}
 }
 
-// known returns the conversations and users that the history names.
-func (w *world) known() ([]wire.ConversationID, []wire.UserID) {
-	var conversations []wire.ConversationID
-	var users []wire.UserID
-	see := func(c wire.ConversationID) {
-		if c != "" {
-			conversations = append(conversations, c)
-		}
-	}
-	h := w.rec.History()
-	for i := range h.Events {
-		e := &h.Events[i]
-		see(e.Conversation)
-		users = append(users, e.User)
-		users = append(users, e.Users...)
-		if e.Page != nil {
-			for j := range e.Page.Entries {
-				see(e.Page.Entries[j].Conversation)
-			}
-		}
-	}
-	slices.Sort(conversations)
-	slices.Sort(users)
-	users = slices.DeleteFunc(slices.Compact(users), func(u wire.UserID) bool { return u == "" })
-	return slices.Compact(conversations), users
-}
-
-func readReplica(r node.Replica, conversations []wire.ConversationID, users []wire.UserID) (history.Replica, error) {
-	status := r.Status()
-	one := history.Replica{Shard: groupOf(r.Shard(), r.Since()), Applied: status.Applied, Chain: status.Chain}
-	for _, c := range status.Checkpoints {
-		one.Checkpoints = append(one.Checkpoints, history.Checkpoint{Index: c.Index, Chain: c.Chain})
-	}
-	for _, id := range conversations {
-		if !r.Slots().Contains(wire.SlotOf(theApp, string(id))) {
-			continue
-		}
-		log, err := readConversation(r.State(), id)
-		if _, gone := errors.AsType[*kernel.RefusedError](err); gone {
-			continue // it was destroyed
-		}
-		if err != nil {
-			return one, fmt.Errorf("read conversation %s: %w", id, err)
-		}
-		one.Conversations = append(one.Conversations, log)
-	}
-	for _, u := range users {
-		if !r.Slots().Contains(wire.SlotOf(theApp, string(u))) {
-			continue
-		}
-		page, _, err := r.State().UserConversations(theApp, u, 0, wire.MaxPageEntries)
-		if err != nil {
-			return one, fmt.Errorf("read the conversations of %s: %w", u, err)
-		}
-		own := history.UserReplica{User: u}
-		for _, m := range page {
-			own.Conversations = append(own.Conversations, history.Member{User: string(m.Conversation), JoinedAt: m.JoinedOffset})
-		}
-		one.Users = append(one.Users, own)
-	}
-	return one, nil
-}
-
-// readConversation reads all of a conversation, as the app sees it.
-func readConversation(s *state.State, id wire.ConversationID) (history.Log, error) {
-	c, err := s.Conversation(theApp, id)
-	if err != nil {
-		return history.Log{}, err
-	}
-	log := history.Log{Conversation: id, LastSeq: c.LastSeq, LastOffset: c.LastOffset, Kind: presets[c.Policy.Preset]}
-	for after := c.FloorOffset; after < c.LastOffset; {
-		page, err := s.ReadLog(state.LogQuery{Log: state.LogKey{App: theApp, Conversation: id}, After: after, Limit: wire.MaxPageEntries})
-		if err != nil {
-			return log, err
-		}
-		for _, e := range page.Entries {
-			log.Entries = append(log.Entries, entryOf(e))
-		}
-		if page.Upto == after {
-			return log, fmt.Errorf("its log ends at %d, and should go on to %d", after, c.LastOffset)
-		}
-		after = page.Upto
-	}
-	for from := c.FloorSeq + 1; from <= c.LastSeq; {
-		page, err := s.History(state.HistoryQuery{App: theApp, Conversation: id, From: from, OldestFirst: true, Limit: wire.MaxPageEntries})
-		if err != nil {
-			return log, err
-		}
-		for _, m := range page.Messages {
-			log.Messages = append(log.Messages, *messageOf(m))
-		}
-		if !page.More {
-			break
-		}
-		from = page.Next
-	}
-	return log, readMembers(s, &log)
-}
-
-func readMembers(s *state.State, log *history.Log) error {
-	members, err := s.Members(theApp, log.Conversation, "", 10_000)
-	if err != nil {
-		return err
-	}
-	for _, m := range members.Members {
-		log.Members = append(log.Members, history.Member{User: string(m.User), JoinedAt: m.JoinedOffset, Role: int(m.Role)})
-	}
-	cursors, err := s.Cursors(theApp, log.Conversation, "", 10_000)
-	if err != nil {
-		return err
-	}
-	for _, c := range cursors {
-		log.Cursors = append(log.Cursors, history.Cursor{User: c.User, Read: c.Read, Delivered: c.Delivered})
-	}
-	return nil
-}
-
-var presets = map[state.Preset]string{
-	state.PresetBasic: "basic", state.PresetRoom: "room", state.PresetSystem: "system", state.PresetTemporary: "temporary",
-}
-
-var entryKinds = map[state.EntryKind]history.EntryKind{
-	state.EntryMessage: history.EntryMessage, state.EntryEdited: history.EntryEdited, state.EntryRecalled: history.EntryRecalled,
-	state.EntryMembersAdded: history.EntryAdded, state.EntryMembersRemoved: history.EntryRemoved, state.EntryRoleChanged: history.EntryRole,
-	state.EntryCreated: history.EntryCreated, state.EntryUpdated: history.EntryUpdated, state.EntryDestroyed: history.EntryDestroyed,
-	state.EntryMuted: history.EntryMuted, state.EntryUnmuted: history.EntryUnmuted,
-	state.EntryJoined: history.EntryJoined, state.EntryLeft: history.EntryLeft,
-}
-
-func entryOf(e *state.Entry) history.Entry {
-	kind, ok := entryKinds[e.Kind]
-	if !ok {
-		kind = history.EntryOther
-	}
-	out := history.Entry{Offset: e.Offset, Kind: kind, Actor: e.Actor, Users: e.Users, Conversation: e.Conversation, At: e.ConversationOffset}
-	if e.Message != nil {
-		out.Message = messageOf(e.Message)
-	}
-	return out
-}
-
-func messageOf(m *state.Message) *history.Message {
-	mentions := slices.Clone(m.Mentions)
-	if m.MentionAll {
-		mentions = append(mentions, history.Everybody)
-	}
-	return &history.Message{
-		ID: m.ID, Seq: m.Seq, Offset: m.Offset, From: m.From, Time: m.Timestamp, Body: history.Text(m.Body), Edited: m.Edited,
-		Recalled: m.Recalled, Targets: m.Targets, Mentions: mentions,
-	}
+func inspected(r node.Replica) inspect.Replica {
+	return inspect.Replica{App: theApp, Slots: r.Slots(), State: r.State()}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/e2e/sim/inspect"
 	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -114,8 +115,8 @@ func (w *world) awaitTold() {
 
 // untold says what is in a log and was not told, or "".
 func (w *world) untold() string {
-	conversations, _ := w.known()
-	conversations = append(conversations, w.knownChats()...)
+	conversations, _ := inspect.Known(w.rec.History())
+	conversations = append(conversations, inspect.KnownChats(w.rec.History())...)
 	for _, m := range w.nodes {
 		up := m.running()
 		if up == nil {
@@ -126,7 +127,7 @@ func (w *world) untold() string {
 				if !r.Slots().Contains(wire.SlotOf(theApp, string(id))) {
 					continue
 				}
-				log, err := readConversation(r.State(), id)
+				log, err := inspected(r).Conversation(id)
 				if err != nil {
 					continue // it was destroyed
 				}

@@ -55,7 +55,9 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	for _, d := range watchers {
 		all.Go(func() { watch(ctx, d) })
 	}
-	c.keepers = hireKeepers(c)
+	if !o.NoObjects {
+		c.keepers = hireKeepers(c)
+	}
 	for _, k := range c.keepers {
 		all.Go(func() { k.work(ctx) })
 	}
@@ -150,7 +152,9 @@ func (c *Crew) Finish(ctx context.Context) error {
 	for _, o := range c.owners {
 		o.finish(ctx)
 	}
-	c.keepers[0].claimAll(ctx)
+	if !c.opts.NoObjects {
+		c.keepers[0].claimAll(ctx)
+	}
 	c.clerks[0].readAll(ctx)
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("read all: %w", err)

@@ -56,6 +56,7 @@ type Options struct {
 	Timeout       time.Duration // of a call, at most; default 8s
 	Settle        time.Duration // for subscriptions to converge at the end; default 15s
 	Keepers       int           // of objects, default 3
+	NoObjects     bool          // no keepers, for a world that cannot Visit
 	Keeping       time.Duration // between two operations of a keeper, on average; default 500ms
 	Clerks        int           // who keep files, default 2
 	Filing        time.Duration // between two operations of a clerk, on average; default 1s

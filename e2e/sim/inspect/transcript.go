@@ -1,4 +1,4 @@
-package sim
+package inspect
 
 import (
 	"errors"
@@ -6,16 +6,14 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/e2e/sim/history"
-	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/native"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
-// knownChats returns the conversations that chatters name, or have in their lists.
-func (w *world) knownChats() (ids []wire.ConversationID) {
-	h := w.rec.History()
+// KnownChats returns the conversations that chatters name, or have in their lists.
+func KnownChats(h *history.History) (ids []wire.ConversationID) {
 	for i := range h.Events {
 		c := h.Events[i].Chat()
 		if c != nil && c.Conversation != "" {
@@ -32,18 +30,17 @@ func (w *world) knownChats() (ids []wire.ConversationID) {
 }
 
 // readTranscripts reads those of some conversations that a replica has, as the app sees them.
-func readTranscripts(r node.Replica, ids []wire.ConversationID) (all []history.Transcript, _ error) {
-	s := r.State()
+func (r Replica) readTranscripts(ids []wire.ConversationID) (all []history.Transcript, _ error) {
 	for _, id := range ids {
-		if !r.Slots().Contains(wire.SlotOf(theApp, string(id))) {
+		if !r.Slots.Contains(wire.SlotOf(r.App, string(id))) {
 			continue
 		}
-		c, err := s.Conversation(theApp, id)
+		c, err := r.State.Conversation(r.App, id)
 		if _, gone := errors.AsType[*kernel.RefusedError](err); gone {
 			continue // the checkers miss it
 		}
 		t := history.Transcript{Conversation: id, Name: c.Name, Past: c.Policy.Past, Counts: c.Policy.Unread}
-		if err := errors.Join(err, readPosts(s, &t, c.LastOffset), readSeats(s, &t)); err != nil {
+		if err := errors.Join(err, r.readPosts(&t, c.LastOffset), r.readSeats(&t)); err != nil {
 			return nil, fmt.Errorf("read conversation %s: %w", id, err)
 		}
 		all = append(all, t)
@@ -51,8 +48,8 @@ func readTranscripts(r node.Replica, ids []wire.ConversationID) (all []history.T
 	return all, nil
 }
 
-func readPosts(s *state.State, t *history.Transcript, last wire.Offset) error {
-	page, err := s.ReadLog(state.LogQuery{Log: state.LogKey{App: theApp, Conversation: t.Conversation}, Limit: wire.MaxPageEntries})
+func (r Replica) readPosts(t *history.Transcript, last wire.Offset) error {
+	page, err := r.State.ReadLog(state.LogQuery{Log: state.LogKey{App: r.App, Conversation: t.Conversation}, Limit: wire.MaxPageEntries})
 	if err != nil {
 		return err
 	}
@@ -63,7 +60,7 @@ func readPosts(s *state.State, t *history.Transcript, last wire.Offset) error {
 		turn := history.Turn{Offset: e.Offset, Kind: entryKinds[e.Kind]}
 		switch e.Kind {
 		case state.EntryMessage:
-			p, err := readPost(s, state.Reader{App: theApp, Conversation: t.Conversation}, e.Message)
+			p, err := r.readPost(state.Reader{App: r.App, Conversation: t.Conversation}, e.Message)
 			if err != nil {
 				return fmt.Errorf("read message %d: %w", e.Message.Seq, err)
 			}
@@ -84,7 +81,7 @@ func readPosts(s *state.State, t *history.Transcript, last wire.Offset) error {
 	return nil
 }
 
-func readPost(s *state.State, app state.Reader, m *state.Message) (p history.Post, err error) {
+func (r Replica) readPost(app state.Reader, m *state.Message) (p history.Post, err error) {
 	p = history.Post{
 		Message: *messageOf(m), Counted: m.Counted,
 		Unlisted: m.Is(state.TraitUnlisted), Dropped: m.Is(state.TraitDropped), Pinned: m.Is(state.TraitPinned),
@@ -93,23 +90,23 @@ func readPost(s *state.State, app state.Reader, m *state.Message) (p history.Pos
 		return p, nil
 	}
 	p.ClientID = m.More.ClientID
-	for _, r := range m.More.Reactions {
-		p.Reactions += int(r.Count)
+	for _, reaction := range m.More.Reactions {
+		p.Reactions += int(reaction.Count)
 	}
 	all := state.Paging{Limit: wire.MaxPageEntries}
-	if p.Reactors, _, err = s.Asides.Reactors(app, m.ID, history.KeyReaction, all); err != nil {
+	if p.Reactors, _, err = r.State.Asides.Reactors(app, m.ID, history.KeyReaction, all); err != nil {
 		return p, err
 	}
-	_, extensions, err := s.Asides.Extensions(app, m.ID)
+	_, extensions, err := r.State.Asides.Extensions(app, m.ID)
 	for _, e := range extensions {
 		p.Extension, p.Version = e.Value, e.Version
 	}
 	if err != nil || !m.Is(state.TraitTallied) {
 		return p, err
 	}
-	tallies, err := s.Asides.Tallies(app, []wire.MessageID{m.ID})
-	readers, _, err1 := s.Asides.Readers(app, m.ID, false, all)
-	others, _, err2 := s.Asides.Readers(app, m.ID, true, all)
+	tallies, err := r.State.Asides.Tallies(app, []wire.MessageID{m.ID})
+	readers, _, err1 := r.State.Asides.Readers(app, m.ID, false, all)
+	others, _, err2 := r.State.Asides.Readers(app, m.ID, true, all)
 	p.Tally = &history.Tally{Readers: readers, Others: others}
 	for _, t := range tallies {
 		p.Tally.Read, p.Tally.Audience = int(t.Read), int(t.Audience)
@@ -117,12 +114,12 @@ func readPost(s *state.State, app state.Reader, m *state.Message) (p history.Pos
 	return p, errors.Join(err, err1, err2)
 }
 
-func readSeats(s *state.State, t *history.Transcript) error {
-	members, err := s.Members(theApp, t.Conversation, "", wire.MaxPageEntries)
+func (r Replica) readSeats(t *history.Transcript) error {
+	members, err := r.State.Members(r.App, t.Conversation, "", wire.MaxPageEntries)
 	if err != nil {
 		return err
 	}
-	cursors, err := s.Cursors(theApp, t.Conversation, "", wire.MaxPageEntries)
+	cursors, err := r.State.Cursors(r.App, t.Conversation, "", wire.MaxPageEntries)
 	for _, m := range members.Members {
 		seat := history.Seat{User: m.User, Joined: m.Joined, Nickname: m.Nickname}
 		if i := slices.IndexFunc(cursors, func(c state.Cursor) bool { return c.User == m.User }); i >= 0 {
