@@ -23,10 +23,21 @@ func (r replica) slots() wire.SlotRange { return wire.SlotRange{First: r.First, 
 
 // write writes the frames of the replica as of the end of its log. Entries that the state on disk
 // lacks are applied to a temporary copy.
-func (r replica) write(ctx context.Context, w io.Writer) (err error) {
+func (r replica) write(ctx context.Context, w io.Writer) error {
 	if r.Beyond == 0 {
 		return r.writeRows(ctx, w, r.store.stores.State())
 	}
+	return r.replayed(ctx, func(_ *state.State, db *pebble.DB) error { return r.writeRows(ctx, w, db) })
+}
+
+// ReadState calls read with a temporary copy of a shard's state as of the end of its log, which may
+// never have been committed. The shard is one of [Store.Contents].
+func (s *Store) ReadState(ctx context.Context, sh Shard, read func(*state.State) error) error {
+	return replica{Shard: sh, store: s}.replayed(ctx, func(st *state.State, _ *pebble.DB) error { return read(st) })
+}
+
+// replayed applies the rest of the log to a copy of the rows, which lasts until read returns.
+func (r replica) replayed(ctx context.Context, read func(*state.State, *pebble.DB) error) (err error) {
 	dir, err := os.MkdirTemp("", "quorate-backup-")
 	if err != nil {
 		return err
@@ -48,7 +59,7 @@ func (r replica) write(ctx context.Context, w io.Writer) (err error) {
 	if err = errors.Join(err, st.Settle()); err != nil {
 		return err
 	}
-	return r.writeRows(ctx, w, db)
+	return read(st, db)
 }
 
 func (r replica) writeRows(ctx context.Context, w io.Writer, db *pebble.DB) error {
