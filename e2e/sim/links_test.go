@@ -177,6 +177,7 @@ func (k *links) cut(ways []way, on bool) {
 	for _, v := range ways {
 		if on {
 			k.mu.cut[v] = true
+			k.w.jolts.Add(1)
 		} else {
 			delete(k.mu.cut, v)
 		}
@@ -219,6 +220,7 @@ func (k *links) connected(v way) [][2]string {
 
 // breakAll ends the connections between two machines, or of one with all clients.
 func (k *links) breakAll(a, b int) {
+	k.w.jolts.Add(1)
 	for _, p := range append(k.connected(way{a, b}), k.connected(way{b, a})...) {
 		k.net.Break(p[0], p[1])
 	}

@@ -411,6 +411,7 @@ func (n *nemesis) transfers(ctx context.Context) {
 		for _, r := range up.Replicas() {
 			if r.Shard() == id {
 				one, cancel := context.WithTimeout(ctx, 3*time.Second)
+				n.w.jolts.Add(1)
 				_ = r.Transfer(one, to)
 				cancel()
 			}

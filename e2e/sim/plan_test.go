@@ -24,6 +24,7 @@ type plan struct {
 	outside       bool // somebody is told what happens
 	operated      bool // shards are split, merged and moved, and nodes drained
 	restored      bool // a backup of another cluster is restored
+	lasting       bool // the trouble ends with [nemesis.holdFaults]; otherwise the run ends with [nemesis.holdOneFault]
 }
 
 // Seeds above operatorSeeds all have an operator, and fewer clients, which cost most of a run.
@@ -79,6 +80,7 @@ func drawPlan(seed uint64) plan {
 		p.load.Users, p.load.Pause, p.load.Keeping, p.load.Filing = 4, 500*time.Millisecond, 2*time.Second, 4*time.Second
 		p.load.Chatting = 2 * time.Second
 	}
+	p.lasting = d.chance(50)
 	p.drawCapacity(seed)
 	return p
 }

@@ -45,6 +45,7 @@ type result struct {
 	Refused  int            `json:"refused"`
 	Logged   int            `json:"logged"` // lines
 	Entries  uint64         `json:"entries"`
+	Progress progressCount  `json:"progress"`
 	Failures []string       `json:"failures,omitempty"`
 }
 
@@ -150,6 +151,9 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	saved.check(&stage{world: w, t: t})
 	w.awaitTold()
 	w.awaitHooks()
+	if !p.lasting {
+		(&nemesis{w: w, dice: newDice(seed, 6)}).holdOneFault(ctx)
+	}
 	w.awaitAgreement()
 	w.mendFiles()
 	w.awaitAgreement() // that took time, in which nodes do things of their own
@@ -161,6 +165,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	h := rec.History()
 	r := summary(h)
 	r.Seed, r.Plan, r.Virtual, r.Failures = seed, p.String(), time.Since(began), w.mu.problems
+	r.Progress = w.progress
 	r.Trace, r.Logged = trace(lines, h)
 	return &story{history: h, result: r}
 }
@@ -170,6 +175,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew {
 	working, rest := context.WithCancel(ctx)
 	defer rest()
+	defer w.startProbes(working, recoveryBound)()
 	var around sync.WaitGroup
 	around.Go(func() {
 		if clock.Sleep(ctx, 2*time.Second) != nil {
@@ -182,12 +188,18 @@ func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew 
 		var working sync.WaitGroup
 		working.Go(func() { o.run(trouble) })
 		around.Go(func() { saved.restore(ctx, w) })
-		(&nemesis{w: w, dice: newDice(seed, 3)}).run(trouble)
+		n := &nemesis{w: w, dice: newDice(seed, 3)}
+		n.run(trouble)
 		working.Wait()
+		calm := calmFor
+		if w.plan.lasting {
+			n.holdFaults(ctx)
+			calm = calmAfterHold
+		}
 		w.heal()
 		around.Go(func() { o.finish(ctx) })
 		w.rec.Phase(history.PhaseHealed)
-		_ = clock.Sleep(ctx, calmFor)
+		_ = clock.Sleep(ctx, calm)
 		rest()
 	})
 	around.Go(func() { w.countUp(working, seed) })
@@ -203,6 +215,8 @@ func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew 
 const (
 	// calmFor is how long the clients go on after all faults have ended.
 	calmFor = 10 * time.Second
+	// calmAfterHold is the same after lasting faults, under which they could already work.
+	calmAfterHold = 2 * time.Second
 	// quietFor is how long they are quiet before everything is read.
 	quietFor = 8 * time.Second
 )
@@ -265,6 +279,9 @@ func (p plan) String() string {
 	kinds := make([]string, len(p.kinds))
 	for i, k := range p.kinds {
 		kinds[i] = string(k)
+	}
+	if p.lasting {
+		kinds = append(kinds, "lasting faults")
 	}
 	if p.operated {
 		kinds = append(kinds, "an operator")

@@ -46,6 +46,9 @@ type world struct {
 	fine    bool         // every message is logged
 	over    atomic.Bool  // the run ends: nobody restarts
 
+	jolts    atomic.Int64  // counts the faults that sampling could miss: cuts, broken connections and transfers
+	progress progressCount // written by one prober at a time
+
 	mu struct {
 		sync.Mutex
 		problems []string               // what must not happen, and no history shows
@@ -63,6 +66,8 @@ type machine struct {
 	wall  atomic.Int64 // how far its wall clock is off, in nanoseconds
 	lost  atomic.Bool  // its disk was lost, and it has not served since
 	word  atomic.Bool  // its operator says so when it starts
+
+	replaced atomic.Bool // its disk was lost, and its replicas may not vote yet
 
 	mu struct {
 		sync.Mutex
@@ -223,6 +228,7 @@ func (m *machine) loseDisk(now *vfs.MemFS, known bool) {
 	m.mu.fs = now
 	m.mu.Unlock()
 	m.lost.Store(true)
+	m.replaced.Store(true)
 	m.word.Store(known)
 }
 

@@ -27,6 +27,8 @@ type report struct {
 	unknown int
 	entries uint64
 	calls   map[string]int
+
+	progress progress
 }
 
 // add tells of one seed.
@@ -41,6 +43,9 @@ func (r *report) add(one outcome) {
 	r.acks += one.Acks
 	r.unknown += one.Unknown
 	r.entries += one.Entries
+	r.progress.Checks += one.Progress.Checks
+	r.progress.UnderFault += one.Progress.UnderFault
+	r.progress.Slowest = max(r.progress.Slowest, one.Progress.Slowest)
 	if one.judged {
 		r.judged++
 	}
@@ -104,6 +109,7 @@ type ledger struct {
 	Unknown      int            `json:"unknown"`
 	Entries      uint64         `json:"entries"` // of raft logs, of one replica of each shard
 	Calls        map[string]int `json:"calls"`
+	Progress     progress       `json:"progress"`
 	Mutant       string         `json:"mutant,omitempty"`
 }
 
@@ -113,6 +119,7 @@ func (r *report) end() {
 		Seeds: r.seeds, Failed: r.failed, Replayable: r.replayable, Histories: r.judged,
 		VirtualHours: r.virtual.Hours(), Took: time.Since(r.began).Seconds(), CPUPerSeed: r.cpu.Seconds() / float64(max(r.seeds, 1)),
 		MemoryMiB: r.memory >> 10, Events: r.events, Acks: r.acks, Unknown: r.unknown, Entries: r.entries, Calls: r.calls, Mutant: r.o.mutant,
+		Progress: r.progress,
 	}
 	if r.o.json {
 		_ = json.NewEncoder(r.out).Encode(l)
@@ -124,4 +131,6 @@ func (r *report) end() {
 	}
 	_, _ = fmt.Fprintf(r.out, "%d seeds, %d failed; %.2f virtual hours in %.0f s, %.1f s of one processor and up to %d MiB a seed; %d histories judged: %d events, %d calls (%d unknown), %d sends acknowledged, %d raft entries\n",
 		l.Seeds, l.Failed, l.VirtualHours, l.Took, l.CPUPerSeed, l.MemoryMiB, l.Histories, l.Events, total, l.Unknown, l.Acks, l.Entries)
+	_, _ = fmt.Fprintf(r.out, "progress: %d checks, %d under an active fault; the slowest that passed took %.1f s\n",
+		l.Progress.Checks, l.Progress.UnderFault, l.Progress.Slowest.Seconds())
 }

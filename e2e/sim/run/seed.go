@@ -30,6 +30,7 @@ type outcome struct {
 	Refused  int            `json:"refused"`
 	Logged   int            `json:"logged"`
 	Entries  uint64         `json:"entries"`
+	Progress progress       `json:"progress"`
 	Failures []string       `json:"failures,omitempty"`
 
 	Took   time.Duration `json:"took"` // of real time
@@ -37,6 +38,13 @@ type outcome struct {
 	Memory int64         `json:"memory"` // the most it had, in KiB
 	Dir    string        `json:"dir,omitempty"`
 	judged bool          // it came to its end
+}
+
+// progress counts the requests and deliveries that were checked against a deadline.
+type progress struct {
+	Checks     int           `json:"checks"`
+	UnderFault int           `json:"under_fault"`
+	Slowest    time.Duration `json:"slowest"`
 }
 
 // resultPrefix begins the line in which a run says what it did.
