@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -23,6 +24,9 @@ func (a *arrangement) fits(s *Shard, id wire.NodeID) bool {
 
 // fitsEasily is like fits, but the node's disk must not come close to filling.
 func (a *arrangement) fitsEasily(s *Shard, id wire.NodeID) bool {
+	if mutant.On(mutant.MoveWithoutRoom) {
+		return a.fits(s, id)
+	}
 	return a.takes(id) && a.Nodes[id].Disk.fitsEasily(a.incoming[id]+a.footprint(s))
 }
 
@@ -70,7 +74,7 @@ func (a *arrangement) roomier(s *Shard) []wire.NodeID {
 		}
 		return a.replaceOne(s, behindFirst, false)
 	}
-	if p.Pinned || !a.policy.Balance || !a.steady(s) {
+	if p.Pinned || !a.policy.Balance || !a.steady(s) || mutant.On(mutant.NoEvacuation) {
 		return nil
 	}
 	// A filling disk gives up one replica at a time, since that may be enough.

@@ -61,6 +61,18 @@ const (
 	KickKeepsLogin        Mutant = 51 // the kick of one device closes its sessions, but does not end its login
 	NoRelay               Mutant = 52 // two nodes that cannot connect do not use a third
 	IsolatedKeepsClients  Mutant = 53 // an isolated node does not ask its clients to move
+	FullDiskAppends       Mutant = 54 // a follower appends commands whatever room its disk has
+	FullDiskInstalls      Mutant = 55 // a full disk accepts a snapshot
+	ReserveUnused         Mutant = 56 // a full follower refuses deletions that cannot commit without it
+	ReserveUsedUp         Mutant = 57 // deletions may use more than half of the reserve
+	DeadVoterHasRoom      Mutant = 58 // a voter that is down counts as one with room
+	FullDiskUnreported    Mutant = 59 // a node does not tell the others that its disk is full
+	NoEvacuation          Mutant = 60 // replicas stay on a filling disk until it is full
+	MoveWithoutRoom       Mutant = 61 // a replica moves to a disk that is about to fill
+	IsolatedIsReady       Mutant = 62 // an isolated node stays ready
+	ReadyNeedsLeaders     Mutant = 63 // one shard without a leader makes all nodes unready
+	ReadyAtOnce           Mutant = 64 // a starting node is ready before it reaches the leaders
+	SharedFilePurged      Mutant = 65 // deleting an app removes a file that another app has too
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -123,6 +135,18 @@ var catalog = []struct {
 	{KickKeepsLogin, "KickKeepsLogin", "a kicked device keeps its login"},
 	{NoRelay, "NoRelay", "two nodes that cannot connect do not use a relay"},
 	{IsolatedKeepsClients, "IsolatedKeepsClients", "an isolated node does not ask its clients to move"},
+	{FullDiskAppends, "FullDiskAppends", "a follower appends commands whatever room its disk has"},
+	{FullDiskInstalls, "FullDiskInstalls", "a full disk accepts a snapshot"},
+	{ReserveUnused, "ReserveUnused", "a full follower refuses deletions that cannot commit without it"},
+	{ReserveUsedUp, "ReserveUsedUp", "deletions may use more than half of the reserve"},
+	{DeadVoterHasRoom, "DeadVoterHasRoom", "a voter that is down counts as one with room"},
+	{FullDiskUnreported, "FullDiskUnreported", "a node does not tell the others that its disk is full"},
+	{NoEvacuation, "NoEvacuation", "replicas stay on a filling disk until it is full"},
+	{MoveWithoutRoom, "MoveWithoutRoom", "a replica moves to a disk that is about to fill"},
+	{IsolatedIsReady, "IsolatedIsReady", "an isolated node stays ready"},
+	{ReadyNeedsLeaders, "ReadyNeedsLeaders", "one shard without a leader makes all nodes unready"},
+	{ReadyAtOnce, "ReadyAtOnce", "a starting node is ready before it reaches the leaders"},
+	{SharedFilePurged, "SharedFilePurged", "deleting an app removes a file that another app has too"},
 }
 
 // All returns every mutant, by number.

@@ -4,6 +4,8 @@ import (
 	"errors"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/mutant"
 )
 
 var errNoSpace = errors.New("raftnet: the disk has no room for the snapshot")
@@ -34,5 +36,5 @@ func (s *server) admits(m *raft.AppendEntriesRequest) bool {
 			bytes += len(e.Data)
 		}
 	}
-	return bytes == 0 || s.opts.Space.AdmitEntries(bytes)
+	return bytes == 0 || s.opts.Space.AdmitEntries(bytes) || mutant.On(mutant.FullDiskAppends)
 }

@@ -13,18 +13,21 @@ import (
 
 	"github.com/quorate/quorate/e2e/sim/load"
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
 )
 
 // Ask implements load.World.
-func (w *world) Ask(at int, r *http.Request) *load.Answer {
-	m := w.nodes[at]
+func (w *world) Ask(at int, r *http.Request) *load.Answer { return w.nodes[at].serve(theApp, r) }
+
+// serve answers a request that has an app's master key.
+func (m *machine) serve(app wire.AppID, r *http.Request) *load.Answer {
 	l := m.alive()
 	if l == nil || l.running() == nil {
 		return &load.Answer{Node: m.id}
 	}
-	r.Header.Set("X-LC-Id", theApp)
+	r.Header.Set("X-LC-Id", string(app))
 	r.Header.Set("X-LC-Key", theMaster+",master")
-	r.Header.Set("X-Quorate-App", theApp)
+	r.Header.Set("X-Quorate-App", string(app))
 	r.Header.Set("Authorization", "Bearer "+theMaster)
 	r.RemoteAddr = "192.0.2.1:1"
 	rw, done := httptest.NewRecorder(), make(chan struct{})
@@ -116,10 +119,14 @@ func lonelyFile(s *stage) {
 
 // ask asks a node with the master key.
 func (s *stage) ask(at *machine, method, where string, body io.Reader) (status int, text string) {
+	return s.askAs(theApp, at, method, where, body)
+}
+
+func (s *stage) askAs(app wire.AppID, at *machine, method, where string, body io.Reader) (status int, text string) {
 	r, err := http.NewRequestWithContext(s.ctx, method, where, body)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	a := s.Ask(at.index, r)
+	a := at.serve(app, r)
 	return a.Status, string(a.Body)
 }

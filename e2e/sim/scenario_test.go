@@ -54,10 +54,20 @@ var scenarios = map[string]scenario{
 	"cut link":       {plan: func(p *plan) { p.shards = 3 }, play: cutLink},
 	"cut link of 5":  {plan: func(p *plan) { p.nodes, p.shards = 5, 5 }, play: cutLink},
 	"isolated node":  {plan: func(p *plan) { p.shards = 3 }, play: isolatedNode},
+	"install":        {plan: shortLogs, play: install},
+	"full follower":  {plan: shortLogs, play: fullFollower},
+	"full quorum":    {play: fullQuorum},
+	"filling disks":  {plan: func(p *plan) { p.nodes = 4 }, play: fillingDisks},
+	"readiness":      {plan: func(p *plan) { p.nodes, p.shards = 5, 5 }, play: readiness},
 
-	"install": {plan: func(p *plan) {
-		p.replicas = shard.Options{SnapshotBytes: 2 << 10, TrailingBytes: 1, TrailingEntries: 8}
-	}, play: install},
+	"app deletion": {plan: func(p *plan) {
+		p.nodes, p.shards, p.operated = 4, 2, true
+		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots, fillingDisk}
+	}, play: appDeletion},
+}
+
+func shortLogs(p *plan) {
+	p.replicas = shard.Options{SnapshotBytes: 2 << 10, TrailingBytes: 1, TrailingEntries: 8}
 }
 
 // TestScenario plays all scenarios, or the one that the environment names. Each

@@ -75,6 +75,18 @@ var proofs = []proof{
 	{mutant: mutant.NoRelay, scenario: "cut link"},
 	{mutant: mutant.IsolatedKeepsClients, scenario: "isolated node"},
 	{mutant: mutant.EarlyHookAck, pkg: "node/internal/hookqueue", test: "TestNewLeaderRepeats"},
+	{mutant: mutant.FullDiskAppends, scenario: "full follower"},
+	{mutant: mutant.FullDiskInstalls, scenario: "full follower"},
+	{mutant: mutant.ReserveUnused, scenario: "full quorum"},
+	{mutant: mutant.ReserveUsedUp, scenario: "full quorum"},
+	{mutant: mutant.DeadVoterHasRoom, scenario: "full quorum"},
+	{mutant: mutant.FullDiskUnreported, scenario: "full quorum"},
+	{mutant: mutant.NoEvacuation, scenario: "filling disks"},
+	{mutant: mutant.MoveWithoutRoom, scenario: "filling disks"},
+	{mutant: mutant.IsolatedIsReady, scenario: "readiness"},
+	{mutant: mutant.ReadyNeedsLeaders, scenario: "readiness"},
+	{mutant: mutant.ReadyAtOnce, scenario: "readiness"},
+	{mutant: mutant.SharedFilePurged, scenario: "app deletion"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/propose"
@@ -122,7 +123,7 @@ func (d *Deleter) deleteFiles(ctx context.Context, app cluster.ClosedApp) error 
 		}
 		unused := slices.DeleteFunc(own.Files, func(sum string) bool {
 			_, found := slices.BinarySearch(shared.Files, sum)
-			return found
+			return found && !mutant.On(mutant.SharedFilePurged)
 		})
 		for _, n := range d.members() {
 			purge := Request{Step: stepPurgeFiles, Files: unused, MinAge: time.Since(scanned) + drainDelay}

@@ -4,6 +4,7 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -82,7 +83,7 @@ func (s ShardAdmission) Full() bool { return s.level() != Normal }
 
 // AdmitCommand reports whether the leader may propose a command in spite of Full.
 func (s ShardAdmission) AdmitCommand(command []byte) bool {
-	return s.level() != Exhausted && state.MayUseReserve(command)
+	return (s.level() != Exhausted || mutant.On(mutant.ReserveUsedUp)) && state.MayUseReserve(command)
 }
 
 // AdmitEntries reports whether the replica, as follower, may append commands. On a full disk it
@@ -92,11 +93,13 @@ func (s ShardAdmission) AdmitEntries(bytes int) bool {
 	case Normal:
 		return true
 	case Full:
-		return !s.quorum().HasRoom
+		return !s.quorum().HasRoom && !mutant.On(mutant.ReserveUnused)
 	default:
 		return s.quorum().Level == Exhausted && s.node.overdraw.Add(int64(bytes)) <= inFlightBytes
 	}
 }
 
 // AdmitSnapshot reports whether the replica may receive a snapshot, whose size is not known in advance.
-func (s ShardAdmission) AdmitSnapshot() bool { return s.node.level() == Normal }
+func (s ShardAdmission) AdmitSnapshot() bool {
+	return s.node.level() == Normal || mutant.On(mutant.FullDiskInstalls)
+}

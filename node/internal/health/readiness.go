@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 )
 
 // firstReadyTimeout is how long a node that has started waits for all leaders. Without a bound, restarts
@@ -45,8 +46,8 @@ func (r *Readiness) Run(ctx context.Context) error {
 
 // ServeHTTP implements http.Handler.
 func (r *Readiness) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
-	if !r.wasReady.Load() {
-		if problem := r.writes.result(request.Context()).leaderless; problem != "" {
+	if !r.wasReady.Load() || mutant.On(mutant.ReadyNeedsLeaders) {
+		if problem := r.writes.result(request.Context()).leaderless; problem != "" && !mutant.On(mutant.ReadyAtOnce) {
 			respond(rw, r.local, problem)
 			return
 		}
@@ -65,7 +66,7 @@ func (r *Readiness) problem() string {
 	if own, _ := r.local.Meta.Table().Node(r.local.ID); own.State == cluster.NodeDraining || own.State == cluster.NodeRemoved {
 		return fmt.Sprintf("node %s is %s", own.ID, own.State)
 	}
-	if err := r.local.Links.Isolated(); err != nil {
+	if err := r.local.Links.Isolated(); err != nil && !mutant.On(mutant.IsolatedIsReady) {
 		return DownReason(err)
 	}
 	return ""

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/health"
@@ -52,7 +53,9 @@ func (w *DiskWatch) Run(ctx context.Context) error {
 		if now := w.opts.Disk.Level(); now != level || now != disk.Normal && time.Since(notified) >= IdleInterval {
 			level, notified, poll = now, time.Now(), true
 			for _, n := range peer.Members(w.opts.Table()) {
-				w.opts.Notify(n.ID)
+				if !mutant.On(mutant.FullDiskUnreported) {
+					w.opts.Notify(n.ID)
+				}
 			}
 		}
 		var again <-chan time.Time
@@ -95,7 +98,7 @@ func quorumOf(w cluster.World, sh *cluster.Shard) disk.Quorum {
 	}
 	levels := make([]disk.Level, len(voters))
 	for i, id := range voters {
-		if levels[i] = disk.Exhausted; slices.Contains(view.Ready, id) {
+		if levels[i] = disk.Exhausted; slices.Contains(view.Ready, id) || mutant.On(mutant.DeadVoterHasRoom) {
 			levels[i] = levelOf(w.Nodes[id])
 		}
 	}
