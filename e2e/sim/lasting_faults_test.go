@@ -46,6 +46,9 @@ func (n *nemesis) holdOneFault(ctx context.Context) {
 	stop := n.w.startProbes(ctx, progressBound)
 	_ = clock.Sleep(ctx, n.dice.duration(500*time.Millisecond, time.Second))
 	pick(n.dice, n.cutOneLink, n.isolate)(n.victim())
+	if faults := n.w.faultState(); !faults.allowsProgress() {
+		n.w.problem("progress cannot be checked at the end, with these faults: %v", &faults)
+	}
 	n.hold(ctx, progressBound+time.Second)
 	stop()
 	n.w.mend(true)

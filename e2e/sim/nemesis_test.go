@@ -457,7 +457,7 @@ func (n *nemesis) dropsClients(ctx context.Context) {
 func (w *world) mend(up bool) {
 	var ways []way
 	for i := range w.nodes {
-		for j := -1; j < i; j++ {
+		for j := -1; j <= i; j++ {
 			ways = append(ways, way{i, j}, way{j, i})
 		}
 	}

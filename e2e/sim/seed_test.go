@@ -151,13 +151,13 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	saved.check(&stage{world: w, t: t})
 	w.awaitTold()
 	w.awaitHooks()
-	if !p.lasting {
-		(&nemesis{w: w, dice: newDice(seed, 6)}).holdOneFault(ctx)
-	}
 	w.awaitAgreement()
 	w.mendFiles()
 	w.awaitAgreement() // that took time, in which nodes do things of their own
 	w.readAll()
+	if !p.lasting { // last, since the planner may begin to move replicas off an isolated node
+		(&nemesis{w: w, dice: newDice(seed, 6)}).holdOneFault(ctx)
+	}
 	cancel()
 	around.Wait()
 	w.shutDown()
