@@ -52,6 +52,7 @@ func (c keeper) attend(ctx context.Context, s *session) (*session, error) {
 		case <-refresh:
 			c.running.Go(func() { c.keepRefreshing(refreshing) })
 		case after := <-s.moves:
+			c.conn.directory.recommend(s.server, s.target.Load())
 			if move == nil {
 				move = time.After(after)
 			}

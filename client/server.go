@@ -56,8 +56,9 @@ func parseServer(text string) (Server, error) {
 // directory is where the client can connect to. Only the goroutine that
 // connects uses it.
 type directory struct {
-	preferred []Server // of the options
-	learned   []Server // of the last welcome
+	preferred   []Server // of the options
+	learned     []Server // of the last welcome
+	recommended []Server // by a goaway since then: none or one
 }
 
 func newDirectory(servers []string) (*directory, error) {
@@ -81,7 +82,7 @@ const maxLearned = 1000
 // that sent it. They are shuffled, so that the clients of a dead node do not
 // all go to the same next one.
 func (d *directory) learn(from Server, nodes []*pb.NodeInfo) {
-	d.learned = d.learned[:0]
+	d.learned, d.recommended = d.learned[:0], nil
 	for _, n := range nodes[:min(len(nodes), maxLearned)] {
 		s, ok := reach(from, n)
 		if ok && !slices.Contains(d.preferred, s) {
@@ -89,6 +90,14 @@ func (d *directory) learn(from Server, nodes []*pb.NodeInfo) {
 		}
 	}
 	rand.Shuffle(len(d.learned), func(i, j int) { d.learned[i], d.learned[j] = d.learned[j], d.learned[i] })
+}
+
+// recommend puts a node before all others, until the next welcome. It ignores nil, and a node that
+// would take the client from TLS to plain text.
+func (d *directory) recommend(from Server, n *pb.NodeInfo) {
+	if s, ok := reach(from, n); ok && (from.Scheme != "wss" || s.Scheme == "wss") {
+		d.recommended = []Server{s}
+	}
 }
 
 // reach returns how to reach a node in the same way as another server.
@@ -106,10 +115,11 @@ func reach(from Server, n *pb.NodeInfo) (Server, bool) {
 	return s, s.Scheme != "quic"
 }
 
-// order returns the servers in the order in which to try them: the preferred
-// first, and those to avoid last.
+// order returns the servers in the order in which to try them: the recommended, the
+// preferred, the learned, and those to avoid last.
 func (d *directory) order(avoid ...Server) []Server {
-	all := slices.Concat(d.preferred, d.learned)
+	all := slices.DeleteFunc(slices.Concat(d.preferred, d.learned), func(s Server) bool { return slices.Contains(d.recommended, s) })
+	all = slices.Concat(d.recommended, all)
 	slices.SortStableFunc(all, func(a, b Server) int {
 		return slices.Index(avoid, a) - slices.Index(avoid, b) // -1 unless to be avoided
 	})

@@ -21,11 +21,12 @@ type session struct {
 	welcome *pb.Welcome
 	began   time.Time
 
-	kick  chan struct{}      // wakes the writer; capacity 1, so that nobody waits to wake it
-	moves chan time.Duration // the node asks to be left after this; capacity 1: the first one counts
-	ended chan struct{}      // closed when the session is over
-	once  sync.Once
-	cause error // why it is over; set before ended is closed
+	kick   chan struct{}               // wakes the writer; capacity 1, so that nobody waits to wake it
+	target atomic.Pointer[pb.NodeInfo] // the node that a goaway has recommended; may be nil
+	moves  chan time.Duration          // the node asks to be left after this; capacity 1: the first one counts
+	ended  chan struct{}               // closed when the session is over
+	once   sync.Once
+	cause  error // why it is over; set before ended is closed
 
 	heard atomic.Int64 // when the last frame came, since began
 
@@ -118,6 +119,7 @@ func (s *session) take(f *pb.ServerFrame) error {
 	case *pb.ServerFrame_Ping:
 		s.link.pong(s, body.Ping.GetNonce())
 	case *pb.ServerFrame_Goaway:
+		s.target.Store(body.Goaway.GetTo())
 		s.leave(time.Duration(body.Goaway.GetWaitMillis()) * time.Millisecond)
 	case *pb.ServerFrame_Closing:
 		return errorOf(body.Closing)

@@ -160,6 +160,10 @@ func decodeLife(kind string, body []byte) (Command, error) {
 		return decodeAs[Announce](body)
 	case SetNodeState{}.kind():
 		return decodeAs[SetNodeState](body)
+	case AnnounceEdge{}.kind():
+		return decodeAs[AnnounceEdge](body)
+	case SetEdgeState{}.kind():
+		return decodeAs[SetEdgeState](body)
 	case Reshape{}.kind():
 		return decodeAs[Reshape](body)
 	case Succeed{}.kind():

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// operationsLevel is the format level with the deletion of apps and a configurable number of replicas.
+// operationsLevel is the format level with edge nodes, the deletion of apps and a configurable number of replicas.
 const operationsLevel = 12
 
 // KnowsOperations reports whether every node has reached format level 12.
@@ -31,6 +31,9 @@ func ReachedLevel(t *Table) uint32 {
 		if n := &t.rec.Nodes[i]; n.State != NodeRemoved {
 			level = min(level, n.FormatMax)
 		}
+	}
+	for i := range t.rec.Edges {
+		level = min(level, t.rec.Edges[i].FormatMax)
 	}
 	return level
 }
@@ -99,5 +102,5 @@ var ErrOldNodes = errors.New("a node runs an earlier version, which cannot do th
 func allKnow(t *Table, level uint32, but wire.NodeID) bool {
 	return t.Ready() && !slices.ContainsFunc(t.rec.Nodes, func(n Node) bool {
 		return n.ID != but && n.State != NodeRemoved && n.FormatMax < level
-	})
+	}) && !slices.ContainsFunc(t.rec.Edges, func(e Edge) bool { return e.FormatMax < level })
 }

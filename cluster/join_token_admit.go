@@ -14,6 +14,7 @@ type Ticket struct {
 	Hash  string      `json:"hash"`           // SHA-256 of the secret, in hexadecimal
 	Until int64       `json:"until"`          // milliseconds since 1970
 	Node  wire.NodeID `json:"node,omitempty"` // who has used it
+	Edge  bool        `json:"edge,omitempty"` // it admits only an edge
 }
 
 // maxTickets is how many tickets may be good at a time.
@@ -56,7 +57,7 @@ const JoinedGeneration = 2
 type Join struct {
 	Hash  string `json:"hash"`
 	Now   int64  `json:"now"`
-	Node  Node   `json:"node"` // without an id it gets the next free one of n1, n2 …
+	Node  Node   `json:"node"` // without an id it gets the next free one of n1, n2 …, or of e1, e2 …
 	Store string `json:"store"`
 	// Lost says that the node is one of the cluster which has lost its directory. Only the ticket changes.
 	Lost bool `json:"lost,omitempty"`
@@ -69,18 +70,36 @@ func (c Join) apply(t *Table) Result {
 	if !ok || ticket.Until < c.Now {
 		return refuse(RefusedNotFound, "the token has ended, or is not of this cluster: make another with \"quorate cluster token\"")
 	}
-	if n, used := t.Node(ticket.Node); used {
-		if s, _ := t.Store(n.ID); s.ID == c.Store && n.State == NodeJoining {
+	if ticket.Node != "" {
+		if c.isRetry(t, ticket.Node) {
 			return Result{}
 		}
-		return refuse(RefusedConflict, "node %s has used this token: make another with \"quorate cluster token\"", n.ID)
+		return refuse(RefusedConflict, "node %s has used this token: make another with \"quorate cluster token\"", ticket.Node)
 	}
-	c.Node.ID = cmp.Or(c.Node.ID, t.rec.freeName())
-	res := c.add(t)
+	var res Result
+	if ticket.Edge {
+		c.Node.ID = cmp.Or(c.Node.ID, t.freeName("e", len(t.rec.Edges)+len(t.rec.RemovedEdges)))
+		res = c.addEdge(t)
+	} else {
+		c.Node.ID = cmp.Or(c.Node.ID, t.freeName("n", len(t.rec.Nodes)))
+		res = c.add(t)
+	}
 	if res.Refusal == "" {
-		t.rec.Tickets = put(t.rec.Tickets, slices.Index(t.rec.Tickets, ticket), true, Ticket{Hash: c.Hash, Until: ticket.Until, Node: c.Node.ID})
+		i := slices.Index(t.rec.Tickets, ticket)
+		ticket.Node = c.Node.ID
+		t.rec.Tickets = put(t.rec.Tickets, i, true, ticket)
 	}
 	return res
+}
+
+// isRetry reports whether the command is from the machine that has used the ticket, and that has not served yet.
+func (c Join) isRetry(t *Table, id wire.NodeID) bool {
+	if e, ok := t.Edge(id); ok {
+		return e.JoinID == c.Store && e.State == NodeJoining
+	}
+	n, _ := t.Node(id)
+	s, _ := t.Store(id)
+	return s.ID == c.Store && n.State == NodeJoining
 }
 
 func (c Join) add(t *Table) Result {
@@ -93,7 +112,7 @@ func (c Join) add(t *Table) Result {
 	}
 	n.State = NodeJoining
 	store := Store{Node: n.ID, ID: c.Store, Generation: JoinedGeneration}
-	if err := errors.Join(store.check(), t.rec.checkNewcomer(&n)); err != nil {
+	if err := errors.Join(store.check(), t.checkNewcomer(&n)); err != nil {
 		return refuse(RefusedInvalid, "%v", err)
 	}
 	if res := t.putNode(n); res.Refusal != "" {
@@ -106,22 +125,27 @@ func (c Join) add(t *Table) Result {
 	return Result{}
 }
 
-func (r *record) freeName() wire.NodeID {
-	for number := len(r.Nodes) + 1; ; number++ {
-		id := wire.NodeID(fmt.Sprintf("n%d", number))
-		if _, taken := findNode(r.Nodes, id); !taken {
+func (t *Table) freeName(prefix string, after int) wire.NodeID {
+	for number := after + 1; ; number++ {
+		id := wire.NodeID(fmt.Sprintf("%s%d", prefix, number))
+		if _, taken := t.Node(id); !taken && !t.IsEdge(id) {
 			return id
 		}
 	}
 }
 
+var errOldProgram = errors.New("this program is older than the cluster's: upgrade it")
+
 // checkNewcomer refuses a name that any node ever had, and a program that reads less than all others do.
-func (r *record) checkNewcomer(n *Node) error {
-	if _, taken := findNode(r.Nodes, n.ID); taken {
+func (t *Table) checkNewcomer(n *Node) error {
+	if t.IsEdge(n.ID) {
+		return fmt.Errorf("there is an edge %s, or was: choose another name", n.ID)
+	}
+	if _, taken := t.Node(n.ID); taken {
 		return fmt.Errorf("there is a node %s, or was: choose another name, or say --disk-lost if this is that node", n.ID)
 	}
-	if !slices.ContainsFunc(r.Nodes, func(o Node) bool { return o.State != NodeRemoved && o.FormatMax <= n.FormatMax }) {
-		return errors.New("this program is older than the cluster's: upgrade it")
+	if !slices.ContainsFunc(t.rec.Nodes, func(o Node) bool { return o.State != NodeRemoved && o.FormatMax <= n.FormatMax }) {
+		return errOldProgram
 	}
 	return nil
 }

@@ -33,6 +33,7 @@ const settingBalance = "balance"
 func (p *Policy) settings() []PolicySetting {
 	return []PolicySetting{
 		{settingBalance, "on", "Keep replicas and leaders evenly spread, and split shards when nodes join.", &p.Balance},
+		{SettingEdgesOperator, "on", "Edge nodes serve the operator app, and so know its master key. Turn it off if your users are in other apps.", new(bool)},
 		{"lost.after", "10m", "Replace the replicas of a node that has been down this long. 0: never.", &p.LostAfter},
 		{SettingReplicas, strconv.Itoa(DefaultReplicas), "The number of replicas of each shard and uploaded file: 3 tolerate one failure, and 5 tolerate two.", &p.Replicas},
 		{"scrub.every", "168h", "Read all data back and compare the replicas at this interval. 0: never.", &p.ScrubEvery},

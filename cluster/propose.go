@@ -55,7 +55,7 @@ func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
 	if _, ok := c.(lifeCommand); ok && !KnowsLife(m.Table()) || addsSigningKey(c) && !Knows(m.Table(), signingLevel) {
 		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
 	}
-	if _, ok := c.(appCommand); ok && !KnowsOperations(m.Table()) {
+	if _, ok := c.(appCommand); (ok || aboutEdges(c)) && !KnowsOperations(m.Table()) {
 		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
 	}
 	data, err := encodeCommand(c)

@@ -21,7 +21,8 @@ const (
 	recordLife    = 4 // nodes join, replicas move, shards are split and merged
 	recordSigning = 5 // apps have signing keys
 	recordClosed  = 6 // apps are being deleted, or filled from a backup
-	recordVersion = recordClosed
+	recordEdges   = 7 // there are edge nodes, or join tokens for them
+	recordVersion = recordEdges
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -44,6 +45,9 @@ type record struct {
 	WantShards int          `json:"want_shards,omitempty"` // how many there are to be at least, since a node has joined
 
 	Closed []ClosedApp `json:"closed_apps,omitempty"` // oldest first
+
+	Edges        []Edge        `json:"edges,omitempty"`         // by id
+	RemovedEdges []wire.NodeID `json:"removed_edges,omitempty"` // sorted
 }
 
 // NodeState is where a node is in its life.
@@ -93,6 +97,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if r.hasEdges() {
+		return recordEdges
+	}
 	if len(r.Closed) > 0 {
 		return recordClosed
 	}

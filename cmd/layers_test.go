@@ -78,6 +78,7 @@ var layers = map[string]int{
 	"node/internal/disk":              9,
 	"node/internal/divergence":        17,
 	"node/internal/doctor":            16,
+	"node/internal/edges":             12,
 	"node/internal/erasure":           16,
 	"node/internal/fairqueue":         3,
 	"node/internal/filestore":         16,

@@ -16,3 +16,6 @@ type Certificate = certs.Certificate
 // SetupError reports that a node cannot run as it is configured, so a restart
 // will not help.
 type SetupError = setup.Error
+
+// EdgeCertificates are the certificates that an edge node gets when it joins.
+type EdgeCertificates = certs.EdgeCertificates

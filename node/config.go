@@ -22,6 +22,7 @@ import (
 type Config struct {
 	Cluster       string            `toml:"cluster" default:"required" help:"The cluster's id, as in its certificates (O). It is checked on every connection between nodes, so nodes of different clusters never mix."`
 	Node          wire.NodeID       `toml:"node" default:"required" help:"This node's id, as in its certificate (CN). It never changes, even if the node's address does."`
+	Role          string            `toml:"role,omitempty" default:"storage" help:"storage, or edge for a node that only serves clients. The join token decides it, and it cannot be changed."`
 	Dir           string            `toml:"dir" default:"required" help:"The data directory, with everything that the node stores. Nothing else may write there."`
 	SharedMachine bool              `toml:"shared_machine" default:"false" help:"Set it if other nodes run on this machine. The node then uses max(2, cores) threads, and its cache starts at 24 MiB and grows once the state exceeds 512 MiB. Otherwise it uses max(4, 2 × cores) threads and a cache of 1/64 of the memory, between 24 and 512 MiB. In a container, its limits count as cores and memory. GOMAXPROCS overrides the number of threads."`
 	Web           string            `toml:"web" default:"none" help:"A directory of static files to serve under /web/, such as your own chat page. There are no directory listings."`
@@ -163,7 +164,7 @@ func (c Config) Validate() error {
 	check(c.Listen.PerAddress >= 0, "listen.per_address is %d, expected 1 or more", c.Listen.PerAddress)
 	check(c.Storage.ReservePercent >= 0 && c.Storage.ReservePercent <= 50, "storage.reserve_percent is %d, expected 1 to 50", c.Storage.ReservePercent)
 	check(c.Storage.ReserveBytes >= 0, "storage.reserve_bytes is %d, expected 0 or more", c.Storage.ReserveBytes)
-	return errors.Join(append(errs, c.Files.validate(), c.Backup.validate(), c.Bootstrap.validate(c.Node))...)
+	return errors.Join(append(errs, c.validateRole(), c.Files.validate(), c.Backup.validate(), c.Bootstrap.validate(c.Node))...)
 }
 
 func (l Listen) validate() []error {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 
+	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/objectstore"
 )
 
@@ -34,4 +35,8 @@ func (f Files) validate() error {
 		return fmt.Errorf("files.%w", err)
 	}
 	return nil
+}
+
+func (f Files) s3() files.S3Options {
+	return files.S3Options{URL: f.S3, Bucket: f.Bucket, Region: f.Region, AccessKey: f.AccessKey, SecretKey: f.SecretKey, Addressing: f.Addressing}
 }

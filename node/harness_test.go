@@ -74,6 +74,7 @@ type testCluster struct {
 	doors *transport.Network
 	hub   *cluster.Hub
 	nodes []*testNode
+	edges []*testNode
 
 	users []*leanUser // whose connections end first
 }
@@ -323,7 +324,7 @@ func (c *testCluster) close() {
 	}
 	c.users = nil
 	var all sync.WaitGroup
-	for _, n := range c.nodes {
+	for _, n := range slices.Concat(c.edges, c.nodes) {
 		all.Go(func() { c.stop(n) })
 	}
 	all.Wait()

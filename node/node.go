@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/disk"
+	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/erasure"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/node/internal/health"
@@ -57,7 +58,8 @@ type Node struct {
 	stores *raftlog.Stores
 	syncs  histogram.Histogram // of the stores' logs
 	mux    *mux.Mux
-	meta   *cluster.Meta
+	meta   *cluster.Meta // nil on an edge node, as is all that stores or administers
+	tables tableSource
 	shards *replicas.Set
 	router *route.Router
 	edge   *tail.Edge
@@ -90,6 +92,10 @@ type Node struct {
 	recovery   *recovery.Recovery
 	removal    *membership.RemovalWatch
 	joins      *join.Service
+
+	edges    *edges.Directory
+	mirror   *cluster.Mirror // nil on a storage node
+	balancer *edges.Balancer // nil on a storage node
 
 	local      *health.Local
 	status     *health.Collector
@@ -134,6 +140,9 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	n := &Node{cfg: cfg, env: env, started: env.Wall(), parts: newStack(env.Logger.With("node", cfg.Node))}
 	n.env.Logger = env.Logger.With("node", cfg.Node)
 	n.plainLogger = env.Logger
+	if cfg.isEdge() {
+		n.mirror = cluster.NewMirror()
+	}
 	n.newStoreGuards()
 	n.env.Fatal = func(err error) { env.Fatal(n.recovery.Record(err)) }
 	cfg.doubtAddresses(n.env.Logger)
@@ -161,12 +170,16 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 // open opens every part, in order. What it has opened when it fails is closed
 // by the caller.
 func (n *Node) open(ctx context.Context) error {
-	for _, step := range []func(context.Context) error{
+	steps := []func(context.Context) error{
 		n.takePorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
 		n.admitStore, n.recovery.Finish, n.openStores, n.openMeta, n.awaitCluster,
 		n.openShards, n.openEdge, n.openFiles, n.openHealth, n.startJobs,
 		n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins,
-	} {
+	}
+	if n.cfg.isEdge() {
+		steps = n.edgeRoleSteps()
+	}
+	for _, step := range steps {
 		if err := step(ctx); err != nil {
 			return err
 		}

@@ -12,6 +12,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+func (n *Node) adminRoutes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
+	if n.cfg.isEdge() {
+		return admin.EdgeRoutes(admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck))
+	}
+	return n.adminHandlers(operator, servers).Routes()
+}
+
 // adminHandlers connects the admin API to the parts that do its work.
 func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Dialer) *admin.Handlers {
 	host, wall, logger := n.host(), n.env.Wall, n.env.Logger
@@ -30,7 +37,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
 		Usage:       admin.NewUsage(n.process()),
 		JoinTokens:  admin.NewJoinTokens(n.cfg.Node, n.env.Certificates, n.joins),
-		Operations:  admin.NewOperations(n.meta, n.planner),
+		Operations:  admin.NewOperations(n.meta, n.planner, n.edges.Moving),
 		Settings:    admin.NewClusterSettings(n.meta),
 		Backups:     admin.NewBackups(n.backupSource, n.restorer, n.files.Disks, logger),
 		Apps:        admin.NewApps(n.meta, host, operator, validateApp, logger),

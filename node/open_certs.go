@@ -17,7 +17,7 @@ func (t TLS) files() certs.Files {
 
 func (c Config) certOptions(logger *slog.Logger) certs.Options {
 	return certs.Options{
-		Cluster: c.Cluster, Node: c.Node, Files: c.TLS.files(), HasPeers: len(c.Bootstrap.Nodes) > 1, Hosts: c.hosts(),
+		Cluster: c.Cluster, Node: c.Node, Edge: c.isEdge(), Files: c.TLS.files(), HasPeers: len(c.Bootstrap.Nodes) > 1, Hosts: c.hosts(),
 		Wall: clock.System, Logger: logger.With("node", c.Node),
 	}
 }

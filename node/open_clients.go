@@ -45,7 +45,7 @@ func (n *Node) serveClients(ctx context.Context) error {
 	n.parts.push("listeners for clients", listeners.Close)
 	n.parts.run("connectivity", n.links.Run)
 	draining := false
-	n.parts.run("drain of sessions", eachTable(n.meta, func(t *cluster.Table) {
+	n.parts.run("drain of sessions", eachTable(n.tables, func(t *cluster.Table) {
 		own, _ := t.Node(n.cfg.Node)
 		if own.State == cluster.NodeDraining && !draining {
 			n.moveClients(drainSpread)
@@ -54,6 +54,7 @@ func (n *Node) serveClients(ctx context.Context) error {
 	}))
 	n.parts.push("sessions", func() error {
 		n.sessions.Stopping()
+		n.refuseClients()
 		if n.sessions.Len()+n.lean.Len() > 0 {
 			n.sessions.Goaway(stopSpread)
 			n.lean.Goaway(stopSpread - lastMove)
@@ -66,6 +67,7 @@ func (n *Node) serveClients(ctx context.Context) error {
 
 // moveClients asks the clients of both protocols to reconnect to another node. It does not block.
 func (n *Node) moveClients(within time.Duration) {
+	n.refuseClients()
 	n.sessions.Goaway(within)
 	n.requests.Go(func(context.Context) { n.lean.Goaway(within) })
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/cursors"
+	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/serverapi"
@@ -35,19 +36,20 @@ func (n *Node) openEdge(context.Context) error {
 	n.openTails(incarnation)
 
 	n.requests = tasks.NewScope()
-	n.apps = apps.New(n.meta.Table, n.meta.Refresh, n.interceptors.Chain)
-	n.transient = &transient.Relay{Router: n.router, Peers: n.mux, Replicas: n.shards, Table: n.meta.Table}
+	n.apps = apps.New(n.tables.Table, n.tables.Refresh, n.interceptors.Chain)
+	n.transient = &transient.Relay{Router: n.router, Peers: n.mux, Replicas: n.shards, Table: n.tables.Table}
 	n.shardClient = shardclient.New(shardclient.Options{
-		Table: n.meta.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
+		Table: n.tables.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
 	})
 	n.cursors = cursors.New(n.router, n.table)
-	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.meta.Table}
-	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.meta.Table, Logger: n.env.Logger}
+	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.tables.Table}
+	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
 	n.links = n.newConnectivity()
+	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Linked)
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
-		Self: n.cfg.Node, Table: n.meta.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
+		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
 		Overloaded: n.router.Overloaded,
 	}
@@ -71,7 +73,7 @@ func (n *Node) openTails(incarnation string) {
 		n.edge.Close()
 		return nil
 	})
-	n.parts.run("routes of tails", eachTable(n.meta, func(t *cluster.Table) { dialer.Reroute(n.edge, t) }))
+	n.parts.run("routes of tails", eachTable(n.tables, func(t *cluster.Table) { dialer.Reroute(n.edge, t) }))
 }
 
 func (n *Node) newSessions(incarnation string) *sessions.Manager {
@@ -80,8 +82,8 @@ func (n *Node) newSessions(incarnation string) *sessions.Manager {
 		scheme = "http"
 	}
 	return sessions.New(sessions.Options{
-		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated,
-		Table: n.meta.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter,
+		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges,
+		Table: n.tables.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
 		BaseURL: func(address string) string { return BaseURL(scheme, address) },
 		Gossip:  n.currentGossip, CollectGarbage: n.env.Collect, Tasks: n.requests, Wall: n.env.Wall, Logger: n.env.Logger,
@@ -100,7 +102,7 @@ func (n *Node) currentGossip() cluster.Gossip {
 // changed settings on to presence subscriptions.
 func (n *Node) followKeys(ctx context.Context) error {
 	revoke := n.sessions.FollowKeys(func(t *cluster.Table) { n.lean.Renewed(t.App) })
-	return eachTable(n.meta, func(t *cluster.Table) {
+	return eachTable(n.tables, func(t *cluster.Table) {
 		revoke(t)
 		n.sessions.Watches().SettingsChanged()
 	})(ctx)

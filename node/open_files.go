@@ -14,10 +14,10 @@ func (n *Node) openFiles(context.Context) error {
 	if err != nil {
 		return fmt.Errorf("open the files in %s: %w", n.cfg.Dir, err)
 	}
-	s3, objects := n.cfg.Files, filestore.NewObjects(n.meta, n.shards)
+	objects := filestore.NewObjects(n.meta, n.shards)
 	stores, err := filestore.New(filestore.Options{
-		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.meta, n.mux, &n.peerTasks), Objects: objects,
-		S3:         files.S3Options{URL: s3.S3, Bucket: s3.Bucket, Region: s3.Region, AccessKey: s3.AccessKey, SecretKey: s3.SecretKey, Addressing: s3.Addressing},
+		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
+		S3:         n.cfg.Files.s3(),
 		Generation: n.store.Generation(), Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 	if err != nil {

@@ -50,7 +50,7 @@ func (n *Node) startupHandler() http.Handler {
 // web returns the handlers of a node that serves.
 func (n *Node) web() WebHandlers {
 	host, servers := n.host(), outbound.New(n.cfg.Webhooks...)
-	access := admin.NewAuth(n.table, host, n.cfg.firstApp(), n.removal.Reported)
+	access := admin.NewAuth(n.table, host, n.cfg.firstApp(), func() bool { return n.removal != nil && n.removal.Reported() })
 	own := http.NewServeMux()
 	access.Mount(own, n.routes(access.Operator, servers))
 	rest := leanrest.Handler(host, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
@@ -63,7 +63,7 @@ func (n *Node) web() WebHandlers {
 
 // routes returns all HTTP routes outside LeanCloud's REST API.
 func (n *Node) routes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
-	routes := slices.Concat(n.adminHandlers(operator, servers).Routes(), n.serverAPIRoutes(), []admin.Route{
+	routes := slices.Concat(n.adminRoutes(operator, servers), n.serverAPIRoutes(), []admin.Route{
 		{Pattern: "/v1/route", Access: admin.Anyone, Handle: httpfront.AllowAnyOrigin(http.HandlerFunc(n.lean.Discover)).ServeHTTP},
 	})
 	if n.env.Web != nil {

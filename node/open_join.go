@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/join"
 	"github.com/quorate/quorate/node/internal/peer"
 )
@@ -37,6 +38,8 @@ type Welcome struct {
 	Config Config `json:"config,omitzero"`
 	// Authority is the CA's certificate and key, as PEM.
 	Authority []byte `json:"authority,omitempty"`
+	// Edge is what an edge node gets in place of Authority.
+	Edge EdgeCertificates `json:"edge,omitzero"`
 }
 
 // acceptJoins serves join requests, if the node has the CA's key.
@@ -66,7 +69,13 @@ func (n *Node) serveJoin(ctx context.Context, request []byte) (w Welcome, err er
 	if err := json.Unmarshal(request, &r); err != nil {
 		return w, fmt.Errorf("decode the request: %w", err)
 	}
-	if w.Config, err = n.redeemToken(ctx, &r); err == nil {
+	if w.Config, err = n.redeemToken(ctx, &r); err != nil {
+		return w, err
+	}
+	if w.Config.isEdge() {
+		edge, _ := n.table().Edge(w.Config.Node)
+		w.Edge, err = certs.IssueEdge(n.env.Certificates.CA(), edge.ID, edge.Host)
+	} else {
 		w.Authority, err = os.ReadFile(n.cfg.TLS.Authority)
 	}
 	return w, err
@@ -93,7 +102,20 @@ func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) 
 		a := o.Addresses
 		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, BootstrapNode{ID: o.ID, Peer: a.Peer, Gossip: a.Gossip, HTTP: a.HTTP, QUIC: a.QUIC, Zone: o.Zone})
 	}
+	if n.table().IsEdge(id) {
+		return edgeConfig(&cfg, r.Node), nil
+	}
 	return cfg, nil
+}
+
+// edgeConfig returns the part of a storage node's configuration that an edge gets. It names each
+// field, so that a secret that is added later stays out.
+func edgeConfig(c *Config, self BootstrapNode) Config {
+	self.ID, self.Gossip = c.Node, ""
+	return Config{
+		Cluster: c.Cluster, Node: c.Node, Role: RoleEdge, Webhooks: c.Webhooks, Listen: c.Listen, TLS: c.TLS,
+		Bootstrap: Bootstrap{Nodes: append(c.Bootstrap.Nodes, self)},
+	}
 }
 
 func nameStore(fs vfs.FS, cfg Config, store string) error {

@@ -8,7 +8,7 @@ import (
 // newLimiter returns what enforces rate limits and quotas. It starts nothing.
 func (n *Node) newLimiter() *limits.Limiter {
 	return limits.New(limits.Options{
-		Self: n.cfg.Node, Table: n.meta.Table, Peers: n.mux,
+		Self: n.cfg.Node, Table: n.tables.Table, Peers: n.mux,
 		Sessions: func() map[wire.AppID]int64 { return n.sessions.CountByApp() },
 		Shards: func() (led []limits.Shard) {
 			for _, r := range n.shards.All() {
@@ -25,5 +25,5 @@ func (n *Node) newLimiter() *limits.Limiter {
 func (n *Node) runLimiter() {
 	n.parts.run("limit reports", n.limiter.RunReports)
 	n.parts.run("storage quotas", n.limiter.RunStorageScans)
-	n.parts.run("limit settings", eachTable(n.meta, n.limiter.TableChanged))
+	n.parts.run("limit settings", eachTable(n.tables, n.limiter.TableChanged))
 }

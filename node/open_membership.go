@@ -7,9 +7,11 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
 )
 
 func (n *Node) newPeerList() *membership.PeerList {
@@ -25,6 +27,7 @@ func (n *Node) loadPeerList(context.Context) error {
 
 // updatePeerList follows a table. It disconnects removed nodes and contacts new ones.
 func (n *Node) updatePeerList(t *cluster.Table) {
+	edges.DisconnectRemoved(t, n.mux)
 	n.peers.Update(t, func() {
 		n.peers.DisconnectRemoved(n.mux.Shun)
 		for _, id := range n.peers.Others() {
@@ -40,7 +43,10 @@ func (n *Node) openMux(ctx context.Context) error {
 	}
 	n.parts.push("listener for nodes", listener.Close)
 	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, membership.NewResolver(n.peers, n.cfg.bootstrap().Nodes), n.peerServer(),
-		mux.Options{Apart: true, Relay: !mutant.On(mutant.NoRelay), Displaced: n.env.Fatal, Logger: n.env.Logger})
+		mux.Options{
+			Apart: !n.cfg.isEdge(), Relay: !mutant.On(mutant.NoRelay), Displaced: n.env.Fatal, Logger: n.env.Logger,
+			IsEdge: func(id wire.NodeID) bool { return n.table().IsEdge(id) },
+		})
 	if err != nil {
 		return err
 	}

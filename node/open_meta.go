@@ -16,8 +16,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// tableSource is the meta group on a storage node, and its mirror on an edge.
+type tableSource interface {
+	Table() *cluster.Table
+	Changed() <-chan struct{}
+	Refresh(ctx context.Context) error
+}
+
 // table returns the meta group's table, or an empty one before that is open.
 func (n *Node) table() *cluster.Table {
+	if n.mirror != nil {
+		return n.mirror.Table()
+	}
 	meta := n.metaIfOpen.Load()
 	if meta == nil {
 		return &cluster.Table{}
@@ -26,7 +36,7 @@ func (n *Node) table() *cluster.Table {
 }
 
 // eachTable returns a loop that calls follow with the table, and again after each change.
-func eachTable(meta *cluster.Meta, follow func(*cluster.Table)) func(context.Context) error {
+func eachTable(meta tableSource, follow func(*cluster.Table)) func(context.Context) error {
 	return func(ctx context.Context) error {
 		for {
 			changed := meta.Changed()
@@ -88,7 +98,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	if err != nil {
 		return errors.Join(fmt.Errorf("open the meta group: %w", err), net.Close())
 	}
-	n.meta = meta
+	n.meta, n.tables = meta, meta
 	n.metaIfOpen.Store(meta)
 	n.joins = join.NewService(n.cfg.Node, meta, n.env.Wall, n.env.Logger)
 	n.parts.push("meta group", func() error { return errors.Join(net.Close(), meta.Close()) })

@@ -15,8 +15,11 @@ import (
 // openHealth sets up status reporting, which background jobs and peers depend on.
 func (n *Node) openHealth(context.Context) error {
 	n.local = &health.Local{
-		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Meta: n.meta, Replicas: n.shards, Disk: n.disk,
-		Files: n.files.Steward, Certs: n.env.Certificates, Sessions: n.sessions.Len, Links: n.links,
+		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Table: n.table, Replicas: n.shards,
+		Certs: n.env.Certificates, Sessions: n.sessions.Len, Links: n.links,
+	}
+	if !n.cfg.isEdge() {
+		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward
 	}
 	n.writeCheck = health.NewWriteCheck(n.local, n.mux, n.serving.Load)
 	n.readiness = health.NewReadiness(n.local, n.writeCheck)
@@ -32,8 +35,11 @@ func (n *Node) openHealth(context.Context) error {
 // vitalsProbe returns what answers one request of a doctor.
 func (n *Node) vitalsProbe() *doctor.Probe {
 	p := &doctor.Probe{
-		Version: n.env.Version, Wall: n.env.Wall, FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs, Backup: n.backupSchedule.Status(),
+		Version: n.env.Version, Wall: n.env.Wall, FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs,
 		Alone: len(n.cfg.Bootstrap.Nodes) == 1 && len(peer.Members(n.table())) > 1 && filepath.Dir(n.cfg.TLS.CA) != n.cfg.Dir,
+	}
+	if !n.cfg.isEdge() {
+		p.Backup = n.backupSchedule.Status()
 	}
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()
@@ -62,15 +68,19 @@ func (n *Node) openMetrics(ctx context.Context) error {
 
 func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectProcess(v, n.env.Version, n.started, n.env.Certificates.Own())
-	monitor.CollectCluster(v, n.meta)
 	monitor.CollectPeers(v, n.mux.Metrics())
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
-	monitor.CollectBackups(v, n.backupSchedule.Status(), n.cfg.Backup.every())
 	monitor.CollectConnections(v, n.doors.Metrics())
 	monitor.CollectSessions(v, n.local.Sessions(), n.shardClient.Pages(), n.cursors.Len())
 	n.limiter.Collect(v)
 	monitor.CollectTails(v, n.edge)
 	monitor.CollectRequests(v, n.router)
+	if n.cfg.isEdge() {
+		return
+	}
+	monitor.CollectCluster(v, n.meta)
+	monitor.CollectBackups(v, n.backupSchedule.Status(), n.cfg.Backup.every())
+	monitor.CollectEdges(v, n.table(), n.edges)
 	monitor.CollectDisk(v, n.disk, len(identity.Aside(n.env.FS, n.cfg.Dir)))
 	monitor.CollectFiles(v, n.local.Files.Health())
 	monitor.CollectStores(v, n.stores, n.syncs.Counts())

@@ -25,9 +25,7 @@ import (
 // them when they open, so they reach everything that opens later through functions.
 func (n *Node) newSinks() {
 	host, dialer, logger := lateHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
-	n.interceptors = interceptors.NewRegistry(interceptors.Options{
-		Meta: n.meta, Host: host, Extra: n.env.Gates, Dialer: dialer, Wall: n.env.Wall, Logger: logger,
-	})
+	n.interceptors = n.newInterceptors(dialer)
 	n.pushes = pushes.NewManager(&pushes.Host{
 		Queries: func() pushes.Queries { return n.host() }, Wall: n.env.Wall, Meta: n.meta, Interceptors: n.interceptors,
 		Replica: func(id wire.ShardID) *replicas.Replica { return n.shards.Get(id) },
@@ -39,6 +37,12 @@ func (n *Node) newSinks() {
 		Objects:  host.Objects, HookCall: host.hookCall,
 		Extra: n.env.Outlets, ObjectEvents: n.env.ObjectEvents,
 		Dialer: dialer, Wall: n.env.Wall, Logger: logger,
+	})
+}
+
+func (n *Node) newInterceptors(dialer *outbound.Dialer) *interceptors.Registry {
+	return interceptors.NewRegistry(interceptors.Options{
+		Meta: n.tables, Host: lateHost(n.host), Extra: n.env.Gates, Dialer: dialer, Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 }
 

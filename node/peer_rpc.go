@@ -6,8 +6,10 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"slices"
 
 	"github.com/quorate/quorate/node/internal/backups"
+	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/recovery"
@@ -22,8 +24,15 @@ import (
 func (n *Node) peerServer() *peer.Server {
 	methods := n.peerCalls()
 	maps.Copy(methods, n.peerStreams())
+	maps.Copy(methods, n.edgeCalls())
+	if n.cfg.isEdge() { // the other handlers need parts that an edge does not have
+		served := []uint8{route.MethodStatus, route.MethodVitals, route.MethodConnections, route.MethodIsThere, route.MethodLimits, route.MethodEdgeLoad}
+		maps.DeleteFunc(methods, func(method uint8, _ peer.Method) bool { return !slices.Contains(served, method) })
+	}
+	guard := edges.Guard{Table: n.table, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) }}
 	return &peer.Server{
-		Self: n.cfg.Node, Methods: methods, Refuse: n.peers.RefuseRemoved, NotServing: n.notServing, Tasks: &n.peerTasks, Timeout: propose.Timeout,
+		Authorize: guard.Authorize,
+		Self:      n.cfg.Node, Methods: methods, Refuse: n.peers.RefuseRemoved, NotServing: n.notServing, Tasks: &n.peerTasks, Timeout: propose.Timeout,
 	}
 }
 
@@ -79,6 +88,23 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 		}},
 		route.MethodIsThere: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return n.sessions.ServeProbe(ctx, body)
+		}},
+	}
+}
+
+// edgeCalls are the RPCs that only edge nodes make.
+func (n *Node) edgeCalls() map[uint8]peer.Method {
+	serve := func(handle func(*edges.Service, context.Context, wire.NodeID, []byte) ([]byte, error)) peer.Method {
+		return peer.Method{Handle: func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+			return handle(&edges.Service{Meta: n.meta, CA: n.env.Certificates.CA(), Secrets: edges.Secrets{Bucket: n.cfg.Files.s3()}}, ctx, from, body)
+		}}
+	}
+	return map[uint8]peer.Method{
+		route.MethodEdgeHello: serve((*edges.Service).Hello),
+		route.MethodEdgeTable: serve((*edges.Service).Table),
+		route.MethodEdgeCerts: serve((*edges.Service).Certificates),
+		route.MethodEdgeLoad: {Handle: func(_ context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+			return nil, n.edges.Receive(from, body)
 		}},
 	}
 }

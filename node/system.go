@@ -51,7 +51,7 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	switch {
 	case cfg.Gossip.Key != "":
 		env.Gossip, err = gossip(cfg, logger)
-	case len(cfg.Bootstrap.Nodes) > 1:
+	case len(cfg.Bootstrap.Nodes) > 1 && !cfg.isEdge():
 		logger.Warn("gossip.key is not set: nodes do not hear of each other, and clients may be sent to one that is down", "node", cfg.Node)
 	}
 	return env, err

@@ -26,9 +26,11 @@ const (
 	early    = time.Hour
 )
 
-// RoleNode is the role without which a certificate opens no connection between
-// nodes.
-const RoleNode = "node"
+// A certificate opens connections between nodes only with one of these roles.
+const (
+	RoleNode = "node" // a storage node
+	RoleEdge = "edge" // an edge node, which others trust less
+)
 
 // ErrIdentity is the cause when a certificate is good and is not for this: of
 // another cluster, of another node, or without the role.
@@ -42,6 +44,11 @@ type Identity struct {
 	Cluster string
 	Node    wire.NodeID
 	Roles   []string
+}
+
+// IsEdge reports whether the certificate is that of an edge node.
+func (id Identity) IsEdge() bool {
+	return slices.Contains(id.Roles, RoleEdge) && !slices.Contains(id.Roles, RoleNode)
 }
 
 // identityOf reads the identity out of a certificate that was verified.
@@ -115,11 +122,21 @@ func PoolOf(certs ...*x509.Certificate) *x509.CertPool {
 // IssueNode makes the certificate a node shows to other nodes. The role
 // RoleNode is always among the roles. A life of 0 is 90 days.
 func (ca *CA) IssueNode(id wire.NodeID, roles []string, life time.Duration) (*KeyPair, error) {
-	if err := wire.ValidID(string(id)); err != nil {
-		return nil, fmt.Errorf("issue a node's certificate: id %w", err)
-	}
 	if !slices.Contains(roles, RoleNode) {
 		roles = append([]string{RoleNode}, roles...)
+	}
+	return ca.issuePeer(id, roles, life)
+}
+
+// IssueEdge is [CA.IssueNode] for an edge node. The certificate has only the role RoleEdge, so
+// releases without edges refuse it.
+func (ca *CA) IssueEdge(id wire.NodeID, life time.Duration) (*KeyPair, error) {
+	return ca.issuePeer(id, []string{RoleEdge}, life)
+}
+
+func (ca *CA) issuePeer(id wire.NodeID, roles []string, life time.Duration) (*KeyPair, error) {
+	if err := wire.ValidID(string(id)); err != nil {
+		return nil, fmt.Errorf("issue a node's certificate: id %w", err)
 	}
 	return ca.issueLeaf(&x509.Certificate{
 		Subject: pkix.Name{

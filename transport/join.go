@@ -91,6 +91,9 @@ func (f Fingerprint) verify(state tls.ConnectionState) error {
 	if len(shown) != 2 || sha256.Sum256(shown[1].Raw) != f {
 		return fmt.Errorf("%w: it is of another cluster than the token", ErrIdentity)
 	}
+	if id, _ := identityOf(shown[0]); id.IsEdge() { // it must not learn the token
+		return fmt.Errorf("%w: it is an edge node", ErrIdentity)
+	}
 	// Only the certificates of nodes have this usage.
 	_, err := shown[0].Verify(x509.VerifyOptions{Roots: PoolOf(shown[1]), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
 	return err

@@ -119,7 +119,7 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 		return err
 	case id.Cluster != c.cluster:
 		return fmt.Errorf("%w: of cluster %q, expected %q", ErrIdentity, id.Cluster, c.cluster)
-	case !slices.Contains(id.Roles, RoleNode):
+	case !slices.Contains(id.Roles, RoleNode) && !id.IsEdge():
 		return fmt.Errorf("%w: without the role %q", ErrIdentity, RoleNode)
 	case want != "" && id.Node != want:
 		return fmt.Errorf("%w: of node %q, expected %q", ErrIdentity, id.Node, want)
@@ -180,7 +180,7 @@ func (c *Credentials) Seen(node wire.NodeID) *x509.Certificate {
 func (c *Credentials) Check() error {
 	pair := c.pair.Load()
 	id := c.Identity()
-	if !slices.Contains(id.Roles, RoleNode) {
+	if !slices.Contains(id.Roles, RoleNode) && !id.IsEdge() {
 		return fmt.Errorf("%w: it has no %q in its subject (OU), as those for clients have none", ErrIdentity, RoleNode)
 	}
 	at := c.wall()

@@ -18,6 +18,7 @@ import (
 type tlsConn struct {
 	raw    *tls.Conn
 	peer   wire.NodeID
+	edge   bool
 	reader frameReader
 	ending ending
 }
@@ -28,7 +29,7 @@ func newTLSConn(raw *tls.Conn) (*tlsConn, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &tlsConn{raw: raw, peer: id.Node}
+	c := &tlsConn{raw: raw, peer: id.Node, edge: id.IsEdge()}
 	c.reader.src = tlsSource{c}
 	c.reader.ends = true
 	c.reader.hold = nodeBuffer
@@ -115,6 +116,9 @@ func (c *tlsConn) SetReadLimit(bytes int) { c.reader.limit.Store(int64(bytes)) }
 func (c *tlsConn) RemoteAddr() string { return c.raw.RemoteAddr().String() }
 
 func (c *tlsConn) Peer() wire.NodeID { return c.peer }
+
+// PeerIsEdge reports whether the other side has shown the certificate of an edge node.
+func (c *tlsConn) PeerIsEdge() bool { return c.edge }
 
 func (c *tlsConn) Close(code CloseCode, reason string) error {
 	if c.ending.closed.Swap(true) {

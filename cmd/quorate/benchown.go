@@ -71,7 +71,7 @@ func (f *ownFlags) start(ctx context.Context, e *env) (c *ownCluster, err error)
 	if c.devCluster == nil {
 		return nil, errors.New("found no free ports: choose some with --port")
 	}
-	if err := c.start(); err != nil {
+	if err := c.start(c.layout.places); err != nil {
 		return nil, err
 	}
 	return c, c.awaitReady(ctx)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"text/tabwriter"
@@ -101,6 +102,7 @@ func (e *env) printStatus(s *node.Status) error {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\t%s\t%s\n", n.ID, state, n.Leads, n.Sessions, bytesText(n.DiskFree),
 			(time.Duration(n.UptimeMS) * time.Millisecond).Round(time.Second), n.HTTP, n.QUIC)
 	}
+	printEdges(w, s.Edges)
 	fmt.Fprintln(w, "\nSHARD\tSLOTS\tLEADER\tTERM\tAPPLIED\tLAG\tREPLICAS\tCHAINS")
 	for i := range s.Shards {
 		sh := &s.Shards[i]
@@ -117,9 +119,19 @@ func (e *env) printStatus(s *node.Status) error {
 		fmt.Fprintln(w)
 	}
 	for _, warning := range s.Warnings {
-		fmt.Fprintln(w, "warning: "+warning)
+		fmt.Fprintln(w, "warning: "+safe(warning, "\n"))
 	}
 	return w.Flush()
+}
+
+func printEdges(w io.Writer, all []node.ProcessStatus) {
+	for i, n := range all {
+		if i == 0 {
+			fmt.Fprintln(w, "\nEDGE\tSTATE\tSESSIONS\tUP\tHTTP\tQUIC")
+		}
+		uptime := (time.Duration(n.UptimeMS) * time.Millisecond).Round(time.Second)
+		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\n", n.ID, n.State, n.Sessions, uptime, safe(n.HTTP, ""), safe(n.QUIC, ""))
+	}
 }
 
 type clusterScrubCmd struct {

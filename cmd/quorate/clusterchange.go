@@ -12,6 +12,7 @@ import (
 
 type clusterTokenCmd struct {
 	asking
+	Role string        `enum:"storage,edge" default:"storage" help:"The new node's role: storage, or edge for one that only serves clients."`
 	TTL  time.Duration `name:"ttl" default:"1h" help:"How long the join token is valid."`
 	JSON bool          `name:"json" help:"Print JSON."`
 }
@@ -23,9 +24,13 @@ func (clusterTokenCmd) Help() string {
 
 // Run prints a token.
 func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
-	i := node.Invitation{Seconds: int64(c.TTL.Seconds())}
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: i}, &i); err != nil {
+	var i node.Invitation
+	request := node.Invitation{Seconds: int64(c.TTL.Seconds()), Role: c.Role}
+	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
 		return err
+	}
+	if c.Role == node.RoleEdge && i.Role != c.Role { // the node has ignored the role, and its token would hand out the CA's key
+		return cluster.ErrOldNodes
 	}
 	if c.JSON {
 		return e.printJSON(i)

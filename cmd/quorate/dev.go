@@ -24,6 +24,7 @@ import (
 
 type devCmd struct {
 	Nodes   int    `help:"Number of nodes." default:"3"`
+	Edges   int    `help:"Number of edge nodes to add. They have the ports after those of the other nodes."`
 	Dir     string `help:"The cluster's data directory, which is reused at the next start." default:"quorate-dev" type:"path"`
 	Port    int    `help:"Client port of the first node. Node n adds 10 × (n − 1)." default:"7400"`
 	Shards  int    `help:"Number of shards in a new cluster. Default: one per node."`
@@ -55,16 +56,26 @@ const devDemoPort = 4
 // devStopTimeout bounds how long a node may take to stop; then it is killed.
 const devStopTimeout = 10 * time.Second
 
-// Run runs the cluster until it is told to stop.
-func (c *devCmd) Run(ctx context.Context, e *env) error {
+func (c *devCmd) checkFlags() error {
 	if c.Nodes < 1 || c.Nodes > 99 {
 		return misused("--nodes must be 1 to 99")
 	}
-	if c.Port < 1 || c.Port+10*c.Nodes > 65535 {
-		return misused("--port must be a port with %d free ports above it", 10*c.Nodes)
+	if c.Edges < 0 || c.Edges > 99 {
+		return misused("--edges must be 0 to 99")
+	}
+	if c.Port < 1 || c.Port+10*(c.Nodes+c.Edges) > 65535 {
+		return misused("--port must be a port with %d free ports above it", 10*(c.Nodes+c.Edges))
 	}
 	if err := door.CheckSettings(c.AppSettings); err != nil {
 		return misused("--app-setting: %v", err)
+	}
+	return nil
+}
+
+// Run runs the cluster until it is told to stop.
+func (c *devCmd) Run(ctx context.Context, e *env) error {
+	if err := c.checkFlags(); err != nil {
+		return err
 	}
 	lock, err := lockDev(c.Dir)
 	if err != nil {
@@ -81,7 +92,7 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	}
 	defer d.stop()
 	e.say("starting %d nodes in %s; this takes a few seconds", c.Nodes, c.Dir)
-	if err := d.start(); err != nil {
+	if err := d.start(layout.places); err != nil {
 		return err
 	}
 	if err := d.awaitReady(ctx); err != nil {
@@ -91,6 +102,9 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	if err := d.setUpApp(ctx); err != nil {
+		return err
+	}
+	if err := d.startEdges(ctx); err != nil {
 		return err
 	}
 	profile, err := layout.storeProfile(e.say)
@@ -120,7 +134,7 @@ type devCluster struct {
 	cmd    *devCmd
 	e      *env
 	layout *devLayout
-	keep   *os.File // its end tells the nodes that this process has ended
+	keep   []*os.File // their end tells the nodes that this process has ended
 
 	mu      sync.Mutex
 	stopped bool
@@ -135,8 +149,8 @@ type devNode struct {
 	ended chan struct{}
 }
 
-// start starts all nodes.
-func (d *devCluster) start() error {
+// start starts some nodes.
+func (d *devCluster) start(places []devPlace) error {
 	exe, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
@@ -145,9 +159,9 @@ func (d *devCluster) start() error {
 	if err != nil {
 		return fmt.Errorf("make a pipe: %w", err)
 	}
-	d.keep = write
+	d.keep = append(d.keep, write)
 	defer func() { _ = read.Close() }() // the nodes have it
-	for _, p := range d.layout.places {
+	for _, p := range places {
 		if err := d.startNode(exe, p, read); err != nil {
 			return err
 		}
@@ -294,6 +308,7 @@ type devReadyNode struct {
 	HTTP string `json:"http"`
 	QUIC string `json:"quic"`
 	Dir  string `json:"dir"`
+	Role string `json:"role"`
 }
 
 // announce says that the cluster is ready, and what to do next.
@@ -305,7 +320,7 @@ func (d *devCluster) announce(profile, chat string) error {
 			continue
 		}
 		ready.Nodes = append(ready.Nodes, devReadyNode{
-			Name: n.place.name, PID: n.cmd.Process.Pid, HTTP: "http://" + n.place.client, QUIC: n.place.client, Dir: n.place.dir,
+			Name: n.place.name, PID: n.cmd.Process.Pid, HTTP: "http://" + n.place.client, QUIC: n.place.client, Dir: n.place.dir, Role: n.place.role,
 		})
 	}
 	if len(ready.Nodes) == 0 {
@@ -385,8 +400,8 @@ func (d *devCluster) stop() {
 	})
 	d.waits.Wait()
 	timeout.Stop()
-	if d.keep != nil {
-		_ = d.keep.Close()
+	for _, pipe := range d.keep {
+		_ = pipe.Close()
 	}
 }
 

@@ -40,7 +40,8 @@ type devLayout struct {
 	dir    string
 	web    string // of files for browsers; empty: none
 	ca     *transport.CA
-	places []devPlace
+	places []devPlace // of the storage nodes
+	edges  []devPlace
 }
 
 // devAuthority is the file of its authority, certificate and key.
@@ -66,7 +67,7 @@ type devApp struct {
 
 // devPlace is one node's place.
 type devPlace struct {
-	name, dir, config string
+	name, role, dir, config string
 
 	client, peer, gossip, metrics string
 }
@@ -103,12 +104,10 @@ func prepareDev(c *devCmd) (*devLayout, error) {
 		return nil, err
 	}
 	for i := 1; i <= c.Nodes; i++ {
-		name := fmt.Sprintf("n%d", i)
-		dir := filepath.Join(c.Dir, name)
-		l.places = append(l.places, devPlace{
-			name: name, dir: dir, config: filepath.Join(dir, "quorate.toml"),
-			client: portOf(c.Port, i, 0), peer: portOf(c.Port, i, 1), gossip: portOf(c.Port, i, 2), metrics: portOf(c.Port, i, 3),
-		})
+		l.places = append(l.places, c.place(fmt.Sprintf("n%d", i), node.RoleStorage, i))
+	}
+	for i := 1; i <= c.Edges; i++ {
+		l.edges = append(l.edges, c.place(fmt.Sprintf("e%d", i), node.RoleEdge, c.Nodes+i))
 	}
 	for _, p := range l.places {
 		if err := l.prepareNode(p); err != nil {
@@ -116,6 +115,21 @@ func prepareDev(c *devCmd) (*devLayout, error) {
 		}
 	}
 	return l, nil
+}
+
+func (c *devCmd) place(name, role string, number int) devPlace {
+	dir := filepath.Join(c.Dir, name)
+	return devPlace{
+		name: name, role: role, dir: dir, config: filepath.Join(dir, nodeConfig),
+		client: portOf(c.Port, number, 0), peer: portOf(c.Port, number, 1), gossip: portOf(c.Port, number, 2), metrics: portOf(c.Port, number, 3),
+	}
+}
+
+func (l *devLayout) issue(p devPlace) (*transport.KeyPair, error) {
+	if p.role == node.RoleEdge {
+		return l.ca.IssueEdge(wire.NodeID(p.name), 0)
+	}
+	return l.ca.IssueNode(wire.NodeID(p.name), nil, 0)
 }
 
 func (l *devLayout) loadSecrets(c *devCmd) error {
@@ -166,7 +180,7 @@ func (l *devLayout) prepareNode(p devPlace) error {
 	if err := os.MkdirAll(p.dir, 0o700); err != nil {
 		return fmt.Errorf("make its directory: %w", err)
 	}
-	own, err := l.ca.IssueNode(wire.NodeID(p.name), nil, 0)
+	own, err := l.issue(p)
 	if err != nil {
 		return err
 	}
@@ -208,13 +222,21 @@ func (l *devLayout) config(p devPlace) node.Config {
 			ID: wire.NodeID(o.name), Peer: o.peer, Gossip: o.gossip, HTTP: o.client, QUIC: o.client,
 		})
 	}
+	if p.role == node.RoleEdge {
+		cfg.Role, cfg.TLS.Authority, cfg.Gossip = p.role, "", node.Gossip{}
+		cfg.Bootstrap = node.Bootstrap{Nodes: append(cfg.Bootstrap.Nodes, node.BootstrapNode{ID: cfg.Node, Peer: p.peer, HTTP: p.client, QUIC: p.client})}
+	}
 	return cfg
 }
 
 // forDemo is what the demo chat knows of the cluster.
 func (l *devLayout) forDemo() web.Cluster {
 	c := web.Cluster{App: wire.AppID(l.App.ID), Key: l.App.Key, SigningKey: l.App.MasterKey} // the key may be public
-	for _, p := range l.places {
+	serving := l.places
+	if len(l.edges) > 0 {
+		serving = l.edges
+	}
+	for _, p := range serving {
 		c.Nodes = append(c.Nodes, p.client)
 	}
 	return c

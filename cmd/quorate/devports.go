@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"slices"
 	"syscall"
 	"time"
 
@@ -16,7 +17,7 @@ import (
 // checkPorts says which port is taken, and by whom, before anything is started.
 func (d *devCluster) checkPorts(ctx context.Context) error {
 	var lc net.ListenConfig
-	for _, p := range d.layout.places {
+	for _, p := range slices.Concat(d.layout.places, d.layout.edges) {
 		for _, address := range []string{p.client, p.peer, p.gossip, p.metrics} {
 			l, err := lc.Listen(ctx, "tcp", address)
 			if errors.Is(err, syscall.EADDRINUSE) {

@@ -44,22 +44,29 @@ func (c *serveCmd) join(ctx context.Context, e *env) error {
 	if err != nil {
 		return fmt.Errorf("join the cluster: %w", err)
 	}
+	if err := c.writeNodeDir(&w, string(store)); err != nil {
+		return err
+	}
+	e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
+	return os.Remove(pending)
+}
+
+func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
+	if w.Config.Role == node.RoleEdge {
+		return c.writeFiles(c.Dir, w.Config, map[string][]byte{caCertificate: w.Edge.CA, nodeCertificate: w.Edge.Node, clientCertificate: w.Edge.Client})
+	}
 	authority, err := transport.ParseKeyPair(w.Authority)
 	if err != nil {
 		return fmt.Errorf("read the cluster's CA: %w", err)
 	}
 	w.Config.Dir = c.Dir
 	if !c.DiskLost { // else the node names it, once it knows that no other process is this node
-		err = node.NameStore(w.Config, string(store))
+		err = node.NameStore(w.Config, store)
 	}
 	if err != nil {
 		return err
 	}
-	if err := c.settle(c.Dir, w.Config, authority); err != nil {
-		return err
-	}
-	e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
-	return os.Remove(pending)
+	return c.settle(c.Dir, w.Config, authority)
 }
 
 // askToJoin asks the token's nodes in turn.

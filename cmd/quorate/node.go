@@ -13,7 +13,7 @@ import (
 
 type nodeCmd struct {
 	List    nodeListCmd    `cmd:"" help:"List the nodes."`
-	Drain   nodeDrainCmd   `cmd:"" help:"Move all replicas off a node."`
+	Drain   nodeDrainCmd   `cmd:"" help:"Move all replicas and clients off a node."`
 	Remove  nodeRemoveCmd  `cmd:"" help:"Drain a node and remove it from the cluster permanently."`
 	Replace nodeReplaceCmd `cmd:"" help:"Move a node's replicas to another node, then remove it."`
 }
@@ -36,6 +36,8 @@ type listedNode struct {
 	Replicas int         `json:"replicas"`
 	HTTP     string      `json:"http"`
 	Zone     string      `json:"zone,omitempty"`
+	Role     string      `json:"role"`
+	Sessions int         `json:"sessions"`
 }
 
 // Run lists.
@@ -45,8 +47,11 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	var all []listedNode
-	for _, n := range s.Nodes {
-		one := listedNode{Name: n.ID, State: stateOf(&n), Leads: n.Leads, HTTP: cmp.Or(n.URL, n.HTTP), Zone: n.Zone}
+	for i, n := range slices.Concat(s.Nodes, s.Edges) {
+		one := listedNode{Name: n.ID, State: stateOf(&n), Leads: n.Leads, HTTP: cmp.Or(n.URL, n.HTTP), Zone: n.Zone, Role: node.RoleStorage, Sessions: n.Sessions}
+		if i >= len(s.Nodes) {
+			one.Role = node.RoleEdge
+		}
 		for _, sh := range s.Shards {
 			if slices.Contains(sh.Voters, n.ID) || slices.ContainsFunc(sh.Replicas, func(r node.ReplicaStatus) bool { return r.Node == n.ID }) {
 				one.Replicas++
@@ -54,8 +59,8 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 		}
 		all = append(all, one)
 	}
-	return printList(e, c.JSON, all, "NODE\tSTATE\tLEADS\tREPLICAS\tZONE\tHTTP", func(n listedNode) []any {
-		return []any{n.Name, n.State, n.Leads, n.Replicas, n.Zone, n.HTTP}
+	return printList(e, c.JSON, all, "NODE\tSTATE\tLEADS\tREPLICAS\tZONE\tHTTP\tROLE", func(n listedNode) []any {
+		return []any{n.Name, n.State, n.Leads, n.Replicas, n.Zone, n.HTTP, n.Role}
 	})
 }
 
@@ -90,7 +95,7 @@ const removedText = "node %s is removed. If it is still running, it exits by its
 
 // Help is what --help adds.
 func (nodeRemoveCmd) Help() string {
-	return "No data is lost: the node is removed only after other nodes have all its replicas. Until then, \"quorate node drain NAME --cancel\" cancels the removal.\n\nExample: quorate node remove n4"
+	return "No data is lost: the node is removed only after other nodes have all its replicas. Until then, \"quorate node drain NAME --cancel\" cancels the removal.\n\nAn edge is removed at once, and its certificate stops working. To move its clients gradually, drain it first.\n\nExample: quorate node remove n4"
 }
 
 // Run removes.

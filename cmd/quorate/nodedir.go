@@ -25,13 +25,20 @@ import (
 //	DIR/ca.pem          the cluster's authority, with the key; DIR/ca.crt without
 //	DIR/node.pem        what it shows to nodes; client.pem: to clients. It issues both itself
 //	DIR/log, state …    its data
-const nodeConfig = "quorate.toml"
+//
+// An edge has neither ca.pem nor data, and storage nodes issue its certificates.
+const (
+	nodeConfig        = "quorate.toml"
+	caCertificate     = "ca.crt"
+	nodeCertificate   = "node.pem"
+	clientCertificate = "client.pem"
+)
 
 const usualPort = 7400
 
 // whereabouts are the flags that say where a new node is.
 type whereabouts struct {
-	Name wire.NodeID `help:"The new node's name. Default: the next of n1, n2, …"`
+	Name wire.NodeID `help:"The new node's name. Default: the next of n1, n2, …, or for an edge of e1, e2, …"`
 	Host string      `help:"The name or address at which nodes and clients reach this machine. With it, the node listens on all addresses."`
 	Port int         `placeholder:"P" help:"The client port. Peers use P+1, gossip P+2, and metrics P+3 on loopback. Default: 7400. Without --host, all ports are on loopback."`
 	Zone string      `help:"The node's failure domain, such as a rack. Replicas are spread across zones."`
@@ -70,22 +77,32 @@ func (w whereabouts) reached() node.BootstrapNode {
 
 // settle completes a configuration and writes it, with the authority, into a directory.
 func (w whereabouts) settle(dir string, cfg node.Config, authority *transport.KeyPair) error {
+	withKey, err := authority.MarshalPEM()
+	if err != nil {
+		return err
+	}
+	cfg.TLS.Authority = "ca.pem"
+	return w.writeFiles(dir, cfg, map[string][]byte{cfg.TLS.Authority: withKey, caCertificate: authority.CertPEM()})
+}
+
+// writeFiles completes a configuration and writes it into a directory, after some certificates.
+func (w whereabouts) writeFiles(dir string, cfg node.Config, certificates map[string][]byte) error {
 	host := ""
 	if cfg.SharedMachine = w.loopback(); cfg.SharedMachine {
 		host = cmp.Or(w.Host, "127.0.0.1")
 	}
 	cfg.Dir = "."
 	cfg.Listen.Client, cfg.Listen.Peer, cfg.Listen.Gossip, cfg.Listen.Metrics = w.address(host, 0), w.address(host, 1), w.address(host, 2), w.address("127.0.0.1", 3)
-	cfg.TLS.CA, cfg.TLS.Authority, cfg.TLS.Node, cfg.TLS.Client = "ca.crt", "ca.pem", "node.pem", "client.pem"
+	cfg.TLS.CA, cfg.TLS.Node, cfg.TLS.Client = caCertificate, nodeCertificate, clientCertificate
 	if err := cfg.Validate(); err != nil {
 		return misused("%v", err)
 	}
 	text := bytes.NewBufferString("# This node's configuration. Changes take effect at its next start. See docs/reference/configuration.md.\n")
-	if err := errors.Join(
-		toml.NewEncoder(text).Encode(cfg),
-		authority.Store(filepath.Join(dir, cfg.TLS.Authority)),
-		writeSecret(filepath.Join(dir, cfg.TLS.CA), authority.CertPEM()),
-	); err != nil {
+	err := toml.NewEncoder(text).Encode(cfg)
+	for name, content := range certificates {
+		err = errors.Join(err, writeSecret(filepath.Join(dir, name), content))
+	}
+	if err != nil {
 		return err
 	}
 	return writeSecret(filepath.Join(dir, nodeConfig), text.Bytes())

@@ -64,6 +64,7 @@ type Router struct {
 	opts    Options
 
 	hints   sync.Map // wire.ShardID to wire.NodeID: who led it last
+	lagging sync.Map // wire.ShardID to wire.NodeID: who last said that it knows no leader
 	closed  atomic.Bool
 	pending atomic.Int64  // commands without an outcome
 	ended   chan struct{} // none may be left
@@ -296,13 +297,33 @@ func (r *Router) leader(route cluster.Route, pauses int) wire.NodeID {
 			return node
 		}
 	}
-	if node, ok := r.hints.Load(route.Shard); ok {
-		return node.(wire.NodeID) //nolint:forcetypeassert // only NodeIDs are stored
+	hint, _ := r.hints.Load(route.Shard)
+	if node, ok := hint.(wire.NodeID); ok && r.linked(node) {
+		return node
 	}
-	if pauses == 0 && route.Preferred != "" {
+	return r.guess(route, pauses)
+}
+
+// guess picks a voter that is likely to know the leader. A node without a replica depends on it for
+// requests that are sent only once, such as transient messages.
+func (r *Router) guess(route cluster.Route, pauses int) wire.NodeID {
+	lagging, _ := r.lagging.Load(route.Shard)
+	likely := func(node wire.NodeID) bool { return lagging != node && r.linked(node) }
+	if pauses == 0 && route.Preferred != "" && likely(route.Preferred) {
 		return route.Preferred
 	}
+	for i := range route.Voters {
+		if node := route.Voters[(pauses+i)%len(route.Voters)]; likely(node) {
+			return node
+		}
+	}
 	return route.Voters[pauses%len(route.Voters)]
+}
+
+// linked is false if the caller knows that it has no connection to a node.
+func (r *Router) linked(node wire.NodeID) bool {
+	links, ok := r.calls.(interface{ Linked(node wire.NodeID) bool })
+	return !ok || node == r.self || links.Linked(node)
 }
 
 // Leader returns the node to ask first for the shard of a slot.
@@ -324,6 +345,7 @@ func (r *Router) Redirected(s wire.ShardID, asked wire.NodeID, err error) (wire.
 	}
 	if e.Leader == "" || e.Leader == asked {
 		r.hints.Delete(s)
+		r.lagging.Store(s, asked)
 		return "", false
 	}
 	r.hints.Store(s, e.Leader)

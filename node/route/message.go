@@ -37,6 +37,10 @@ const (
 	MethodLimits      uint8 = 21 // what users and apps have used of their limits
 	MethodDeleteApp   uint8 = 22 // a stream: one step of deleting an app's rows and files
 	MethodDiskChanged uint8 = 23 // the caller's disk is full, or no longer
+	MethodEdgeHello   uint8 = 24 // an edge starts, and announces its addresses
+	MethodEdgeTable   uint8 = 25 // an edge wants a newer table
+	MethodEdgeCerts   uint8 = 26 // an edge wants new certificates
+	MethodEdgeLoad    uint8 = 27 // an edge reports how many clients it has
 )
 
 const (

@@ -59,6 +59,8 @@ func (r *Router) query(ctx context.Context, q Query, pauses int) ([]byte, *wire.
 	if err != nil {
 		if next, ok := r.Redirected(route.Shard, to, err); ok {
 			answer, err = r.ask(ctx, next, route, q)
+		} else if err.Code == wire.CodeStaleRoute {
+			r.hints.CompareAndDelete(route.Shard, to)
 		}
 	}
 	return answer, err

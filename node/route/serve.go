@@ -40,6 +40,12 @@ func (r *Router) ServePropose(body []byte, reply func([]byte, error)) {
 	})
 }
 
+// ProposesMaintenance reports whether the body of a proposal has a command that edges may not propose.
+func ProposesMaintenance(body []byte) bool {
+	p, err := decodeProposal(body)
+	return err == nil && state.IsMaintenance(p.command)
+}
+
 // ServeQuery answers another node's query. It may block.
 func (r *Router) ServeQuery(ctx context.Context, body []byte) ([]byte, error) {
 	q, err := decodeQuery(body)

@@ -17,6 +17,7 @@ type link struct {
 	conn    transport.Conn
 	dialed  bool        // by this side
 	via     wire.NodeID // the relay; empty if the link is direct
+	edge    bool        // the peer is an edge
 	dead    chan struct{}
 	failed  atomic.Bool
 	heard   atomic.Bool  // a message has come
@@ -32,7 +33,9 @@ func (l *link) fail(err error) {
 		return
 	}
 	close(l.dead)
-	l.p.endedBy(err)
+	if !l.edge {
+		l.p.endedBy(err)
+	}
 	l.p.lost(l)
 	m := l.p.m
 	m.counters.losses.Add(1)
@@ -180,7 +183,7 @@ func (l *link) do(raw []byte) error {
 	p := l.p
 	switch d.kind {
 	case kindRaft:
-		if deliver := (*p.m.receivers.Load())[wire.ShardID(d.id)]; deliver != nil {
+		if deliver := (*p.m.receivers.Load())[wire.ShardID(d.id)]; deliver != nil && !l.edge {
 			deliver(p.id, d.body)
 		}
 	case kindCall:

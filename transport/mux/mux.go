@@ -27,6 +27,7 @@ type Mux struct {
 	opts     Options
 	began    time.Time
 	counters counters
+	edges    sync.Map // the wire.NodeID of each peer that has shown an edge's certificate
 
 	receivers atomic.Pointer[map[wire.ShardID]func(wire.NodeID, []byte)] // replaced, never changed
 
@@ -207,6 +208,7 @@ const (
 func (m *Mux) welcome(ctx context.Context, conn transport.NodeConn) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseGoingAway, "node stops") })
 	defer stop()
+	m.noteRole(conn.Peer(), conn)
 	theirs, err := m.readHello(conn)
 	if err == nil && theirs.node != conn.Peer() {
 		err = fmt.Errorf("%w: hello of %s on a connection of %s", errMessage, theirs.node, conn.Peer())
@@ -269,7 +271,7 @@ func (m *Mux) install(conn transport.Conn, theirs hello, dialed bool) {
 		_ = conn.Close(transport.CloseUnauthenticated, "another process is this node")
 		return
 	}
-	l := &link{p: p, conn: conn, dialed: dialed, via: via, dead: make(chan struct{})}
+	l := &link{p: p, conn: conn, dialed: dialed, via: via, edge: m.IsEdge(p.id), dead: make(chan struct{})}
 	if !p.install(l, theirs) {
 		_ = conn.Close(transport.CloseReplaced, "there is another connection, or this node was removed")
 		return

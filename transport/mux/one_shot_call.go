@@ -50,7 +50,7 @@ func (m *Mux) awaitEntry(ctx context.Context) bool {
 // Visit is Call for small questions between nodes that may not have been admitted yet. It
 // takes the link where there is one, and makes one only to a node of an earlier version.
 func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
-	if to == m.self || m.linked(to) {
+	if to == m.self || m.Linked(to) {
 		return m.Call(ctx, to, method, body)
 	}
 	w := &wait{done: make(chan struct{})}
@@ -76,7 +76,8 @@ func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []by
 	return w.answer, w.err
 }
 
-func (m *Mux) linked(to wire.NodeID) bool { return m.status(to).Connected }
+// Linked reports whether there is a link to a node, without asking for one.
+func (m *Mux) Linked(to wire.NodeID) bool { return m.status(to).Connected }
 
 // visit brings a question and has done called with the answer.
 func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done func([]byte, error)) {

@@ -109,8 +109,11 @@ type Options struct {
 	Apart bool
 
 	// Relay lets two nodes that cannot connect have a link through a third one, if all three set it.
-	// It reserves the stream methods 254 and 255.
+	// It reserves the stream methods 253 to 255.
 	Relay bool
+
+	// IsEdge reports whether a node, which may be this one, is known to be an edge; see [Mux.IsEdge].
+	IsEdge func(wire.NodeID) bool
 
 	// Displaced is called when another process says that it is this node, and a peer
 	// stays with that one. This one must end: with two votes a node could elect two

@@ -180,6 +180,7 @@ func (m *Mux) dial(ctx context.Context, to wire.NodeID, own hello) (transport.Co
 	if err != nil {
 		return nil, hello{}, err
 	}
+	m.noteRole(to, conn)
 	theirs, err := m.greet(ctx, conn, to, own)
 	return conn, theirs, err
 }

@@ -19,10 +19,12 @@ import (
 //	source ── methodRelay(target) ──▶ relay ── methodRelayed(source) ──▶ target
 //
 // Both hops are direct links, so there are no loops. Each hop is authenticated, and the target
-// trusts the relay to name the source. A node that does not relay closes the stream.
+// trusts the relay to name the source and its role. An edge is therefore never a relay.
+// A node that does not relay closes the stream.
 const (
-	methodRelayed uint8 = 254
-	methodRelay   uint8 = 255
+	methodRelayedEdge uint8 = 253 // as methodRelayed, and the source is an edge
+	methodRelayed     uint8 = 254
+	methodRelay       uint8 = 255
 )
 
 const (
@@ -85,7 +87,7 @@ func (p *peer) lacksLink() bool {
 }
 
 func (p *peer) tryRelays(ctx context.Context) {
-	relays := slices.DeleteFunc(p.m.Peers(), func(r Peer) bool { return !r.canBeHop() })
+	relays := slices.DeleteFunc(p.m.Peers(), func(r Peer) bool { return !r.canBeHop() || p.m.IsEdge(r.Node) })
 	rand.Shuffle(len(relays), func(i, j int) { relays[i], relays[j] = relays[j], relays[i] })
 	for _, relay := range relays[:min(len(relays), relaysPerRound)] {
 		if !p.lacksLink() {
@@ -120,7 +122,11 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 	if source == target || !m.status(source).canBeHop() || !m.status(target).canBeHop() {
 		return
 	}
-	out, err := m.Open(ctx, target, methodRelayed, []byte(source))
+	method := methodRelayed
+	if m.IsEdge(source) {
+		method = methodRelayedEdge
+	}
+	out, err := m.Open(ctx, target, method, []byte(source))
 	if err != nil {
 		return
 	}
@@ -141,11 +147,13 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 }
 
 // acceptRelayed makes a stream the link to its source, and returns when that link has ended.
-func (m *Mux) acceptRelayed(ctx context.Context, source, relay wire.NodeID, s *Stream) {
-	if m.status(source).Direct() {
+func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o opening, s *Stream) {
+	source := wire.NodeID(o.body)
+	if m.IsEdge(relay) || m.status(source).Direct() {
 		return
 	}
 	conn := newRelayConn(s, source, relay)
+	conn.edge = o.method == methodRelayedEdge
 	defer func() { _ = conn.Close(transport.CloseNormal, "") }()
 	m.welcome(ctx, conn)
 	<-ctx.Done()

@@ -14,6 +14,7 @@ import (
 type relayConn struct {
 	stream      *Stream
 	peer, relay wire.NodeID
+	edge        bool // the relay says that the peer is an edge
 
 	readLimit     atomic.Int64
 	readTimeout   *time.Timer
@@ -77,6 +78,8 @@ func (c *relayConn) SetReadLimit(bytes int) { c.readLimit.Store(int64(bytes)) }
 func (c *relayConn) RemoteAddr() string { return "through node " + string(c.relay) }
 
 func (c *relayConn) Peer() wire.NodeID { return c.peer }
+
+func (c *relayConn) PeerIsEdge() bool { return c.edge }
 
 func (c *relayConn) Close(transport.CloseCode, string) error {
 	c.readTimeout.Stop()

@@ -343,8 +343,8 @@ func (m *Mux) serveStream(ctx context.Context, from wire.NodeID, o opening, s *S
 	switch {
 	case m.opts.Relay && o.method == methodRelay:
 		m.relay(ctx, from, wire.NodeID(o.body), s)
-	case m.opts.Relay && o.method == methodRelayed:
-		m.acceptRelayed(ctx, wire.NodeID(o.body), from, s)
+	case m.opts.Relay && (o.method == methodRelayed || o.method == methodRelayedEdge):
+		m.acceptRelayed(ctx, from, o, s)
 	default:
 		m.handler.Stream(ctx, from, o.method, o.body, s)
 	}

@@ -1185,6 +1185,7 @@ func (x *Pong) GetNonce() uint64 {
 type Goaway struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WaitMillis    uint32                 `protobuf:"varint,1,opt,name=wait_millis,json=waitMillis,proto3" json:"wait_millis,omitempty"` // wait this long, chosen at random for each session, before moving
+	To            *NodeInfo              `protobuf:"bytes,2,opt,name=to,proto3" json:"to,omitempty"`                                    // the node to try first, if there is one; the welcome may not have named it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1224,6 +1225,13 @@ func (x *Goaway) GetWaitMillis() uint32 {
 		return x.WaitMillis
 	}
 	return 0
+}
+
+func (x *Goaway) GetTo() *NodeInfo {
+	if x != nil {
+		return x.To
+	}
+	return nil
 }
 
 type Error struct {
@@ -5062,7 +5070,7 @@ type PushOptions struct {
 	Disabled      bool                   `protobuf:"varint,1,opt,name=disabled,proto3" json:"disabled,omitempty"`                    // no notification; the message is stored and counted as usual
 	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`                           // replaces the title
 	Description   string                 `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`               // replaces the message's text
-	Data          string                 `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"`                             // reaches the app unchanged, under the key "data"
+	Data          string                 `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"`                             // reaches the app unchanged, under the key "data"; at most 1 KiB
 	KeepBadge     bool                   `protobuf:"varint,5,opt,name=keep_badge,json=keepBadge,proto3" json:"keep_badge,omitempty"` // the notification leaves the badge as it is
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -14020,10 +14028,11 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04Ping\x12\x14\n" +
 	"\x05nonce\x18\x01 \x01(\x04R\x05nonce\"\x1c\n" +
 	"\x04Pong\x12\x14\n" +
-	"\x05nonce\x18\x01 \x01(\x04R\x05nonce\")\n" +
+	"\x05nonce\x18\x01 \x01(\x04R\x05nonce\"O\n" +
 	"\x06Goaway\x12\x1f\n" +
 	"\vwait_millis\x18\x01 \x01(\rR\n" +
-	"waitMillis\"\x9a\x01\n" +
+	"waitMillis\x12$\n" +
+	"\x02to\x18\x02 \x01(\v2\x14.quorate.v1.NodeInfoR\x02to\"\x9a\x01\n" +
 	"\x05Error\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x0e\n" +
 	"\x02op\x18\x02 \x01(\tR\x02op\x12\x12\n" +
@@ -15397,253 +15406,254 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	17,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
 	18,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
 	19,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
-	13,  // 11: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
-	21,  // 12: quorate.v1.Hello.will:type_name -> quorate.v1.Will
-	23,  // 13: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
-	28,  // 14: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
-	29,  // 15: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
-	31,  // 16: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
-	34,  // 17: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
-	35,  // 18: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
-	36,  // 19: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
-	37,  // 20: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
-	38,  // 21: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
-	41,  // 22: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
-	47,  // 23: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
-	50,  // 24: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
-	51,  // 25: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
-	52,  // 26: quorate.v1.Request.history:type_name -> quorate.v1.History
-	56,  // 27: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
-	72,  // 28: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
-	73,  // 29: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
-	76,  // 30: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
-	79,  // 31: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
-	83,  // 32: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
-	43,  // 33: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
-	84,  // 34: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
-	85,  // 35: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
-	42,  // 36: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
-	86,  // 37: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
-	45,  // 38: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
-	46,  // 39: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
-	44,  // 40: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
-	89,  // 41: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
-	91,  // 42: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
-	92,  // 43: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
-	94,  // 44: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
-	95,  // 45: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
-	98,  // 46: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
-	99,  // 47: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
-	101, // 48: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
-	104, // 49: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
-	105, // 50: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
-	112, // 51: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
-	113, // 52: quorate.v1.Request.react:type_name -> quorate.v1.React
-	116, // 53: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
-	118, // 54: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
-	121, // 55: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
-	122, // 56: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
-	123, // 57: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
-	126, // 58: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
-	127, // 59: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
-	129, // 60: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
-	133, // 61: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
-	135, // 62: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	137, // 63: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	138, // 64: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	139, // 65: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	141, // 66: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	143, // 67: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	144, // 68: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	145, // 69: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	148, // 70: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	156, // 71: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	157, // 72: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	151, // 73: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	158, // 74: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	159, // 75: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	160, // 76: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	161, // 77: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	162, // 78: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	163, // 79: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	164, // 80: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	165, // 81: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	166, // 82: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	169, // 83: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	170, // 84: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	172, // 85: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	19,  // 86: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	26,  // 87: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	30,  // 88: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	32,  // 89: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	39,  // 90: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	49,  // 91: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	53,  // 92: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	57,  // 93: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	74,  // 94: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	77,  // 95: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	81,  // 96: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	90,  // 97: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	93,  // 98: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	96,  // 99: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	102, // 100: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	117, // 101: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	120, // 102: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	124, // 103: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	134, // 104: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	146, // 105: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	155, // 106: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	167, // 107: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	171, // 108: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	27,  // 109: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	19,  // 110: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 111: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	173, // 112: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 113: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	3,   // 114: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	88,  // 115: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 116: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	174, // 117: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 118: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	88,  // 119: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	27,  // 120: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	33,  // 121: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	175, // 122: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 123: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	40,  // 124: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 125: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	176, // 126: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 127: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	106, // 128: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	48,  // 129: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	106, // 130: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	54,  // 131: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	106, // 132: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	110, // 133: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	111, // 134: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	114, // 135: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	55,  // 136: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	55,  // 137: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	58,  // 138: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	54,  // 139: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	54,  // 140: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	54,  // 141: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	61,  // 142: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	61,  // 143: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	62,  // 144: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	30,  // 145: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	30,  // 146: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	64,  // 147: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	63,  // 148: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	63,  // 149: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	100, // 150: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	100, // 151: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	26,  // 152: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	61,  // 153: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	115, // 154: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	120, // 155: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	128, // 156: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	140, // 157: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	142, // 158: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	59,  // 159: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	60,  // 160: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	65,  // 161: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	66,  // 162: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	67,  // 163: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	68,  // 164: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	69,  // 165: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	97,  // 166: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	97,  // 167: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	152, // 168: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	26,  // 169: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	147, // 170: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 171: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	13,  // 172: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	57,  // 173: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	71,  // 174: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	54,  // 175: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	125, // 176: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	136, // 177: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	154, // 178: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	75,  // 179: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	78,  // 180: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	19,  // 181: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	80,  // 182: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	55,  // 183: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	82,  // 184: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	55,  // 185: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	19,  // 186: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	55,  // 187: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 188: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	3,   // 189: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 190: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	4,   // 191: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	4,   // 192: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	4,   // 193: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	4,   // 194: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	4,   // 195: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	4,   // 196: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	4,   // 197: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	4,   // 198: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	4,   // 199: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	4,   // 200: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	4,   // 201: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	4,   // 202: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	4,   // 203: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	4,   // 204: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	177, // 205: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	30,  // 206: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	27,  // 207: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	88,  // 208: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	97,  // 209: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	103, // 210: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	178, // 211: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	107, // 212: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	107, // 213: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	107, // 214: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	107, // 215: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	108, // 216: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	109, // 217: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	2,   // 218: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	119, // 219: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	119, // 220: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	125, // 221: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	0,   // 222: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	3,   // 223: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	54,  // 224: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	131, // 225: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	6,   // 226: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	7,   // 227: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	130, // 228: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	132, // 229: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	130, // 230: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	132, // 231: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	6,   // 232: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	7,   // 233: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	8,   // 234: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	179, // 235: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	9,   // 236: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	10,  // 237: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	180, // 238: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	9,   // 239: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	10,  // 240: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	11,  // 241: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	153, // 242: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	153, // 243: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	181, // 244: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	149, // 245: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	150, // 246: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	152, // 247: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	154, // 248: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	182, // 249: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	12,  // 250: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	168, // 251: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	87,  // 252: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	253, // [253:253] is the sub-list for method output_type
-	253, // [253:253] is the sub-list for method input_type
-	253, // [253:253] is the sub-list for extension type_name
-	253, // [253:253] is the sub-list for extension extendee
-	0,   // [0:253] is the sub-list for field type_name
+	23,  // 11: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
+	13,  // 12: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
+	21,  // 13: quorate.v1.Hello.will:type_name -> quorate.v1.Will
+	23,  // 14: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
+	28,  // 15: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
+	29,  // 16: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
+	31,  // 17: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
+	34,  // 18: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
+	35,  // 19: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
+	36,  // 20: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
+	37,  // 21: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
+	38,  // 22: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
+	41,  // 23: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
+	47,  // 24: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
+	50,  // 25: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
+	51,  // 26: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
+	52,  // 27: quorate.v1.Request.history:type_name -> quorate.v1.History
+	56,  // 28: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
+	72,  // 29: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
+	73,  // 30: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
+	76,  // 31: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
+	79,  // 32: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
+	83,  // 33: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
+	43,  // 34: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
+	84,  // 35: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
+	85,  // 36: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
+	42,  // 37: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
+	86,  // 38: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
+	45,  // 39: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
+	46,  // 40: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
+	44,  // 41: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
+	89,  // 42: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
+	91,  // 43: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
+	92,  // 44: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
+	94,  // 45: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
+	95,  // 46: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
+	98,  // 47: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
+	99,  // 48: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
+	101, // 49: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
+	104, // 50: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
+	105, // 51: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
+	112, // 52: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
+	113, // 53: quorate.v1.Request.react:type_name -> quorate.v1.React
+	116, // 54: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
+	118, // 55: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
+	121, // 56: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
+	122, // 57: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
+	123, // 58: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
+	126, // 59: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
+	127, // 60: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
+	129, // 61: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
+	133, // 62: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	135, // 63: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	137, // 64: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	138, // 65: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	139, // 66: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	141, // 67: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	143, // 68: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	144, // 69: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	145, // 70: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	148, // 71: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	156, // 72: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	157, // 73: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	151, // 74: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	158, // 75: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	159, // 76: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	160, // 77: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	161, // 78: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	162, // 79: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	163, // 80: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	164, // 81: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	165, // 82: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	166, // 83: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	169, // 84: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	170, // 85: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	172, // 86: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	19,  // 87: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	26,  // 88: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	30,  // 89: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	32,  // 90: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	39,  // 91: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	49,  // 92: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	53,  // 93: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	57,  // 94: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	74,  // 95: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	77,  // 96: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	81,  // 97: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	90,  // 98: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	93,  // 99: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	96,  // 100: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	102, // 101: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	117, // 102: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	120, // 103: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	124, // 104: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	134, // 105: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	146, // 106: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	155, // 107: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	167, // 108: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	171, // 109: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	27,  // 110: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	19,  // 111: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 112: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	173, // 113: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 114: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	3,   // 115: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	88,  // 116: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 117: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	174, // 118: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 119: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	88,  // 120: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	27,  // 121: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	33,  // 122: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	175, // 123: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 124: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	40,  // 125: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 126: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	176, // 127: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 128: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	106, // 129: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	48,  // 130: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	106, // 131: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	54,  // 132: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	106, // 133: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	110, // 134: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	111, // 135: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	114, // 136: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	55,  // 137: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	55,  // 138: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	58,  // 139: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	54,  // 140: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	54,  // 141: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	54,  // 142: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	61,  // 143: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	61,  // 144: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	62,  // 145: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	30,  // 146: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	30,  // 147: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	64,  // 148: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	63,  // 149: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	63,  // 150: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	100, // 151: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	100, // 152: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	26,  // 153: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	61,  // 154: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	115, // 155: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	120, // 156: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	128, // 157: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	140, // 158: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	142, // 159: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	59,  // 160: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	60,  // 161: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	65,  // 162: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	66,  // 163: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	67,  // 164: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	68,  // 165: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	69,  // 166: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	97,  // 167: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	97,  // 168: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	152, // 169: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	26,  // 170: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	147, // 171: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 172: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	13,  // 173: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	57,  // 174: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	71,  // 175: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	54,  // 176: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	125, // 177: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	136, // 178: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	154, // 179: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	75,  // 180: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	78,  // 181: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	19,  // 182: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	80,  // 183: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	55,  // 184: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	82,  // 185: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	55,  // 186: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	19,  // 187: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	55,  // 188: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 189: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	3,   // 190: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 191: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	4,   // 192: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	4,   // 193: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	4,   // 194: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	4,   // 195: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	4,   // 196: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	4,   // 197: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	4,   // 198: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	4,   // 199: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	4,   // 200: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	4,   // 201: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	4,   // 202: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	4,   // 203: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	4,   // 204: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	4,   // 205: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	177, // 206: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	30,  // 207: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	27,  // 208: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	88,  // 209: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	97,  // 210: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	103, // 211: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	178, // 212: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	107, // 213: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	107, // 214: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	107, // 215: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	107, // 216: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	108, // 217: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	109, // 218: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	2,   // 219: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	119, // 220: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	119, // 221: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	125, // 222: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	0,   // 223: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	3,   // 224: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	54,  // 225: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	131, // 226: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	6,   // 227: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	7,   // 228: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	130, // 229: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	132, // 230: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	130, // 231: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	132, // 232: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	6,   // 233: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	7,   // 234: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	8,   // 235: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	179, // 236: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	9,   // 237: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 238: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	180, // 239: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	9,   // 240: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 241: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	11,  // 242: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	153, // 243: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	153, // 244: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	181, // 245: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	149, // 246: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	150, // 247: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	152, // 248: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	154, // 249: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	182, // 250: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	12,  // 251: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	168, // 252: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	87,  // 253: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	254, // [254:254] is the sub-list for method output_type
+	254, // [254:254] is the sub-list for method input_type
+	254, // [254:254] is the sub-list for extension type_name
+	254, // [254:254] is the sub-list for extension extendee
+	0,   // [0:254] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/httpjson"
@@ -38,6 +39,10 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, errors.New("a join token must be valid for at least a second and at most a week"))
 		return
 	}
+	if err := adminapi.CheckRole(request.Role); err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
+	}
 	ca := h.certs.CA()
 	if ca == nil {
 		unavailable(rw, fmt.Errorf("node %s does not have the key of the cluster's CA: set tls.authority to its file, and restart the node", h.self))
@@ -45,11 +50,19 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
-	token, err := h.joins.CreateToken(ctx, time.Duration(request.Seconds)*time.Second)
+	create := h.joins.CreateToken
+	if request.Role == adminapi.RoleEdge {
+		create = h.joins.CreateEdgeToken
+	}
+	token, err := create(ctx, time.Duration(request.Seconds)*time.Second)
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok && refused.Refusal == cluster.RefusedConflict {
+		httpjson.Error(rw, http.StatusConflict, errors.New(refused.Text))
+		return
+	}
 	if err != nil {
 		unavailable(rw, err)
 		return
 	}
 	token.Authority = ca.Fingerprint()
-	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text()})
+	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: request.Role})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/wire"
 )
 
 // Planner observes and changes the placement of shards.
@@ -24,11 +25,12 @@ type Planner interface {
 type Operations struct {
 	meta    *cluster.Meta
 	planner Planner
+	moving  func(edge wire.NodeID) int
 }
 
-// NewOperations returns the handler.
-func NewOperations(meta *cluster.Meta, planner Planner) *Operations {
-	return &Operations{meta: meta, planner: planner}
+// NewOperations returns the handler. moving returns how many clients a draining edge has left.
+func NewOperations(meta *cluster.Meta, planner Planner, moving func(edge wire.NodeID) int) *Operations {
+	return &Operations{meta: meta, planner: planner, moving: moving}
 }
 
 // step takes the next step of an operation, and responds with its progress. The
@@ -44,13 +46,10 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 		unavailable(rw, err)
 		return
 	}
-	progress, err := op.Next(h.planner.World(ctx))
+	progress, err := h.next(ctx, op)
 	if err != nil {
 		httpjson.Error(rw, http.StatusConflict, err)
 		return
-	}
-	if progress.Done && op.Do == cluster.Remove && !op.Cancel {
-		progress.Commands = []cluster.Command{membership.RotateGossipKey()} // the removed node knows the old key
 	}
 	err = h.planner.Propose(ctx, progress.Commands)
 	switch refused, _ := errors.AsType[*cluster.RefusedError](err); {
@@ -61,4 +60,15 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 	default:
 		unavailable(rw, err)
 	}
+}
+
+func (h *Operations) next(ctx context.Context, op cluster.Wish) (cluster.Progress, error) {
+	if table := h.meta.Table(); table.IsEdge(op.Node) || table.IsEdge(op.To) {
+		return op.NextForEdge(table, h.moving(op.Node))
+	}
+	progress, err := op.Next(h.planner.World(ctx))
+	if progress.Done && op.Do == cluster.Remove && !op.Cancel {
+		progress.Commands = []cluster.Command{membership.RotateGossipKey()} // the removed node knows the old key
+	}
+	return progress, err
 }

@@ -26,12 +26,32 @@ func CutLinks(nodes []ProcessStatus) (texts []string) {
 			if f.Peer < id || !slices.ContainsFunc(faults[f.Peer], func(back LinkFault) bool { return back.Peer == id }) {
 				continue
 			}
-			text := fmt.Sprintf("nodes %s and %s cannot reach each other", id, f.Peer)
-			if f.Via != "" {
-				text += fmt.Sprintf(" directly: node %s relays their traffic", f.Via)
-			}
-			texts = append(texts, text)
+			texts = append(texts, f.describe(id))
 		}
 	}
 	return texts
+}
+
+// settledMS is how long a node must have run before an edge is expected to have a link to it.
+const settledMS = 5000
+
+// CutEdgeLinks describes each running edge that cannot connect to a running storage node. Storage
+// nodes do not watch these links.
+func (s *Status) CutEdgeLinks() (texts []string) {
+	for i := range s.Edges {
+		for _, f := range s.Edges[i].LinkFaults {
+			if slices.ContainsFunc(s.Nodes, func(n ProcessStatus) bool { return n.ID == f.Peer && n.UptimeMS > settledMS }) {
+				texts = append(texts, f.describe(s.Edges[i].ID))
+			}
+		}
+	}
+	return texts
+}
+
+func (f LinkFault) describe(from wire.NodeID) string {
+	text := fmt.Sprintf("nodes %s and %s cannot reach each other", from, f.Peer)
+	if f.Via != "" {
+		text += fmt.Sprintf(" directly: node %s relays their traffic", f.Via)
+	}
+	return text
 }

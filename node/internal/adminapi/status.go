@@ -23,6 +23,9 @@ type Status struct {
 	Shards []ShardStatus   `json:"shards"`
 	Meta   MetaStatus      `json:"meta"`
 
+	// Edges are not among Nodes, and one that is down does not make the cluster unhealthy.
+	Edges []ProcessStatus `json:"edges,omitempty"`
+
 	// SeenFrom is the node that collected the status. The nodes that it cannot reach appear as down.
 	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
 }

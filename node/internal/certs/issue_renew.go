@@ -51,16 +51,17 @@ func (m *Manager) issue() error {
 	if _, err := os.Stat(m.opts.Files.Authority); errors.Is(err, fs.ErrNotExist) {
 		return nil // as after a restart: no key is written into a directory that was wiped
 	}
+	root := m.ca.Pair().Leaf
 	return errors.Join(
-		m.renew(m.opts.Files.Node, func([]string) (*transport.KeyPair, error) { return m.ca.IssueNode(m.opts.Node, nil, 0) }, nil),
-		m.renew(m.opts.Files.Client, func(hosts []string) (*transport.KeyPair, error) { return m.ca.IssueServer(hosts, 0) }, slices.Clone(m.opts.Hosts)))
+		m.renew(m.opts.Files.Node, root, func([]string) (*transport.KeyPair, error) { return m.ca.IssueNode(m.opts.Node, nil, 0) }, nil),
+		m.renew(m.opts.Files.Client, root, func(hosts []string) (*transport.KeyPair, error) { return m.ca.IssueServer(hosts, 0) }, slices.Clone(m.opts.Hosts)))
 }
 
-// renew replaces the certificate in a file if that is due. The new one is valid for
+// renew replaces the certificate in a file if root has signed it and it is due. The new one is valid for
 // hosts, and for the hosts of the old one.
-func (m *Manager) renew(path string, issue func(hosts []string) (*transport.KeyPair, error), hosts []string) error {
+func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []string) (*transport.KeyPair, error), hosts []string) error {
 	if old, err := transport.LoadKeyPair(path); !errors.Is(err, fs.ErrNotExist) {
-		if err != nil || old.Leaf.CheckSignatureFrom(m.ca.Pair().Leaf) != nil || m.isFresh(old.Leaf, hosts) {
+		if err != nil || old.Leaf.CheckSignatureFrom(root) != nil || m.isFresh(old.Leaf, hosts) {
 			return nil //nolint:nilerr // load reports what is wrong with the file
 		}
 		hosts = append(hosts, old.Leaf.DNSNames...)

@@ -22,6 +22,7 @@ const pollInterval = 10 * time.Second
 type Options struct {
 	Cluster string
 	Node    wire.NodeID
+	Edge    bool // the node is configured as an edge
 	Files   Files
 	// HasPeers is true if the configuration lists other nodes. Without them, a
 	// certificate that peers would refuse causes only a warning.

@@ -24,24 +24,34 @@ const (
 type examination struct {
 	self   wire.NodeID
 	status adminapi.Status
-	vitals []*Vitals // in the order of status.Nodes; nil for a node that did not respond
+	vitals []*Vitals // in the order of nodes(); nil for a node that did not respond
 	now    time.Time
 	found  []adminapi.Finding
 
 	replicas int // the cluster's setting
 }
 
+// nodes returns the storage nodes, and then the edges.
+func (e *examination) nodes() []adminapi.ProcessStatus {
+	return slices.Concat(e.status.Nodes, e.status.Edges)
+}
+
 // run returns the findings, grouped by check.
 func (e *examination) run() (all []adminapi.Finding) {
-	for i := range e.status.Nodes {
-		e.checkNode(&e.status.Nodes[i])
+	nodes := e.nodes()
+	for i := range nodes {
+		if i < len(e.status.Nodes) || nodes[i].Up {
+			e.checkNode(&nodes[i])
+		} else {
+			e.warn("nodes", nodes[i].ID, "this edge is not serving: "+nodes[i].Error, fmt.Sprintf(`start it, or run "quorate node remove %s"`, nodes[i].ID))
+		}
 		if v := e.vitals[i]; v != nil {
-			e.checkMachine(e.status.Nodes[i].ID, v)
-			e.checkDirectory(e.status.Nodes[i].ID, v)
-			e.checkAddresses(e.status.Nodes[i].ID, v)
+			e.checkMachine(nodes[i].ID, v)
+			e.checkDirectory(nodes[i].ID, v)
+			e.checkAddresses(nodes[i].ID, v)
 		}
 	}
-	for _, text := range adminapi.CutLinks(e.status.Nodes) {
+	for _, text := range append(adminapi.CutLinks(e.status.Nodes), e.status.CutEdgeLinks()...) {
 		e.problem("nodes", "", text, "check the network and the firewalls between their peer ports, and their certificates; stop no node meanwhile")
 	}
 	e.checkShards()
@@ -149,7 +159,7 @@ func (e *examination) checkShards() {
 
 func (e *examination) checkVersions() {
 	byVersion := map[string][]wire.NodeID{}
-	for i, node := range e.status.Nodes {
+	for i, node := range e.nodes() {
 		if v := cmp.Or(e.vitals[i], &Vitals{Version: "an earlier one"}); node.Up {
 			byVersion[v.Version] = append(byVersion[v.Version], node.ID)
 		}
@@ -165,7 +175,7 @@ func (e *examination) checkVersions() {
 
 func (e *examination) checkBackups() {
 	scheduled := false
-	for i, v := range e.vitals {
+	for i, v := range e.vitals[:len(e.status.Nodes)] {
 		if v == nil || v.Backup == nil {
 			continue
 		}

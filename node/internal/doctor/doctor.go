@@ -39,13 +39,14 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
 	e.found = append(e.found, openFindings(d.table().Apps())...)
+	e.checkOperatorKey(d.table())
 	policy, _ := cluster.PolicyOf(d.table())
 	e.replicas = policy.Replicas
 	ctx, cancel = context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
-	e.vitals = make([]*Vitals, len(e.status.Nodes))
+	e.vitals = make([]*Vitals, len(e.nodes()))
 	// A node that does not respond is down or runs an older version. The checks report both.
-	_ = tasks.All(e.status.Nodes, func(i int, node adminapi.ProcessStatus) error {
+	_ = tasks.All(e.nodes(), func(i int, node adminapi.ProcessStatus) error {
 		before := d.wall()
 		v, err := peer.CallStream[Vitals](ctx, d.peers, node.ID, route.MethodVitals, fix)
 		if err == nil {

@@ -16,14 +16,14 @@ import (
 // Placement implements [files.Nodes]: it says which nodes store a file, and connects to them.
 type Placement struct {
 	self  wire.NodeID
-	meta  *cluster.Meta
+	table func() *cluster.Table
 	mux   *mux.Mux
 	tasks *tasks.Group
 }
 
 // NewPlacement returns the placement as node self sees it. Transfers run in group.
-func NewPlacement(self wire.NodeID, meta *cluster.Meta, peers *mux.Mux, group *tasks.Group) *Placement {
-	return &Placement{self: self, meta: meta, mux: peers, tasks: group}
+func NewPlacement(self wire.NodeID, table func() *cluster.Table, peers *mux.Mux, group *tasks.Group) *Placement {
+	return &Placement{self: self, table: table, mux: peers, tasks: group}
 }
 
 // Self implements [files.Nodes].
@@ -31,7 +31,7 @@ func (p *Placement) Self() wire.NodeID { return p.self }
 
 // Of implements [files.Nodes]. It returns the voters of the shard that holds the file's object.
 func (p *Placement) Of(at files.Place) []wire.NodeID {
-	r, _ := p.meta.Table().Route(wire.SlotOf(at.App, document.Key{Class: files.Class, ID: at.ID}.Root()))
+	r, _ := p.table().Route(wire.SlotOf(at.App, document.Key{Class: files.Class, ID: at.ID}.Root()))
 	return r.Voters
 }
 
@@ -39,8 +39,11 @@ func (p *Placement) Of(at files.Place) []wire.NodeID {
 func (p *Placement) Others(at files.Place) (others []wire.NodeID) {
 	voters := p.Of(at)
 	for _, peer := range p.mux.Peers() {
+		if p.mux.IsEdge(peer.Node) {
+			continue
+		}
 		// A draining node may have the only copy, so no file counts as lost while it is unreachable.
-		if n, _ := p.meta.Table().Node(peer.Node); (peer.Connected || n.State == cluster.NodeDraining) && !slices.Contains(voters, peer.Node) {
+		if n, _ := p.table().Node(peer.Node); (peer.Connected || n.State == cluster.NodeDraining) && !slices.Contains(voters, peer.Node) {
 			others = append(others, peer.Node)
 		}
 	}

@@ -33,7 +33,7 @@ func (c *Collector) Node(ctx context.Context, id wire.NodeID) adminapi.ProcessSt
 	}
 	s, err := peer.Call[adminapi.ProcessStatus](ctx, c.visit, id, route.MethodStatus, nil)
 	if err != nil {
-		known, _ := c.local.Meta.Table().Node(id)
+		known, _ := c.local.Table().NodeOrEdge(id)
 		return adminapi.ProcessStatus{
 			ID: id, HTTP: known.Addresses.HTTP, QUIC: known.Addresses.QUIC, Certificates: c.local.Certs.LastSeen(id), Error: DownReason(err),
 		}
@@ -49,9 +49,9 @@ func DownReason(err error) string {
 	return err.Error()
 }
 
-// Nodes queries all nodes concurrently.
+// Nodes queries all storage nodes concurrently.
 func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
-	members := peer.Members(c.local.Meta.Table())
+	members := peer.Members(c.local.Table())
 	nodes := make([]adminapi.ProcessStatus, len(members))
 	var all sync.WaitGroup
 	for i := range members {
@@ -63,8 +63,10 @@ func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
 
 // Cluster queries all nodes, and combines their responses.
 func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
+	edges := make(chan []adminapi.ProcessStatus, 1)
+	go func() { edges <- c.edges(ctx) }()
 	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.Nodes(ctx)}
-	table := c.local.Meta.Table()
+	table := c.local.Table()
 	for _, sh := range table.Shards() {
 		s.Shards = append(s.Shards, ShardStatus(table, &sh, s.Nodes))
 	}
@@ -87,6 +89,8 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 	}
 	warnOfCertificates(&s, c.local.Wall())
 	warnOfCutLinks(&s)
+	s.Edges = <-edges
+	warnOfEdges(&s, c.local.Wall())
 	warnOfDivergence(&s)
 	warnOfNoOperator(&s, table)
 	return s
@@ -97,7 +101,7 @@ func (c *Collector) describe(node *adminapi.ProcessStatus, table *cluster.Table)
 	if node.HTTP != "" {
 		node.URL = c.baseURL(node.HTTP)
 	}
-	known, _ := table.Node(node.ID)
+	known, _ := table.NodeOrEdge(node.ID)
 	node.Zone = known.Zone
 	switch {
 	case known.State != cluster.NodeJoined:

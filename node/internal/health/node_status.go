@@ -19,7 +19,6 @@ import (
 
 // Meta is the node's copy of the meta group.
 type Meta interface {
-	Table() *cluster.Table
 	Status() (cluster.Status, error)
 	IsLeader() bool
 }
@@ -36,24 +35,30 @@ type Local struct {
 	ID       wire.NodeID
 	Started  time.Time
 	Wall     clock.Wall
-	Meta     Meta
+	Table    func() *cluster.Table
 	Replicas *replicas.Set
-	Disk     *disk.Guard
-	Files    Files
 	Certs    *certs.Manager // may be nil
 	Links    *connectivity.Monitor
 	Sessions func() int
+
+	// These are nil on an edge.
+	Meta  Meta
+	Disk  *disk.Guard
+	Files Files
 }
 
 // Status returns the status of this node.
 func (l *Local) Status() adminapi.ProcessStatus {
-	own, _ := l.Meta.Table().Node(l.ID)
+	own, _ := l.Table().NodeOrEdge(l.ID)
 	s := adminapi.ProcessStatus{
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
-		StorageFull: l.Disk.Full(), DiskFree: l.Disk.Free(), DiskSize: l.Disk.Size(), DiskReserve: l.Disk.Space().Reserve,
-		UptimeMS: l.Wall().Sub(l.Started).Milliseconds(), LacksFiles: l.Files.Lacks(), Files: l.Files.Health(), Certificates: l.Certs.Own(),
-		LinkFaults: l.Links.Faults(),
+		UptimeMS: l.Wall().Sub(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(),
 	}
+	if l.Meta == nil {
+		return s
+	}
+	s.StorageFull, s.DiskFree, s.DiskSize, s.DiskReserve = l.Disk.Full(), l.Disk.Free(), l.Disk.Size(), l.Disk.Space().Reserve
+	s.LacksFiles, s.Files = l.Files.Lacks(), l.Files.Health()
 	for _, r := range l.Replicas.All() {
 		if r.Leads() {
 			s.Leads++
@@ -88,7 +93,7 @@ type Leaderships struct {
 
 // Leaderships returns what this node leads, without sealed shards. It does not block.
 func (l *Local) Leaderships() Leaderships {
-	led := Leaderships{Meta: l.Meta.IsLeader(), Full: l.Disk.Full()}
+	led := Leaderships{Meta: l.Meta != nil && l.Meta.IsLeader(), Full: l.diskFull()}
 	for _, r := range l.Replicas.All() {
 		if r.Leads() && !r.Sealed() {
 			led.Shards = append(led.Shards, r.ID)
@@ -97,3 +102,5 @@ func (l *Local) Leaderships() Leaderships {
 	}
 	return led
 }
+
+func (l *Local) diskFull() bool { return l.Disk != nil && l.Disk.Full() }

@@ -63,7 +63,7 @@ func (r *Readiness) problem() string {
 	if !r.writes.serving() {
 		return notServing
 	}
-	if own, _ := r.local.Meta.Table().Node(r.local.ID); own.State == cluster.NodeDraining || own.State == cluster.NodeRemoved {
+	if own, _ := r.local.Table().NodeOrEdge(r.local.ID); own.State == cluster.NodeDraining || own.State == cluster.NodeRemoved {
 		return fmt.Sprintf("node %s is %s", own.ID, own.State)
 	}
 	if err := r.local.Links.Isolated(); err != nil && !mutant.On(mutant.IsolatedIsReady) {

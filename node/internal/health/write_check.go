@@ -112,7 +112,7 @@ func (r *WriteCheck) refresh() obstacles {
 // check asks every node what it leads, until each shard and the meta group have a
 // leader that responds.
 func (r *WriteCheck) check() obstacles {
-	self, table := r.local.ID, r.local.Meta.Table()
+	self, table := r.local.ID, r.local.Table()
 	type response struct {
 		node wire.NodeID
 		led  Leaderships
@@ -151,7 +151,7 @@ func (r *WriteCheck) check() obstacles {
 		}
 	}
 	found := obstacles{leaderless: search.problem(silent)}
-	if r.local.Disk.Full() {
+	if r.local.diskFull() {
 		found.full = fmt.Sprintf("the disk of node %s is full, so it accepts no commands", self)
 	} else if search.full != "" && found.leaderless == "" {
 		found.full = fmt.Sprintf("the disk of node %s, which leads shards, is full, or those of its followers are", search.full)

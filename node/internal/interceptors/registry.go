@@ -31,7 +31,7 @@ type Host interface {
 
 // Options configure a [Registry].
 type Options struct {
-	Meta *cluster.Meta
+	Meta interface{ Table() *cluster.Table }
 	Host Host
 	// Extra returns interceptors that an app has regardless of its settings. It may be nil.
 	Extra func(wire.AppID) []gate.Gate

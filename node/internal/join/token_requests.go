@@ -2,6 +2,7 @@ package join
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"slices"
 	"time"
@@ -29,6 +30,15 @@ func NewService(self wire.NodeID, meta *cluster.Meta, wall clock.Wall, logger *s
 // CreateToken registers a token that expires after lifetime. The caller adds the
 // CA's fingerprint.
 func (s *Service) CreateToken(ctx context.Context, lifetime time.Duration) (Token, error) {
+	return s.create(ctx, lifetime, false)
+}
+
+// CreateEdgeToken is CreateToken for a token that admits only an edge.
+func (s *Service) CreateEdgeToken(ctx context.Context, lifetime time.Duration) (Token, error) {
+	return s.create(ctx, lifetime, true)
+}
+
+func (s *Service) create(ctx context.Context, lifetime time.Duration, edge bool) (Token, error) {
 	if err := s.meta.Refresh(ctx); err != nil { // waits for a live leader
 		return Token{}, err
 	}
@@ -40,7 +50,7 @@ func (s *Service) CreateToken(ctx context.Context, lifetime time.Duration) (Toke
 		}
 	}
 	now := s.wall.Millis()
-	return t, propose.Meta(ctx, s.meta, cluster.Invite{Ticket: cluster.Ticket{Hash: hashSecret(t.Secret[:]), Until: now + lifetime.Milliseconds()}, Now: now})
+	return t, propose.Meta(ctx, s.meta, cluster.Invite{Ticket: cluster.Ticket{Hash: hashSecret(t.Secret[:]), Until: now + lifetime.Milliseconds(), Edge: edge}, Now: now})
 }
 
 // Request describes a machine that wants to join.
@@ -69,7 +79,10 @@ func (s *Service) Redeem(ctx context.Context, r *Request) (wire.NodeID, error) {
 	if err := propose.Meta(ctx, s.meta, c); err != nil {
 		return "", err
 	}
-	ticket, _ := s.meta.Table().Ticket(c.Hash)
-	s.logger.Info("a node joins", "peer", ticket.Node, "address", r.Node.Addresses.Peer)
+	ticket, ok := s.meta.Table().Ticket(c.Hash)
+	if !ok {
+		return "", errors.New("the token has expired meanwhile")
+	}
+	s.logger.Info("a node joins", "peer", ticket.Node, "edge", ticket.Edge, "address", r.Node.Addresses.Peer)
 	return ticket.Node, nil
 }

@@ -28,6 +28,9 @@ func NewResolver(peers *PeerList, configured []cluster.Node) *Resolver {
 
 // Resolve implements mux.Resolver.
 func (r *Resolver) Resolve(id wire.NodeID) string {
+	if edge, ok := r.peers.opts.Table().Edge(id); ok {
+		return edge.Addresses.Peer
+	}
 	configured := r.configured[id]
 	node, ok := r.peers.find(id)
 	if !ok || node.Addresses.Peer == "" || configured != "" && rand.N(2) == 0 {

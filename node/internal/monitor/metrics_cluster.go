@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/certs"
+	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/transport/mux"
@@ -65,4 +66,12 @@ func CollectBackups(v *metrics.Values, status *adminapi.BackupStatus, interval t
 	v.Gauge("backup_last_seconds", "When the newest backup began, in Unix seconds; 0 if there is none.", float64(max(0, status.Last.Unix())))
 	v.Gauge("backup_every_seconds", "The interval between backups.", interval.Seconds())
 	v.Flag("backup_failed", "Whether the last backup attempt failed.", status.Error != "")
+}
+
+// CollectEdges writes which edge nodes this storage node hears from.
+func CollectEdges(v *metrics.Values, table *cluster.Table, directory *edges.Directory) {
+	for _, e := range table.Edges() {
+		_, running := directory.Running(e.ID)
+		v.Flag("edge_up", "Whether an edge node reports its load to this node.", running, metrics.Label{Name: "edge", Value: string(e.ID)})
+	}
 }

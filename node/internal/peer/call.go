@@ -49,7 +49,16 @@ func Call[T any](ctx context.Context, send Transport, to wire.NodeID, method uin
 	return response, nil
 }
 
-// Members returns the nodes of the cluster, without those that were removed.
+// Members returns the storage nodes of the cluster, without those that were removed.
 func Members(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(slices.Clone(table.Nodes()), func(n cluster.Node) bool { return n.State == cluster.NodeRemoved })
+}
+
+// MembersAndEdges returns all nodes that may have clients.
+func MembersAndEdges(table *cluster.Table) []cluster.Node {
+	all := Members(table)
+	for _, e := range table.Edges() {
+		all = append(all, e.Node)
+	}
+	return all
 }

@@ -33,6 +33,8 @@ type Server struct {
 	Methods map[uint8]Method
 	// Refuse replies to a node that was removed from the cluster, and reports whether it did.
 	Refuse func(from wire.NodeID, method uint8, reply func([]byte, error)) bool
+	// Authorize returns why a node may not make a request, or nil. It must not block.
+	Authorize func(from wire.NodeID, method uint8, body []byte) error
 	// NotServing returns why the node does not serve yet, or any more. It is nil while it does.
 	NotServing func() error
 	Tasks      *tasks.Group
@@ -47,6 +49,10 @@ func ErrNotServing(node wire.NodeID) error {
 // Call implements [mux.Handler]. It does not block.
 func (s *Server) Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error)) {
 	if s.Refuse(from, method, reply) {
+		return
+	}
+	if err := s.Authorize(from, method, body); err != nil {
+		reply(nil, err)
 		return
 	}
 	m := s.Methods[method]
@@ -80,7 +86,7 @@ func (s *Server) start(handle Handler, from wire.NodeID, body []byte, reply func
 // Stream implements [mux.Handler].
 func (s *Server) Stream(ctx context.Context, from wire.NodeID, method uint8, body []byte, stream *mux.Stream) {
 	defer func() { _ = stream.Close() }()
-	if serve := s.Methods[method].Stream; serve != nil && s.NotServing() == nil {
+	if serve := s.Methods[method].Stream; serve != nil && s.NotServing() == nil && s.Authorize(from, method, body) == nil {
 		serve(ctx, from, body, stream)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -14,8 +15,55 @@ import (
 // be isolated too, so it must not be at once.
 const lateMoveDelay = 2 * time.Second
 
+// moveTimeout is how long a client that was asked to move has before [Manager.Shed] may disconnect it.
+const moveTimeout = 5 * time.Second
+
+// Edges is the directory of edge nodes.
+type Edges interface {
+	// List returns the edges for clients, best first, or none if they should use the storage nodes.
+	List() []cluster.Node
+	// Other returns the best edge for a client that leaves this node.
+	Other() (cluster.Node, bool)
+	// Assign counts a client that was sent to an edge.
+	Assign(id wire.NodeID)
+}
+
 // Goaway asks all native clients to reconnect to another node, spread over the time given.
-func (m *Manager) Goaway(within time.Duration) { m.registry.goaway(within) }
+func (m *Manager) Goaway(within time.Duration) {
+	all := m.registry.native()
+	for i, s := range all {
+		s.GoawayTo(within*time.Duration(i)/time.Duration(len(all)), m.otherEdge())
+	}
+}
+
+// Shed asks up to n more native clients to move now, and returns how many. With force, it also disconnects
+// up to n that were asked in vain, such as those that reach the cluster only through a load balancer.
+func (m *Manager) Shed(n int, force bool) int {
+	fresh, overdue := m.registry.toMove(n)
+	for _, s := range fresh {
+		s.GoawayTo(0, m.otherEdge())
+	}
+	if force {
+		for _, s := range overdue {
+			s.Close(transport.CloseGoingAway, wire.Errorf(wire.CodeUnavailable, "", "node %s is draining", m.opts.Self))
+		}
+	}
+	return len(fresh)
+}
+
+// otherEdge returns where a client of this edge should go, or nil. A client of a storage node has
+// chosen that kind, and keeps its own order.
+func (m *Manager) otherEdge() *pb.NodeInfo {
+	if !m.opts.Table().IsEdge(m.opts.Self) {
+		return nil
+	}
+	edge, ok := m.opts.Edges.Other()
+	if !ok {
+		return nil
+	}
+	m.opts.Edges.Assign(edge.ID)
+	return m.nodeInfo(&edge)
+}
 
 // CloseIfIsolated closes all native sessions if the node is isolated. A client behind a load
 // balancer has no other address to move to, and dials again only when its connection ends.
@@ -31,22 +79,47 @@ func (m *Manager) CloseIfIsolated() {
 // reported lost, and new clients are sent to other nodes first.
 func (m *Manager) Stopping() { m.stopping.Store(true) }
 
-// nodes lists the nodes that clients can connect to.
-func (m *Manager) nodes() (nodes []*pb.NodeInfo) {
-	for _, n := range m.opts.Table().Nodes() {
-		if n.State == cluster.NodeJoined && n.Addresses.HTTP != "" {
-			nodes = append(nodes, &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(n.Addresses.HTTP), Quic: n.Addresses.QUIC})
+// nodesFor lists the nodes that an app's clients can connect to.
+func (m *Manager) nodesFor(app wire.AppID) []*pb.NodeInfo {
+	table := m.opts.Table()
+	if edges := m.opts.Edges.List(); len(edges) > 0 && table.EdgesServe(app) {
+		return m.serving(edges)
+	}
+	return m.serving(table.Nodes())
+}
+
+func (m *Manager) serving(all []cluster.Node) (nodes []*pb.NodeInfo) {
+	for i := range all {
+		if n := &all[i]; n.State == cluster.NodeJoined && n.Addresses.HTTP != "" {
+			nodes = append(nodes, m.nodeInfo(n))
 		}
 	}
 	return nodes
 }
 
-// ClientURLs implements [door.Host]. This node comes first unless it is stopping or isolated. The
+func (m *Manager) nodeInfo(n *cluster.Node) *pb.NodeInfo {
+	return &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(n.Addresses.HTTP), Quic: n.Addresses.QUIC}
+}
+
+// ClientURLs implements [door.Host]. Where there are edges it lists only those, the least loaded first.
+func (m *Manager) ClientURLs() (urls []string) {
+	edges := m.serving(m.opts.Edges.List())
+	if len(edges) == 0 {
+		return m.storageURLs()
+	}
+	m.opts.Edges.Assign(wire.NodeID(edges[0].GetName()))
+	for _, e := range edges {
+		urls = append(urls, e.GetHttp())
+	}
+	return urls
+}
+
+// storageURLs lists the storage nodes. This node comes first unless it is stopping or isolated. The
 // others are shuffled, with those that gossip misses last, or first if this node is isolated from them.
-func (m *Manager) ClientURLs() []string {
+func (m *Manager) storageURLs() []string {
 	up := m.alive()
 	var own, urls, away []string
-	nodes := m.nodes()
+	nodes := m.serving(m.opts.Table().Nodes())
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	for _, n := range nodes {
 		switch {

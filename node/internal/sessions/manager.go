@@ -51,6 +51,8 @@ type Options struct {
 	BaseURL func(address string) string
 	// Gossip returns the cluster's gossip, or nil while there is none.
 	Gossip func() cluster.Gossip
+	// Edges chooses the edge nodes that clients are sent to.
+	Edges Edges
 	// Isolated returns why clients should use another node, or nil.
 	Isolated func() error
 	// CollectGarbage runs the garbage collector. If nil, the runtime alone decides when.

@@ -30,6 +30,7 @@ type registry struct {
 	others  map[string]door.Session     // sessions of other protocols, by name
 	user    map[userKey][]userSession   // of both kinds
 	closing map[string]bool             // names in others whose clients have logged out
+	asked   map[uint64]time.Time        // when native sessions were asked to move, by ID
 	signIns int                         // since the last garbage collection
 }
 
@@ -64,7 +65,7 @@ func (l *registry) add(s *session.Session) {
 func (l *registry) initLocked() {
 	if l.all == nil {
 		l.all, l.others, l.user = map[uint64]*session.Session{}, map[string]door.Session{}, map[userKey][]userSession{}
-		l.closing = map[string]bool{}
+		l.closing, l.asked = map[string]bool{}, map[uint64]time.Time{}
 	}
 }
 
@@ -75,6 +76,7 @@ func (l *registry) remove(s *session.Session) {
 		return
 	}
 	delete(l.all, s.ID)
+	delete(l.asked, s.ID)
 	l.unlistLocked(keyOf(s), userSession{native: s})
 }
 
@@ -206,13 +208,19 @@ func (l *registry) len() int {
 	return len(l.all)
 }
 
-// goaway asks all native clients to reconnect elsewhere, spread over the time given.
-func (l *registry) goaway(within time.Duration) {
+// toMove returns up to n native sessions that it has not returned before, and up to n that it returned
+// more than moveTimeout ago.
+func (l *registry) toMove(n int) (fresh, overdue []*session.Session) {
+	now := time.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	n, i := len(l.all), 0
-	for _, s := range l.all {
-		s.Goaway(within * time.Duration(i) / time.Duration(n))
-		i++
+	for id, s := range l.all {
+		switch at, asked := l.asked[id]; {
+		case !asked && len(fresh) < n:
+			l.asked[id], fresh = now, append(fresh, s)
+		case asked && len(overdue) < n && now.Sub(at) > moveTimeout:
+			overdue = append(overdue, s)
+		}
 	}
+	return fresh, overdue
 }

@@ -44,7 +44,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 		return session.Grant{}, err
 	}
 	return session.Grant{Identity: id, Face: user.face, Welcome: &pb.Welcome{
-		Session: name, Node: string(m.opts.Self), User: string(id.User), SessionToken: token, Nodes: m.nodes(),
+		Session: name, Node: string(m.opts.Self), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(id.App),
 		ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
 		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id),
 	}}, nil

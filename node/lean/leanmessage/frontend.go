@@ -141,3 +141,13 @@ func (d *Door) Goaway(within time.Duration) {
 	}
 	time.Sleep(time.Until(began.Add(within)))
 }
+
+// Shed asks up to n clients that it has not asked before to go to another node.
+func (d *Door) Shed(n int) {
+	for _, s := range d.all() {
+		if n > 0 && !s.shed.Swap(true) {
+			s.goaway()
+			n--
+		}
+	}
+}

@@ -41,6 +41,7 @@ type socket struct {
 	mu      sync.Mutex
 	clients []*client // in the order in which they opened; guarded by mu
 
+	shed       atomic.Bool                   // [Door.Shed] has asked it to move
 	lastLogout atomic.Pointer[chan struct{}] // closed once the last close of a session is recorded
 }
 

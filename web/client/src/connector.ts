@@ -75,7 +75,10 @@ export class Connector {
         Date.now() - lost.began >= lastingMillis ? 0 : this.#failures + 1;
     let hintMillis = retryAfter(await lost?.session.ended.promise);
     for (;;) {
-      for (const server of this.#servers.order(lost?.session.server)) {
+      for (const server of this.#servers.order(
+        lost?.session.server,
+        lost?.session.recommended,
+      )) {
         if (this.#failures > 0 || hintMillis > 0)
           await sleep(hintMillis + backoff(this.#failures), this.closed);
         try {
@@ -92,7 +95,10 @@ export class Connector {
 
   /** Tries each other node once. */
   async elsewhere(old: Stay): Promise<Stay | undefined> {
-    for (const server of this.#servers.order()) {
+    for (const server of this.#servers.order(
+      old.session.server,
+      old.session.recommended,
+    )) {
       if (server === old.session.server) continue;
       const next = await this.#attempt(server).catch(() => undefined);
       // With a tag the new session has ended the old one, wherever it is.

@@ -11,6 +11,16 @@ function socketUrl(text: string): URL | undefined {
   }
 }
 
+/** Returns how to reach a node in the same way as another server. A client that came over TLS never goes on without. */
+function reach(from: string, node: NodeInfo): string | undefined {
+  const { protocol, pathname } = new URL(from);
+  const url = socketUrl(node.http);
+  if (!url || (protocol === "wss:" && url.protocol !== "wss:"))
+    return undefined;
+  if (url.pathname === "/") url.pathname = pathname;
+  return url.href;
+}
+
 /** Where the client can connect to. */
 export class Servers {
   readonly #preferred: string[];
@@ -32,26 +42,26 @@ export class Servers {
 
   /**
    * Remembers the nodes of a welcome. They are shuffled, so that the clients of a dead node
-   * spread over the others. A client that came over TLS never goes on without.
+   * spread over the others.
    */
   learn(from: string, nodes: readonly NodeInfo[]): void {
-    const { protocol, pathname } = new URL(from);
     this.#learned = [];
     for (const node of nodes) {
-      const url = socketUrl(node.http);
-      if (!url || (protocol === "wss:" && url.protocol !== "wss:")) continue;
-      if (url.pathname === "/") url.pathname = pathname;
+      const url = reach(from, node);
+      if (!url) continue;
       this.#learned.splice(
         Math.floor(Math.random() * (this.#learned.length + 1)),
         0,
-        url.href,
+        url,
       );
     }
   }
 
-  /** Returns the servers in the order in which to try them, with one of them last. */
-  order(last?: string): string[] {
-    const all = [...new Set([...this.#preferred, ...this.#learned])];
+  /** Returns the servers in the order in which to try them: one of them last, and the node that it has recommended first. */
+  order(last?: string, recommended?: NodeInfo): string[] {
+    const first = last && recommended && reach(last, recommended);
+    const known = [...this.#preferred, ...this.#learned];
+    const all = [...new Set(first ? [first, ...known] : known)];
     return all.sort((a, b) => Number(a === last) - Number(b === last));
   }
 }

@@ -5,6 +5,7 @@ import { frame, serverFrames } from "./frames.js";
 import type {
   Events,
   HelloSchema,
+  NodeInfo,
   Response,
   ServerFrame,
   Welcome,
@@ -34,6 +35,8 @@ export interface Listener {
 
 /** One connection's stay on a node, from the hello to the close. */
 export class Session {
+  /** The node that a goaway has named. */
+  recommended?: NodeInfo;
   /** Settles when the node has let the client in, or not. */
   readonly welcomed = new Deferred<Welcome>();
   /** Resolves with the reason when the session is over. */
@@ -156,6 +159,7 @@ export class Session {
           frame({ case: "pong", value: { nonce: body.value.nonce } }),
         );
       case "goaway":
+        this.recommended = body.value.to;
         return this.leave(body.value.waitMillis);
       case "closing":
         return this.end(errorOf(body.value));

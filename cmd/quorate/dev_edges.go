@@ -1,0 +1,53 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/wire"
+)
+
+// startEdges lets the edges join that the cluster does not know, and starts all of them.
+func (d *devCluster) startEdges(ctx context.Context) error {
+	if len(d.layout.edges) == 0 {
+		return nil
+	}
+	for i, p := range d.layout.edges {
+		if !exists(p.config) {
+			if err := d.joinEdge(ctx, whereabouts{Name: wire.NodeID(p.name), Port: d.cmd.Port + 10*(d.cmd.Nodes+i)}); err != nil {
+				return fmt.Errorf("add edge %s: %w", p.name, err)
+			}
+		}
+		if err := d.layout.prepareNode(p); err != nil {
+			return fmt.Errorf("prepare edge %s: %w", p.name, err)
+		}
+	}
+	if err := d.start(d.layout.edges); err != nil {
+		return err
+	}
+	return d.awaitReady(ctx)
+}
+
+// joinEdge only registers an edge. As for all its nodes, dev writes the configuration and the certificates itself.
+func (d *devCluster) joinEdge(ctx context.Context, at whereabouts) error {
+	ctx, cancel := context.WithTimeout(ctx, devReadyTimeout)
+	defer cancel()
+	var status node.Status
+	err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status)
+	if err != nil || slices.ContainsFunc(status.Edges, func(e node.ProcessStatus) bool { return e.ID == at.Name }) {
+		return err
+	}
+	i := node.Invitation{Seconds: int64(devReadyTimeout.Seconds()), Role: node.RoleEdge}
+	if err := d.layout.profile().ask(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: i}, &i); err != nil {
+		return err
+	}
+	token, err := node.ParseToken(i.Token)
+	if err == nil {
+		_, err = (&serveCmd{whereabouts: at}).askToJoin(ctx, d.e, &token, identity.New("", "", 0).Store)
+	}
+	return err
+}

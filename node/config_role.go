@@ -1,0 +1,45 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/node/internal/adminapi"
+)
+
+// The roles of a node.
+const (
+	RoleStorage = adminapi.RoleStorage // holds replicas, and may serve clients
+	RoleEdge    = adminapi.RoleEdge    // only serves clients
+)
+
+func (c Config) isEdge() bool { return c.Role == RoleEdge }
+
+// validateRole refuses the secrets that an edge must not have, and what it would ignore.
+func (c Config) validateRole() error {
+	if !c.isEdge() {
+		return adminapi.CheckRole(c.Role)
+	}
+	var errs []error
+	for _, key := range []struct {
+		name string
+		set  bool
+	}{
+		{"tls.authority", c.TLS.Authority != ""},
+		{"gossip.key", c.Gossip.Key != ""},
+		{"bootstrap.apps", len(c.Bootstrap.Apps) > 0},
+		{"files", c.Files != Files{}},
+		{"backup", c.Backup != Backup{}},
+		{"--disk-lost", c.Start.DiskLost},
+		{"--bootstrap", c.Start.Found},
+		{"--accept-loss", len(c.Start.AcceptLoss) > 0},
+	} {
+		if key.set {
+			errs = append(errs, fmt.Errorf("%s is only for storage nodes: remove it from this edge", key.name))
+		}
+	}
+	if len(c.Bootstrap.Nodes) < 2 {
+		errs = append(errs, errors.New("bootstrap.nodes of an edge must list at least one storage node"))
+	}
+	return errors.Join(errs...)
+}

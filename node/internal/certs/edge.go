@@ -1,0 +1,67 @@
+package certs
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+// edgeRenewInterval is how often an edge checks whether its certificates are due, and retries.
+const edgeRenewInterval = 10 * time.Minute
+
+// EdgeCertificates are what a storage node issues to an edge, as PEM.
+type EdgeCertificates struct {
+	CA     []byte `json:"ca"`     // without its key
+	Node   []byte `json:"node"`   // certificate and key, for other nodes
+	Client []byte `json:"client"` // certificate and key, for clients
+}
+
+// IssueEdge issues the certificates of an edge that clients reach at host.
+func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificates, _ error) {
+	forNodes, err1 := ca.IssueEdge(id, 0)
+	forClients, err2 := ca.IssueServer([]string{host, "localhost", "127.0.0.1"}, 0)
+	if err := errors.Join(err1, err2); err != nil {
+		return c, err
+	}
+	c.CA = ca.Pair().CertPEM()
+	c.Node, err1 = forNodes.MarshalPEM()
+	c.Client, err2 = forClients.MarshalPEM()
+	return c, errors.Join(err1, err2)
+}
+
+// RenewEdge replaces an edge's certificates with those from fetch whenever they are due, until ctx is
+// done. [Manager.Run] then loads them. It leaves the same files alone as a node with the CA's key does.
+func (m *Manager) RenewEdge(ctx context.Context, fetch func(context.Context) (EdgeCertificates, error)) error {
+	for ; ctx.Err() == nil; _ = clock.Sleep(ctx, edgeRenewInterval) {
+		if err := m.renewEdge(ctx, fetch); err != nil && ctx.Err() == nil {
+			m.logger.Error("a certificate was not renewed", "error", err)
+		}
+	}
+	return nil
+}
+
+func (m *Manager) renewEdge(ctx context.Context, fetch func(context.Context) (EdgeCertificates, error)) error {
+	due := func(path string) bool {
+		old, err := transport.LoadKeyPair(path)
+		return err == nil && !m.isFresh(old.Leaf, nil)
+	}
+	if !due(m.opts.Files.Node) && !due(m.opts.Files.Client) {
+		return nil
+	}
+	issued, err := fetch(ctx)
+	if err != nil {
+		return err
+	}
+	roots, err := transport.ParseAuthorities(issued.CA)
+	if err != nil {
+		return err
+	}
+	use := func(path string, text []byte) error {
+		return m.renew(path, roots[0], func([]string) (*transport.KeyPair, error) { return transport.ParseKeyPair(text) }, nil)
+	}
+	return errors.Join(use(m.opts.Files.Node, issued.Node), use(m.opts.Files.Client, issued.Client))
+}

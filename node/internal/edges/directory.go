@@ -1,0 +1,172 @@
+package edges
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// reportTTL is how long an edge counts as running after a report.
+	reportTTL = 3 * reportInterval
+	// forgetAfter is how long clients are still told of a silent edge. It may be restarting, and
+	// they learn of edges only when they sign in.
+	forgetAfter = 10 * time.Minute
+)
+
+// Report is what an edge tells all nodes every second. Edges are not in the gossip.
+type Report struct {
+	Clients   int  `json:"clients"`
+	Accepting bool `json:"accepting,omitempty"` // it is neither stopping nor isolated
+	Drained   bool `json:"drained,omitempty"`   // it is draining, and has moved the clients that it can
+}
+
+type received struct {
+	Report
+
+	at time.Time
+}
+
+// Directory knows the load of the edges, and chooses among them for clients.
+type Directory struct {
+	self   wire.NodeID
+	table  func() *cluster.Table
+	linked func(wire.NodeID) bool
+
+	mu      sync.Mutex
+	reports map[wire.NodeID]*received
+}
+
+// NewDirectory returns a directory without reports. Linked reports whether there is a link to a node.
+func NewDirectory(self wire.NodeID, table func() *cluster.Table, linked func(wire.NodeID) bool) *Directory {
+	return &Directory{self: self, table: table, linked: linked, reports: map[wire.NodeID]*received{}}
+}
+
+// Receive handles [route.MethodEdgeLoad].
+func (d *Directory) Receive(from wire.NodeID, body []byte) error {
+	var r Report
+	if err := json.Unmarshal(body, &r); err != nil {
+		return wire.Errorf(wire.CodeInvalid, "", "decode an edge's load: %v", err)
+	}
+	d.record(from, r)
+	return nil
+}
+
+func (d *Directory) record(from wire.NodeID, r Report) {
+	table := d.table()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.reports[from] = &received{r, time.Now()}
+	if len(d.reports) > len(table.Edges()) {
+		maps.DeleteFunc(d.reports, func(id wire.NodeID, _ *received) bool {
+			_, member := table.Edge(id)
+			return !member
+		})
+	}
+}
+
+// Running returns an edge's last report, and whether that is current.
+func (d *Directory) Running(id wire.NodeID) (Report, bool) {
+	r := d.last(id)
+	return r.Report, time.Since(r.at) < reportTTL && (id == d.self || d.linked(id))
+}
+
+// last treats an edge that has never reported as one that has just fallen silent.
+func (d *Directory) last(id wire.NodeID) received {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.reports[id] == nil {
+		d.reports[id] = &received{at: time.Now().Add(-reportTTL)}
+	}
+	return *d.reports[id]
+}
+
+// Moving returns how many clients a draining edge has left, and at least 1 until it reports that it is done.
+func (d *Directory) Moving(id wire.NodeID) int {
+	if r, running := d.Running(id); running && !r.Drained {
+		return max(r.Clients, 1)
+	}
+	return 0
+}
+
+// tier ranks an edge for new clients, best first.
+type tier int
+
+const (
+	nearby tier = iota // it accepts clients, in the zone of this edge
+	remote             // it accepts clients
+	silent             // it may be this node that is cut off
+	refusing
+)
+
+type candidate struct {
+	cluster.Node
+
+	tier    tier
+	clients int
+}
+
+// candidates returns the edges that are neither draining nor long gone, best first.
+func (d *Directory) candidates() (all []candidate) {
+	table := d.table()
+	own, onEdge := table.Edge(d.self)
+	for _, e := range table.Edges() {
+		r, running := d.Running(e.ID)
+		c := candidate{Node: e.Node, tier: remote, clients: r.Clients}
+		switch {
+		case e.State != cluster.NodeJoined, time.Since(d.last(e.ID).at) > forgetAfter:
+			continue
+		case !running:
+			c.tier = silent
+		case !r.Accepting:
+			c.tier = refusing
+		case onEdge && e.Zone == own.Zone:
+			c.tier = nearby
+		}
+		all = append(all, c)
+	}
+	rand.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	slices.SortStableFunc(all, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(a.tier, b.tier), cmp.Compare(a.clients, b.clients))
+	})
+	return all
+}
+
+// List returns the edges that clients should know, best first. It is empty if they should use the
+// storage nodes: there is no edge, or they have reached a storage node and no edge is running.
+func (d *Directory) List() (nodes []cluster.Node) {
+	all := d.candidates()
+	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(d.self) {
+		return nil
+	}
+	for i := range all {
+		nodes = append(nodes, all[i].Node)
+	}
+	return nodes
+}
+
+// Other returns the best edge for a client that leaves this node, if one is known to accept clients.
+func (d *Directory) Other() (cluster.Node, bool) {
+	for _, c := range d.candidates() {
+		if c.ID != d.self && c.tier < silent {
+			return c.Node, true
+		}
+	}
+	return cluster.Node{}, false
+}
+
+// Assign counts a client that was sent to an edge, so that a burst between two reports is spread too.
+func (d *Directory) Assign(id wire.NodeID) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if r := d.reports[id]; r != nil {
+		r.Clients++
+	}
+}

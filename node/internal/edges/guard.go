@@ -1,0 +1,55 @@
+package edges
+
+import (
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// Guard decides which RPCs of edge nodes are served.
+type Guard struct {
+	Table func() *cluster.Table
+	// IsEdge must not rely on the table alone, which may be older than the caller.
+	IsEdge func(wire.NodeID) bool
+}
+
+// Authorize returns why an RPC is refused, or nil. It does not block.
+func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
+	if !g.IsEdge(from) {
+		return nil
+	}
+	table := g.Table()
+	switch _, member := table.Edge(from); {
+	case table.EdgeRemoved(from):
+		return wire.Errorf(wire.CodeGone, "", "edge %s was removed", from)
+	case !allowed(method, body):
+		return wire.Errorf(wire.CodeForbidden, "", "edge %s may not make this request (method %d)", from, method)
+	case !member:
+		return wire.Errorf(wire.CodeUnavailable, "", "edge %s is not known here yet", from)
+	}
+	return nil
+}
+
+// allowed lists what it takes to serve clients. A new method is refused until it is added here.
+func allowed(method uint8, body []byte) bool {
+	switch method {
+	case route.MethodPropose:
+		return !route.ProposesMaintenance(body)
+	case route.MethodQuery, route.MethodTail, route.MethodSignal, route.MethodFile, route.MethodLost, route.MethodReady,
+		route.MethodIsThere, route.MethodConnections, route.MethodLimits,
+		route.MethodEdgeHello, route.MethodEdgeTable, route.MethodEdgeCerts, route.MethodEdgeLoad:
+		return true
+	default:
+		return false
+	}
+}
+
+// DisconnectRemoved closes the links of removed edges, and with them the streams that they have open.
+func DisconnectRemoved(table *cluster.Table, peers *mux.Mux) {
+	for _, p := range peers.Peers() {
+		if table.EdgeRemoved(p.Node) {
+			peers.Shun(p.Node)
+		}
+	}
+}

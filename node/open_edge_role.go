@@ -1,0 +1,97 @@
+package node
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/edges"
+	"github.com/quorate/quorate/node/internal/filestore"
+	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/outbound"
+)
+
+// edgeRoleSteps is the startup order of an edge node. It opens no store and runs no Raft.
+func (n *Node) edgeRoleSteps() []func(context.Context) error {
+	return []func(context.Context) error{
+		n.takePorts, n.loadPeerList, n.openMux, n.followCluster, n.openEdge, n.openHealth, n.startEdgeJobs, n.serveClients, n.openMetrics,
+	}
+}
+
+// followCluster gets from the storage nodes what they have on their disks: the table and the file stores.
+func (n *Node) followCluster(ctx context.Context) error {
+	if err := n.makeDir(); err != nil {
+		return fmt.Errorf("make the directory %s: %w", n.cfg.Dir, err)
+	}
+	follower := edges.NewFollower(edges.FollowerOptions{
+		Self: n.cfg.configuredSelf(), Mirror: n.mirror, Mux: n.mux, Storage: n.peers.Others, Wait: &n.wait, Logger: n.env.Logger,
+	})
+	secrets, err := follower.Start(ctx)
+	if err != nil {
+		return err
+	}
+	n.tables = follower
+	n.parts.run("table mirror", func(ctx context.Context) error {
+		if err := follower.Run(ctx); err != nil {
+			n.parts.fail(err)
+			<-ctx.Done()
+		}
+		return nil
+	})
+	n.parts.run("peer list", eachTable(follower, func(t *cluster.Table) {
+		n.peers.Update(t, func() { n.peers.DisconnectRemoved(n.mux.Shun) })
+	}))
+	n.parts.push("peer RPC handlers", func() error {
+		n.peerTasks.Close()
+		return nil
+	})
+	if c := n.env.Certificates; c != nil {
+		n.parts.run("certificate renewal", func(ctx context.Context) error { return c.RenewEdge(ctx, follower.Certificates) })
+	}
+	n.shards = replicas.NewSet(replicas.Options{Meta: follower}) // it stays empty
+	n.interceptors = n.newInterceptors(outbound.New(n.cfg.Webhooks...))
+	return n.openEdgeFiles(secrets.Bucket)
+}
+
+// openEdgeFiles opens file stores that pass all bytes on. Their local part is empty and refuses files.
+func (n *Node) openEdgeFiles(bucket files.S3Options) error {
+	shelf, err := files.OpenShelf(vfs.NewMem(), "/files", func() bool { return true })
+	if err != nil {
+		return err
+	}
+	n.files, err = filestore.New(filestore.Options{
+		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), S3: bucket, Wall: n.env.Wall, Logger: n.env.Logger,
+	})
+	if err != nil {
+		return err
+	}
+	if n.files.Bucket != nil {
+		n.parts.run("bucket monitor", n.files.Bucket.Watch)
+	}
+	n.parts.run("pending file copies", n.files.Steward.Pay)
+	return nil
+}
+
+func (n *Node) startEdgeJobs(context.Context) error {
+	n.runLimiter()
+	n.parts.run("key revocation", n.followKeys)
+	n.balancer = edges.NewBalancer(edges.BalancerOptions{
+		Directory: n.edges, Peers: n.mux, Logger: n.env.Logger,
+		Clients:   func() int { return n.sessions.Len() + n.lean.Len() },
+		Accepting: func() bool { return n.serving.Load() && n.links.Isolated() == nil },
+		Shed:      func(clients int, force bool) { n.lean.Shed(clients - n.sessions.Shed(clients, force)) },
+	})
+	n.parts.run("client balancing", n.balancer.Run)
+	return nil
+}
+
+// refuseClients tells all nodes at once not to send clients to this edge. Otherwise those that it sends
+// away could be sent back.
+func (n *Node) refuseClients() {
+	if n.balancer != nil {
+		n.balancer.Report(edges.Report{})
+	}
+}
