@@ -244,7 +244,9 @@ func (p *plug) adoptSpan() error {
 // cut looks at what would be left after a power cut now, and goes on with that
 // if asked to.
 func (p *plug) cut(goOn bool) error {
-	cfg := vfs.CrashCloneCfg{UnsyncedDataPercent: []int{0, 50, 100}[p.rng.IntN(3)], RNG: p.rng}
+	// The clone draws once for each unsynced block, and their number depends on background work. With
+	// p.rng, a seed would not decide the steps that follow.
+	cfg := vfs.CrashCloneCfg{UnsyncedDataPercent: []int{0, 50, 100}[p.rng.IntN(3)], RNG: rand.New(rand.NewPCG(p.rng.Uint64(), 2))}
 	disk := p.disk.CrashClone(cfg)
 	left, err := p.open(disk)
 	if err != nil {

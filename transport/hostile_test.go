@@ -403,7 +403,10 @@ func TestQUICRestart(t *testing.T) {
 	after := start(before.quic)
 	defer func() { _ = after.edge.Close() }()
 	begin := time.Now()
-	mustWrite(t, client, "ping")
+	// A retransmission or an acknowledgement may have drawn the reset already, and then the write fails.
+	if err := client.WriteFrames([][]byte{[]byte("ping")}); err != nil && !errors.Is(err, ErrLost) {
+		t.Errorf("write: %v", err)
+	}
 	if err := second(client.ReadFrame()); !errors.Is(err, ErrLost) {
 		t.Errorf("the client sees %v, want ErrLost", err)
 	}
