@@ -54,6 +54,12 @@ func sampleCommands() []Command {
 		RestoreApp{App{ID: "other", Key: "k2", MasterKey: "m", KeySince: 5, OlderKeys: []AppKey{{Secret: "k1"}}}},
 		DeleteApp{App: "other"},
 		ReleaseApp{App: "other", Index: 1},
+		Invite{Ticket: Ticket{Hash: "0c0d", Until: 2000, Edge: true}, Now: 1000},
+		Join{Hash: "0c0d", Now: 1500, Node: Node{Addresses: Addresses{HTTP: "gone.example:7400"}, FormatMin: 1, FormatMax: 12}, Store: "03fc"},
+		SetEdgeState{Node: "e1", To: NodeRemoved},
+		Invite{Ticket: Ticket{Hash: "0e0f", Until: 2000, Edge: true}, Now: 1000},
+		Join{Hash: "0e0f", Now: 1500, Node: Node{Addresses: Addresses{HTTP: "edge.example:7400"}, FormatMin: 1, FormatMax: 12}, Store: "04fb"},
+		AnnounceEdge{Node: "e2", Addresses: Addresses{Peer: "10.0.1.2:7401", HTTP: "https://chat.example"}, Zone: "west", FormatMax: 12},
 	}
 }
 
@@ -64,6 +70,9 @@ func TestGoldenCommands(t *testing.T) {
 		name := c.kind()
 		if addsSigningKey(c) {
 			name += "_signing"
+		}
+		if invite, _ := c.(Invite); invite.Ticket.Edge {
+			name += "_edge"
 		}
 		if seen[name] {
 			continue
@@ -88,7 +97,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

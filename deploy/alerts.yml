@@ -17,6 +17,11 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $value }} nodes cannot reach node {{ $labels.peer }}. The metric quorate_peer_reachable says which."}
+      - alert: QuorateEdgeDown
+        expr: max by (edge) (quorate_edge_up) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "No storage node hears from edge {{ $labels.edge }}. Start it, or remove it from the cluster."}
       - alert: QuorateLinkRelayed
         expr: quorate_peer_relayed == 1
         for: 1m

@@ -50,7 +50,7 @@ func TestDashboardAndAlerts(t *testing.T) {
 	if _, err := exec.LookPath("prometheus"); err != nil {
 		t.Skip("there is no prometheus")
 	}
-	c := Start(t, 29100)
+	c := Start(t, 29100, "--edges", "1")
 	read := func(path string) []byte { return must[[]byte](t)(os.ReadFile(path)) }
 	config := filepath.Join(c.Nodes[0].Dir, "quorate.toml")
 	if err := os.WriteFile(config, append(read(config), "\n[backup]\nto = \"backups\"\nevery = \"10s\"\n"...), 0o600); err != nil {

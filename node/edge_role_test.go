@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,7 +13,14 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
@@ -72,4 +80,150 @@ func TestEdgeServesClients(t *testing.T) {
 			t.Errorf("want only the peer list on the edge's disk, have %v", names)
 		}
 	})
+}
+
+func TestEdgeCannotAdminister(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		e := c.addEdge()
+		if rw := c.web(e, http.MethodPost, "/v1/cluster/tokens", `{"seconds":60}`, testMaster); rw.Code != http.StatusForbidden {
+			t.Errorf("the admin API: %d %s", rw.Code, rw.Body)
+		}
+		for _, method := range []uint8{route.MethodMeta, route.MethodStore, route.MethodStatus, route.MethodSeal, route.MethodSpare, route.MethodScrubs} {
+			if _, err := e.node.mux.Call(t.Context(), "n1", method, nil); wire.CodeOf(err) != wire.CodeForbidden {
+				t.Errorf("method %d: %v", method, err)
+			}
+		}
+		for _, method := range []uint8{route.MethodCopy, route.MethodErase, route.MethodPurge, route.MethodDeleteApp, route.MethodCheck, route.MethodVitals} {
+			if got, err := sure(e.node.mux.Open(t.Context(), "n1", method, []byte("?"))).Recv(); err == nil {
+				t.Errorf("stream %d has answered %s", method, got)
+			}
+		}
+		h := kernel.Header{App: testApp}
+		for _, command := range []kernel.Command{&kernel.Seal{Slots: c.nodes[0].node.shards.Get(1).Slots}, &state.Trim{Conversation: "c"}} {
+			if _, err := propose.As(t.Context(), e.node.router, h, "test", command); wire.CodeOf(err) != wire.CodeForbidden {
+				t.Errorf("%T: %v", command, err)
+			}
+		}
+		if _, err := propose.As(t.Context(), e.node.router, h, "test", kernel.Pass(7)); err != nil {
+			t.Errorf("a pass: %v", err)
+		}
+		for method := range uint8(64) { // an edge lacks the parts behind most handlers
+			_, _ = c.nodes[0].node.mux.Call(t.Context(), e.id, method, []byte("{}"))
+		}
+	})
+}
+
+func TestEdgeFollowsKeysAndSplits(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		e := c.addEdge()
+		tom := c.dial("tom", e, nil)
+		defer c.shut(tom)
+		v := mustCreate(t, tom)
+		sub := follow(t, v, 0)
+		owner, _ := e.node.table().Route(wire.SlotOf(testApp, string(v.ID())))
+		c.wish(cluster.Wish{Do: cluster.Split}, owner.Shard)
+		mustSend(t, v, "after the split")
+		next(t, sub, 2*time.Second)
+
+		c.partition(c.nodes[2]) // the edge still reaches it, and its table gets old
+		time.Sleep(5 * time.Second)
+		for _, command := range []cluster.Command{
+			cluster.RenewAppKey{App: testApp, Key: cluster.AppKey{Secret: "the-second-key-of-the-tests", Since: 1}},
+			cluster.WithdrawAppKey{App: testApp, Key: cluster.Secret(testKey).ID()},
+		} {
+			sure(c.nodes[0].node.meta.Propose(t.Context(), command))
+		}
+		time.Sleep(2 * time.Second)
+		if left := e.node.sessions.Len(); left != 0 {
+			t.Errorf("%d sessions have outlived their key", left)
+		}
+	})
+}
+
+func TestMissingEdgeBlocksNothing(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		e1, e2, n1 := c.addEdge(), c.addEdge(), c.nodes[0].node
+		c.stop(e1)
+		time.Sleep(5 * time.Second)
+		if s := n1.status.Cluster(t.Context()); !s.Healthy || !slices.Equal(s.Warnings, []string{"edge e1 is not serving"}) || s.Edges[0].State != "down" {
+			t.Errorf("status: %+v", s)
+		}
+		if found := n1.examine(t.Context(), false); slices.ContainsFunc(found, func(f Finding) bool { return f.Level == FindingProblem }) {
+			t.Errorf("doctor finds %+v", found)
+		}
+		c.operate(http.MethodPost, "/v1/app/erase", map[string]string{"user": "tom"}, nil)
+		expect(t, "URLs", strings.Join(n1.host().ClientURLs(), " "), "http://e2:2 http://e1:2")
+		c.net.Cut("e2", "n2")
+		time.Sleep(10 * time.Second)
+		if s := n1.status.Cluster(t.Context()); !strings.Contains(fmt.Sprint(s.Warnings), "nodes e2 and n2 cannot reach each other directly") {
+			t.Errorf("a cut link: %q", s.Warnings)
+		}
+		c.stop(e2)
+		time.Sleep(time.Second)
+		expect(t, "without a running edge", n1.host().ClientURLs()[0], "http://n1:2")
+	})
+}
+
+func TestRemovedEdgeIsLockedOut(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		e := c.addEdge()
+		c.wish(cluster.Wish{Do: cluster.Remove, Node: e.id})
+		for _, then := range []func(*testNode){c.start, func(e *testNode) { e.cancel = nil }} {
+			select {
+			case err := <-e.ended:
+				if err == nil || !strings.Contains(err.Error(), identity.WasRemoved) {
+					t.Errorf("the edge has ended with %v", err)
+				}
+			case <-time.After(5 * time.Second):
+				t.Fatal("the edge still runs")
+			}
+			e.cancel()
+			then(e)
+		}
+	})
+}
+
+// The clients sign in before the second edge exists, and know only the first.
+func TestEdgesBalanceAndDrainGradually(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		const users = 120
+		e1 := c.addEdge()
+		for i := range users {
+			defer c.shut(c.dial(fmt.Sprint("user", i), e1, nil))
+		}
+		e2 := c.addEdge()
+		expect(t, "the route", e1.node.host().ClientURLs()[0], "http://e2:2")
+		time.Sleep(time.Minute)
+		if a, b := e1.node.sessions.Len(), e2.node.sessions.Len(); a+b != users || min(a, b) < users/2-5 {
+			t.Fatalf("the edges have %d and %d sessions", a, b)
+		}
+		mary := c.session("mary", e1)
+		drain := cluster.Wish{Do: cluster.Drain, Node: e1.id}
+		c.operate(http.MethodPost, "/v1/cluster/work", drain, nil)
+		time.Sleep(7 * time.Second)
+		if left := e1.node.sessions.Len(); left < 20 || left > 45 {
+			t.Errorf("half way through the drain, %d of about 60 sessions are left", left)
+		}
+		c.wantProbe(e1, "/readyz", http.StatusServiceUnavailable, "node e1 is draining")
+		expect(t, "URLs", strings.Join(e1.node.host().ClientURLs(), " "), "http://e2:2")
+		c.wish(drain)
+		if moved, asked := e2.node.sessions.Len(), len(mary.quiet(time.Second, leanpb.CommandType_goaway)); moved != users || asked != 1 {
+			t.Errorf("e2 has %d sessions, and the LeanMessage client got %d goaways", moved, asked)
+		}
+	})
+}
+
+func TestEdgeRefusesSecretsInItsConfiguration(t *testing.T) {
+	storage := newTestCluster(t, 1).config("n1")
+	storage.Node, storage.Gossip = "e1", NewGossip()
+	storage.Files = Files{S3: "https://s3.example.org", Bucket: "b", AccessKey: "a", SecretKey: "s"}
+	if err := edgeConfig(&storage, BootstrapNode{}).validateRole(); err != nil {
+		t.Errorf("what an edge gets: %v", err)
+	}
+	storage.Role, storage.TLS.Authority = RoleEdge, "ca.pem"
+	for _, key := range []string{"tls.authority", "gossip.key", "bootstrap.apps", "files"} {
+		if err := storage.Validate(); !strings.Contains(fmt.Sprint(err), key+" is only for storage nodes") {
+			t.Errorf("%s: %v", key, err)
+		}
+	}
 }

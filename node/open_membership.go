@@ -28,6 +28,9 @@ func (n *Node) loadPeerList(context.Context) error {
 // updatePeerList follows a table. It disconnects removed nodes and contacts new ones.
 func (n *Node) updatePeerList(t *cluster.Table) {
 	edges.DisconnectRemoved(t, n.mux)
+	if len(t.Edges()) > 0 && len(n.peers.Others()) == 0 {
+		n.mux.Enter() // otherwise the first handshake with another storage node allows links
+	}
 	n.peers.Update(t, func() {
 		n.peers.DisconnectRemoved(n.mux.Shun)
 		for _, id := range n.peers.Others() {

@@ -91,7 +91,7 @@ type nodeRemoveCmd struct {
 	FewerCopies bool        `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
 }
 
-const removedText = "node %s is removed. If it is still running, it exits by itself. Wipe its directory, which holds the cluster's keys; if your profile.json is in there, move it out first"
+const removedText = "node %s is removed. If it is still running, it exits by itself. Wipe its directory, which on a storage node holds the cluster's keys; if your profile.json is in there, move it out first"
 
 // Help is what --help adds.
 func (nodeRemoveCmd) Help() string {

@@ -119,6 +119,12 @@ test("after a goaway the old node serves until another has taken the client", as
   expect(client.node).toBe("ws://b/");
 });
 
+test("a goaway can name a node that the client did not know", async () => {
+  const { node, dialled } = await signedIn();
+  await node.say({ case: "goaway", value: { to: { http: "http://edge" } } });
+  expect((await dialled()).url).toBe("ws://edge/");
+});
+
 test("a client whose tag was taken ends, with all that waits", async () => {
   const { client, node, tea } = await signedIn({ tag: "phone" });
   const ended = vi.fn();
