@@ -20,7 +20,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit race e2e life chat-costs upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate sim mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint api unit race e2e life chat-costs upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -65,7 +65,7 @@ unit:
 own      := ':!bench/compare' ':!internal/apicheck' # leaves out the separate modules
 tested   = $(shell git ls-files '*_test.go' $(own) | xargs -n1 dirname | sort -u | sed 's|^|./|')
 parallel = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' $(own) ':!shard/state' \
-  ':(exclude,glob)e2e/*' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
+  ':(exclude,glob)e2e/*' ':!e2e/nemesis' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 raced    = $(if $(filter all,$(RACED)),$(parallel),$(RACED))
 # These tests run without the race detector, where they take minutes. They go through every route, role or rule one
 # request at a time, or through large inputs. Other tests race the same code.
@@ -142,6 +142,12 @@ web/node_modules/.package-lock.json: web/package-lock.json
 # Simulates whole clusters with injected faults in virtual time, one process per seed.
 sim:
 	$(GO) run ./e2e/sim/run --seeds $(SEEDS) --twice 3
+
+# Real processes in network namespaces under random faults, for five minutes. It needs root, ip and nft.
+# ARGS="-duration 1h -seed 7" runs longer, and ARGS=-edge-kill kills an edge that has 5,000 sessions.
+nemesis: build
+	$(GO) build -o $(BIN)/nemesis ./e2e/nemesis
+	$(BIN)/nemesis -binary $(BIN)/quorate $(ARGS)
 
 # Plants bugs, one at a time, and fails if one is not found. It takes every MUTATED-th, rotating with each commit.
 mutants:

@@ -1,0 +1,134 @@
+// Command nemesis runs a cluster of real processes under random faults, with the simulator's users
+// and checkers. docs/design/nemesis.md describes the method.
+//
+// It runs in network, mount and process namespaces of its own. No packet leaves them, and the kernel
+// removes all nodes, links and disks when it ends, however that happens.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"runtime"
+	"syscall"
+	"time"
+)
+
+type options struct {
+	binary   string
+	duration time.Duration
+	seed     uint64
+	edges    int
+	bound    time.Duration
+	kinds    []kind
+	edgeKill bool
+	sessions int
+}
+
+func parseOptions(args []string) (o options, err error) {
+	flags := flag.NewFlagSet("nemesis", flag.ExitOnError)
+	flags.StringVar(&o.binary, "binary", "bin/quorate", "the program to test")
+	flags.DurationVar(&o.duration, "duration", 5*time.Minute, "start no new round after this time")
+	flags.Uint64Var(&o.seed, "seed", 1, "selects the faults and what the users do")
+	flags.IntVar(&o.edges, "edges", 2, "the number of edges; with 0, clients connect to the storage nodes")
+	flags.DurationVar(&o.bound, "bound", 10*time.Second, "the longest pause that passes")
+	only := flags.String("only", "", "inject only the faults whose names match this regular expression")
+	flags.BoolVar(&o.edgeKill, "edge-kill", false, "instead of random faults, kill an edge that has many sessions")
+	flags.IntVar(&o.sessions, "sessions", 5000, "the number of sessions for -edge-kill")
+	switch err := flags.Parse(args); {
+	case err != nil:
+		return o, err
+	case flags.NArg() > 0:
+		return o, fmt.Errorf("unexpected argument %q", flags.Arg(0))
+	case o.edges < 0 || o.edges > maxEdges:
+		return o, fmt.Errorf("-edges is %d, expected 0 to %d", o.edges, maxEdges)
+	case o.edgeKill && o.edges == 1:
+		return o, errors.New("-edge-kill needs a second edge for the sessions to move to")
+	case o.duration <= 0 || o.bound <= 0 || o.sessions <= 0:
+		return o, errors.New("-duration, -bound and -sessions must be positive")
+	}
+	o.kinds, err = selectKinds(*only, o.edges)
+	return o, err
+}
+
+func main() {
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "nemesis:", err)
+		os.Exit(1) //nolint:forbidigo // this is main
+	}
+}
+
+// insideVariable marks the process that runs in the new namespaces.
+const insideVariable = "NEMESIS_INSIDE"
+
+func run() error {
+	o, err := parseOptions(os.Args[1:])
+	if err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if os.Getenv(insideVariable) == "" || os.Getpid() != 1 {
+		return runInNamespaces(ctx, o.binary)
+	}
+	dir, err := os.MkdirTemp("", "quorate-nemesis-")
+	if err != nil {
+		return err
+	}
+	say("seed %d, %d storage nodes, %d edges, logs in %s", o.seed, storageNodes, o.edges, dir)
+	if err := testCluster(ctx, o, dir); err != nil {
+		return fmt.Errorf("FAIL: %w\nthe logs are in %s", err, dir)
+	}
+	say("PASS")
+	return os.RemoveAll(dir)
+}
+
+// runInNamespaces runs this program again as the first process of new namespaces.
+func runInNamespaces(ctx context.Context, binary string) error {
+	if os.Geteuid() != 0 {
+		return errors.New("run it as root: it creates network namespaces and mounts file systems")
+	}
+	for _, program := range []string{binary, "ip", "nft", "nsenter"} {
+		if _, err := exec.LookPath(program); err != nil {
+			return err
+		}
+	}
+	cmd := exec.CommandContext(ctx, "/proc/self/exe", os.Args[1:]...)
+	// The environment is not inherited: QUORATE_SERVER or a proxy would redirect the commands.
+	cmd.Env = []string{insideVariable + "=1", "PATH=" + os.Getenv("PATH"), "TMPDIR=" + os.TempDir()}
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	cmd.SysProcAttr = &syscall.SysProcAttr{
+		Cloneflags:   syscall.CLONE_NEWNET | syscall.CLONE_NEWPID,
+		Unshareflags: syscall.CLONE_NEWNS, // which also makes all mounts private
+		Pdeathsig:    syscall.SIGKILL,
+		Setpgid:      true, // Ctrl-C must not reach the nodes
+	}
+	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(syscall.SIGTERM) }, 10*time.Second
+	runtime.LockOSThread() // Pdeathsig fires when the starting thread ends
+	return cmd.Run()
+}
+
+func testCluster(ctx context.Context, o options, dir string) error {
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	c := newCluster(o.edges, dir, abort)
+	defer c.stop()
+	test := runRounds
+	if o.edgeKill {
+		test = runEdgeKill
+	}
+	err := c.start(ctx, o)
+	if err == nil {
+		err = test(ctx, c, o)
+	}
+	return errors.Join(context.Cause(ctx), err)
+}
+
+// say prints a progress line, with a time that can be looked up in the nodes' logs.
+func say(format string, args ...any) {
+	fmt.Fprintln(os.Stdout, time.Now().Format("15:04:05.000"), fmt.Sprintf(format, args...))
+}

@@ -1,0 +1,86 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
+)
+
+// probeInterval is how often each probe sends to each shard, and so the resolution of a pause.
+const probeInterval = 500 * time.Millisecond
+
+// startProbes puts a sender and a silent listener on every public node. Each sender writes to every
+// shard, and each listener reads all of it.
+func startProbes(ctx context.Context, t *traffic, w *world, shards []node.ShardStatus, scheme string) error {
+	var senders, listeners []*client.Client
+	for at := range w.public {
+		for user, clients := range map[wire.UserID]*[]*client.Client{"sender": &senders, "listener": &listeners} {
+			q, err := w.signIn(ctx, at, scheme, user)
+			if err != nil {
+				return err
+			}
+			t.own(ctx, q)
+			*clients = append(*clients, q)
+		}
+	}
+	// The cluster chooses a conversation's id, and so its shard. Those that are not needed stay empty.
+	covered := make([]int, len(shards))
+	for slices.Min(covered) < len(senders) {
+		s, err := newStream(ctx, senders[0], "listener")
+		if err != nil {
+			return err
+		}
+		slot := wire.SlotOf(w.App(), string(s.id))
+		i := slices.IndexFunc(shards, func(s node.ShardStatus) bool { return s.First <= slot && slot <= s.Last })
+		if covered[i] == len(senders) {
+			continue
+		}
+		for _, q := range listeners {
+			if err := t.subscribe(ctx, q, s); err != nil {
+				return err
+			}
+		}
+		t.send(ctx, senders[covered[i]], s, probeInterval)
+		covered[i]++
+	}
+	return t.awaitFlow(ctx)
+}
+
+// measure injects a fault, repairs it, and waits for a healthy cluster, all under new probes. Old
+// ones would have left the nodes that earlier faults hit.
+func measure(ctx context.Context, c *cluster, w *world, f fault) (pauses, error) {
+	t, probing := newTraffic(ctx)
+	defer t.close()
+	if err := startProbes(probing, t, w, c.shards, f.scheme); err != nil {
+		return pauses{}, fmt.Errorf("start the probes: %w", err)
+	}
+	say("%v", f)
+	t.restart(time.Now())
+	repair, err := f.inject(ctx)
+	if err != nil {
+		return pauses{}, err
+	}
+	if err := clock.Sleep(ctx, f.lasts); err != nil {
+		return pauses{}, err
+	}
+	if f.outage {
+		t.restart(time.Now())
+	}
+	if err := repair(); err != nil {
+		return pauses{}, err
+	}
+	if err := c.awaitHealthy(ctx); err != nil {
+		return pauses{}, err
+	}
+	if err := clock.Sleep(ctx, 2*probeInterval); err != nil {
+		return pauses{}, err
+	}
+	result, err := t.finish(probing)
+	return result.pauses, err
+}

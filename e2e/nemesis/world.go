@@ -1,0 +1,111 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"io"
+	"net/http"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/e2e/sim/load"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/wire"
+)
+
+func schemes() []string { return []string{"wss", "quic"} }
+
+// world is one app of the cluster, as its clients reach it. It implements load.World.
+type world struct {
+	app    node.AppInfo
+	public []*machine
+	tls    *tls.Config
+	web    *http.Client
+	dials  atomic.Int64
+}
+
+// newWorld creates an app, and waits until every public node knows it.
+func newWorld(ctx context.Context, c *cluster) (*world, error) {
+	out, err := c.admin(ctx, "app", "create", "--json")
+	if err != nil {
+		return nil, err
+	}
+	w := &world{public: c.public(), tls: c.tls, web: c.web}
+	if err := json.Unmarshal(out, &w.app); err != nil {
+		return nil, err
+	}
+	return w, eventually(ctx, func() error {
+		for at := range w.public {
+			q, err := w.signIn(ctx, at, "wss", "first")
+			if err != nil {
+				return err
+			}
+			_ = q.Close() // it has sent nothing
+		}
+		return nil
+	})
+}
+
+// options prefer the public node with the given index.
+func (w *world) options(at int, scheme string) client.Options {
+	o := client.Options{App: w.app.ID, Key: w.app.Key, TLS: w.tls}
+	for i := range w.public {
+		o.Servers = append(o.Servers, scheme+"://"+w.public[(at+i)%len(w.public)].address())
+	}
+	return o
+}
+
+// signIn opens a session at one node, with the client's defaults. It learns of the others from that node.
+func (w *world) signIn(ctx context.Context, at int, scheme string, user wire.UserID) (*client.Client, error) {
+	ctx, cancel := context.WithTimeout(ctx, giveUpAfter)
+	defer cancel()
+	o := w.options(at, scheme)
+	o.User, o.Servers = user, o.Servers[:1]
+	return client.Dial(ctx, o)
+}
+
+// Dial uses WebSocket and QUIC in turn.
+func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) (*client.Client, error) {
+	o := w.options(at, schemes()[w.dials.Add(1)%2])
+	change(&o)
+	return client.Dial(ctx, o)
+}
+
+// Alive is always true: a killed process sends nothing, so every response counts.
+func (w *world) Alive(wire.NodeID) bool { return true }
+
+func (w *world) Nodes() int      { return len(w.public) }
+func (w *world) App() wire.AppID { return w.app.ID }
+
+// Visit fails, since it would have to run inside a node. See load.Options.NoObjects.
+func (w *world) Visit(context.Context, int, func(context.Context, data.Store)) (wire.NodeID, bool) {
+	return "", false
+}
+
+func (w *world) Ask(at int, r *http.Request) *load.Answer {
+	m := w.public[at]
+	r.URL.Scheme, r.URL.Host, r.Host = "https", m.address(), ""
+	r.Header.Set("X-LC-Id", string(w.app.ID))
+	r.Header.Set("X-LC-Key", w.app.MasterKey+",master")
+	r.Header.Set("X-Quorate-App", string(w.app.ID))
+	r.Header.Set("Authorization", "Bearer "+w.app.MasterKey)
+	a := fetch(w.web, r)
+	a.Node = wire.NodeID(m.name)
+	return a
+}
+
+// fetch returns the whole response, or the status 0 with the error as the body.
+func fetch(web *http.Client, r *http.Request) *load.Answer {
+	response, err := web.Do(r)
+	if err != nil {
+		return &load.Answer{Body: []byte(err.Error())}
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	if err != nil {
+		return &load.Answer{Body: []byte(err.Error())}
+	}
+	return &load.Answer{Status: response.StatusCode, Body: body}
+}
