@@ -38,6 +38,8 @@ type Client struct {
 // ctx is done (or 30 s, if it has no deadline); it fails at once when the
 // cluster refuses the user. The client does not end with ctx.
 func Dial(ctx context.Context, opts Options) (*Client, error) {
+	// A caller's own timeout is a strict limit, and their dialer need not be safe for concurrent use.
+	overlap := opts.AttemptTimeout == 0 && opts.Dialer == nil
 	opts = opts.withDefaults()
 	if err := opts.validate(); err != nil {
 		return nil, &wire.Error{Code: wire.CodeInvalid, Op: "dial", Text: err.Error(), Err: err}
@@ -53,10 +55,11 @@ func Dial(ctx context.Context, opts Options) (*Client, error) {
 	}
 	l := newLink(opts)
 	c := &Client{link: l, marks: newMarks(l), credentials: &credentials{opts: opts}}
-	conn := &connector{link: l, credentials: c.credentials, directory: servers, dial: opts.Dialer}
-	if conn.dial == nil {
-		conn.dial = c.network.dial
+	dialer := opts.Dialer
+	if dialer == nil {
+		dialer = c.network.dial
 	}
+	conn := &connector{link: l, credentials: c.credentials, directory: servers, handshakes: newHandshakes(dialer, opts, overlap)}
 	first, err := conn.connect(ctx)
 	if err != nil {
 		return nil, errors.Join(err, c.network.close())

@@ -25,7 +25,7 @@ type connector struct {
 	link        *link
 	credentials *credentials
 	directory   *directory
-	dial        Dialer
+	handshakes  *handshakes
 	login       int64 // of the last welcome
 	again       bool  // a session was open before
 	failed      int   // attempts since a session lasted, and sessions that did not
@@ -50,6 +50,7 @@ func (c *connector) over(s *session) {
 // that is down; at the first connection, if that is all of them, the client is
 // set up wrongly, and waiting does not mend it.
 func (c *connector) connect(ctx context.Context, avoid ...Server) (*session, error) {
+	defer c.handshakes.abandon()
 	last := errors.New("none")
 	var stranger error             // the first server whose certificate was refused: whoever reads the error can mend that
 	failures := map[Server]error{} // the latest of each server
@@ -100,6 +101,7 @@ func otherFailures(failures map[Server]error, reported error) string {
 // elsewhere tries each server but the one of the session once, and does not
 // come back with the node that the session is on already.
 func (c *connector) elsewhere(ctx context.Context, old *session) (*session, error) {
+	defer c.handshakes.abandon()
 	last := errors.New("there is no other node")
 	for _, server := range c.directory.order() {
 		if server == old.server {
@@ -155,12 +157,13 @@ func (c *connector) signIn(ctx context.Context, server Server) (*session, error)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, c.link.opts.AttemptTimeout)
-	defer cancel()
-	conn, err := c.dial(ctx, server, c.link.opts.TLS)
-	if err != nil {
-		return nil, fmt.Errorf("dial %s: %w", server, err)
+	dialed := c.handshakes.try(ctx, server)
+	if dialed.err != nil {
+		return nil, fmt.Errorf("dial %s: %w", server, dialed.err)
 	}
+	conn, server := dialed.conn, dialed.server
+	ctx, cancel := context.WithTimeout(ctx, dialed.timeLeft)
+	defer cancel()
 	conn.SetReadLimit(wire.MaxPageBytes)
 	welcome, err := greet(ctx, conn, hello)
 	if err != nil {

@@ -4,14 +4,16 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"sync"
 
 	"github.com/quorate/quorate/transport"
 )
 
 // network is the default way to dial: package transport's. QUIC connections
-// share one socket, which is opened for the first of them. Only the goroutine
-// that connects dials, and closes when nobody dials any more.
+// share one socket, which is opened for the first of them. Dials may overlap.
+// It is closed when nobody dials any more.
 type network struct {
+	mu   sync.Mutex
 	quic *transport.QUICDialer
 }
 
@@ -19,17 +21,27 @@ func (n *network) dial(ctx context.Context, server Server, config *tls.Config) (
 	if server.Scheme != "quic" {
 		return transport.DialWebSocket(ctx, server.String(), config)
 	}
+	dialer, err := n.quicDialer(config)
+	if err != nil {
+		return nil, fmt.Errorf("dial %s: %w", server, err)
+	}
+	return dialer.Dial(ctx, server.Address)
+}
+
+func (n *network) quicDialer(config *tls.Config) (*transport.QUICDialer, error) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	if n.quic == nil {
 		if config == nil {
 			config = transport.ClientTLS(nil)
 		}
-		dialer, err := transport.NewQUICDialer(config) //nolint:contextcheck // the socket outlives this dial
+		dialer, err := transport.NewQUICDialer(config)
 		if err != nil {
-			return nil, fmt.Errorf("dial %s: %w", server, err)
+			return nil, err
 		}
 		n.quic = dialer
 	}
-	return n.quic.Dial(ctx, server.Address)
+	return n.quic, nil
 }
 
 func (n *network) close() error {

@@ -81,6 +81,8 @@ type Options struct {
 	Handlers Handlers
 
 	// AttemptTimeout bounds one attempt to connect and sign in. Default 2s.
+	// Unless it or Dialer is set, a slower handshake goes on for up to 10s while
+	// the next servers are tried, so that an overloaded node's work is not wasted.
 	AttemptTimeout time.Duration
 
 	// Silence is how long a connection that owes answers may bring nothing,
