@@ -91,7 +91,8 @@ func (r *rounds) runUsers(ctx context.Context, w *world, rec *history.Recorder, 
 		return r.injectFaults(ctx, w, rec)
 	})
 	crew, err := load.Run(working, w, load.Options{
-		Seed: seed, NoObjects: true, Operations: 4000, Pause: 400 * time.Millisecond, Chatting: time.Second,
+		Seed: seed, NoObjects: true, Operations: 4000,
+		Pause: 600 * time.Millisecond, Chatting: time.Second, Filing: 2 * time.Second, Watching: time.Second,
 	}, rec)
 	if err == nil {
 		defer crew.Close()

@@ -61,6 +61,7 @@ type Options struct {
 	Clerks        int           // who keep files, default 2
 	Filing        time.Duration // between two operations of a clerk, on average; default 1s
 	Chatting      time.Duration // between two operations of a chatter, on average; default 700ms
+	Watching      time.Duration // between two reads of a watcher, at most; default 24ms
 }
 
 func (o Options) withDefaults() Options {
@@ -76,6 +77,7 @@ func (o Options) withDefaults() Options {
 	o.Clerks = orDefault(o.Clerks, 2)
 	o.Filing = orDefault(o.Filing, time.Second)
 	o.Chatting = orDefault(o.Chatting, 700*time.Millisecond)
+	o.Watching = orDefault(o.Watching, 24*time.Millisecond)
 	return o
 }
 

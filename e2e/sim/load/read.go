@@ -35,14 +35,11 @@ func poll(ctx context.Context, d *device) {
 	}
 }
 
-// watchPause is how long a watcher waits between two reads, at most.
-const watchPause = 24 * time.Millisecond
-
 // watch reads the end of the hot conversation strongly, over and over, until ctx
 // ends.
 func watch(ctx context.Context, d *device) {
 	in := d.crew.board.all()[0].id
-	for clock.Sleep(ctx, time.Duration(1+d.rng.Int64N(int64(watchPause)))) == nil {
+	for clock.Sleep(ctx, time.Duration(1+d.rng.Int64N(int64(d.crew.opts.Watching)))) == nil {
 		if !d.ready(ctx) {
 			continue
 		}
