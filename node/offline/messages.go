@@ -118,17 +118,20 @@ func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byt
 		if err := log.GetLog(i, &l); err != nil {
 			return err
 		}
-		if l.Type != raft.LogCommand {
+		entry := kernel.LogEntry{Index: i, Term: l.Term}
+		switch l.Type {
+		case raft.LogConfiguration: // it changes no row, but advances the chain
+			entry.Configuration, entry.Data = true, l.Data
+		case raft.LogCommand:
+			if entry.Data, err = filter(l.Data); err != nil {
+				return fmt.Errorf("read entry %d of shard %d: %w", i, id, err)
+			}
+		default: // a running replica does not apply it either
+		}
+		if entry.Data == nil {
 			continue
 		}
-		data, err := filter(l.Data)
-		if err != nil {
-			return fmt.Errorf("read entry %d of shard %d: %w", i, id, err)
-		}
-		if data == nil {
-			continue
-		}
-		if _, err := st.Apply([]kernel.LogEntry{{Index: i, Term: l.Term, Data: data}}); err != nil {
+		if _, err := st.Apply([]kernel.LogEntry{entry}); err != nil {
 			return fmt.Errorf("apply entry %d of shard %d: %w", i, id, err)
 		}
 	}
