@@ -37,6 +37,12 @@ type frontendHost struct {
 
 type presenceClient = presence.Client
 
+// restHost is the host of LeanCloud's REST API, which needs URLs only to build those of files.
+type restHost struct{ frontendHost }
+
+// ClientURLs implements [door.Host].
+func (h restHost) ClientURLs() []string { return h.OwnURLs() }
+
 var (
 	_ leanmessage.Host  = frontendHost{}
 	_ leanrest.Host     = frontendHost{}

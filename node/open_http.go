@@ -53,7 +53,7 @@ func (n *Node) web() WebHandlers {
 	access := admin.NewAuth(n.table, host, n.cfg.firstApp(), func() bool { return n.removal != nil && n.removal.Reported() })
 	own := http.NewServeMux()
 	access.Mount(own, n.routes(access.Operator, servers))
-	rest := leanrest.Handler(host, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
+	rest := leanrest.Handler(restHost{host}, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
 	return WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
 		Lean:     func(s *transport.LeanSocket) { n.lean.Serve(s) },

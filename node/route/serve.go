@@ -5,8 +5,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/shard"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
 )
 
 // queryTimeout bounds what another node's query may wait for here.
@@ -44,6 +46,17 @@ func (r *Router) ServePropose(body []byte, reply func([]byte, error)) {
 func ProposesMaintenance(body []byte) bool {
 	p, err := decodeProposal(body)
 	return err == nil && state.IsMaintenance(p.command)
+}
+
+// ProposedApp returns the app of the command in the body of a proposal, or "" if it names none.
+func ProposedApp(body []byte) wire.AppID {
+	p, err := decodeProposal(body)
+	if err != nil {
+		return ""
+	}
+	in := bin.NewReader(p.command)
+	kernel.OpenCommand(in)
+	return wire.AppID(in.String()) // the header's first field
 }
 
 // ServeQuery answers another node's query. It may block.

@@ -1,12 +1,15 @@
 package admin
 
 import (
+	"errors"
 	"net/http"
 	"strconv"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/httpjson"
 )
+
+var errNoOperatorToHide = errors.New(`the cluster has no operator app to hide from the edges: choose it first with "quorate app operator ID"`)
 
 // ClusterSettings reads and changes the settings of the cluster.
 type ClusterSettings struct{ meta *cluster.Meta }
@@ -32,6 +35,10 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 		}
 		if name == cluster.SettingReplicas && !cluster.KnowsOperations(h.meta.Table()) {
 			httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+			return
+		}
+		if name == cluster.SettingEdgesOperator && value == "off" && h.meta.Table().Setting(cluster.SettingOperator) == "" {
+			httpjson.Error(rw, http.StatusConflict, errNoOperatorToHide)
 			return
 		}
 	}

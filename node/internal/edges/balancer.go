@@ -47,6 +47,7 @@ type Balancer struct {
 	opts BalancerOptions
 
 	drainBatch int // 0 unless the edge is draining
+	drainLeft  int // of the clients that it had at the start
 	drainEnd   time.Time
 
 	left, batch int       // of the surplus that is being moved
@@ -97,12 +98,15 @@ func batchFor(clients int) int { return min(clients/int(moveTime/moveInterval)+1
 // drain moves one batch, and reports whether the drain is over.
 func (b *Balancer) drain(clients int) bool {
 	if b.drainBatch == 0 {
-		b.drainBatch, b.left, b.goal = batchFor(clients), 0, 0
+		b.drainBatch, b.drainLeft, b.left, b.goal = batchFor(clients), clients, 0, 0
 		b.drainEnd = time.Now().Add(time.Duration(clients/b.drainBatch)*moveInterval + drainGrace)
 		b.opts.Logger.Info("the edge is draining", "clients", clients)
 	}
-	_, elsewhere := b.opts.Directory.Other()
-	b.opts.Shed(b.drainBatch, elsewhere)
+	// Without another edge, clients are asked only once: those that come now have nowhere else to go.
+	if _, elsewhere := b.opts.Directory.Other(); elsewhere || b.drainLeft > 0 {
+		b.opts.Shed(b.drainBatch, elsewhere)
+		b.drainLeft = max(0, b.drainLeft-b.drainBatch)
+	}
 	return clients == 0 || time.Now().After(b.drainEnd)
 }
 

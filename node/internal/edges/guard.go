@@ -27,8 +27,23 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 		return wire.Errorf(wire.CodeForbidden, "", "edge %s may not make this request (method %d)", from, method)
 	case !member:
 		return wire.Errorf(wire.CodeUnavailable, "", "edge %s is not known here yet", from)
+	case method == route.MethodPropose:
+		return checkAppOpen(table, route.ProposedApp(body))
 	}
 	return nil
+}
+
+// checkAppOpen refuses commands for an app that is closed or gone. Deletions and restores wait until
+// all storage nodes know that it is closed, but not for edges, which may be paused or cut off.
+func checkAppOpen(table *cluster.Table, app wire.AppID) error {
+	switch _, open := table.App(app); {
+	case open, app == "":
+		return nil
+	case table.Deleting(app):
+		return wire.Errorf(wire.CodeForbidden, "", "app %s is being deleted", app)
+	default: // the edge's table may be the newer one
+		return wire.Errorf(wire.CodeUnavailable, "", "app %s is closed, or not known here yet", app)
+	}
 }
 
 // allowed lists what it takes to serve clients. A new method is refused until it is added here.

@@ -114,6 +114,23 @@ func (m *Manager) ClientURLs() (urls []string) {
 	return urls
 }
 
+// ClientURLsFor is ClientURLs for the clients of one app, which may be hidden from the edges.
+func (m *Manager) ClientURLsFor(app wire.AppID) []string {
+	if !m.opts.Table().EdgesServe(app) {
+		return m.storageURLs()
+	}
+	return m.ClientURLs()
+}
+
+// OwnURLs lists the URLs by which a client may have reached this node, its own first. Unlike ClientURLs,
+// it does not depend on the load of the edges, and does not add to it.
+func (m *Manager) OwnURLs() []string {
+	if own, ok := m.opts.Table().Edge(m.opts.Self); ok {
+		return []string{m.opts.BaseURL(own.Addresses.HTTP)}
+	}
+	return m.storageURLs()
+}
+
 // storageURLs lists the storage nodes. This node comes first unless it is stopping or isolated. The
 // others are shuffled, with those that gossip misses last, or first if this node is isolated from them.
 func (m *Manager) storageURLs() []string {

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"github.com/quorate/quorate/wire"
 )
 
 // Path is where clients find the door's WebSocket.
@@ -21,8 +23,8 @@ type route struct {
 
 // Discover answers GET /v1/route: this node, and another one for when it is
 // gone, which is there as far as is known.
-func (d *Door) Discover(w http.ResponseWriter, _ *http.Request) {
-	urls := d.host.ClientURLs()
+func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
+	urls := d.clientURLs(request)
 	w.Header().Set("Content-Type", "application/json; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
 	if len(urls) == 0 {
@@ -36,6 +38,14 @@ func (d *Door) Discover(w http.ResponseWriter, _ *http.Request) {
 	}
 	r.GroupURL = r.Server
 	_ = json.NewEncoder(w).Encode(r) // the client has gone if this fails
+}
+
+// clientURLs lists the nodes for the app that a request names, if the host tells apps apart.
+func (d *Door) clientURLs(request *http.Request) []string {
+	if host, ok := d.host.(interface{ ClientURLsFor(app wire.AppID) []string }); ok {
+		return host.ClientURLsFor(wire.AppID(request.URL.Query().Get("appId")))
+	}
+	return d.host.ClientURLs()
 }
 
 // socketURL is where the WebSocket of a node is, by the base URL of its HTTP.
