@@ -126,9 +126,11 @@ type MemberProfile struct {
 }
 
 func memberProfiles(resp *pb.Response, err error) (Listed[MemberProfile], error) {
-	return listed(resp.GetMembers().GetMembers(), resp.GetMembers().GetNext(), func(m *pb.Member) MemberProfile {
-		return MemberProfile{memberOf(m), m.GetTitle(), m.GetProperties()}
-	}), err
+	return listed(resp.GetMembers().GetMembers(), resp.GetMembers().GetNext(), memberProfileOf), err
+}
+
+func memberProfileOf(m *pb.Member) MemberProfile {
+	return MemberProfile{memberOf(m), m.GetTitle(), m.GetProperties()}
 }
 
 // Members pages through the members of a rank; 0: through all.

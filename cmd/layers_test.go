@@ -114,6 +114,7 @@ var layers = map[string]int{
 	"node/internal/replicas":          15,
 	"node/internal/retention":         16,
 	"node/internal/scrub":             16,
+	"node/internal/search":            11,
 	"node/internal/serverapi":         15,
 	"node/internal/sessions":          17,
 	"node/internal/setup":             1,

@@ -37,6 +37,10 @@ func TestCommands(t *testing.T) {
 	if out := c.Run(nil, "message", "list", "--as", "tom", tea, "--before", "11", "--limit", "2"); !strings.HasPrefix(out, "9  ") || !strings.HasSuffix(out, ": Number 10\n") {
 		t.Errorf("the page before is\n%s", out)
 	}
+	if out := c.Run(nil, "message", "search", "--as", "jerry", "NUMBER", "3", "--from", "tom", "--type", "text", "--since", "2020-01-01", "--limit", "3"); !strings.HasPrefix(out, tea+"  30  ") || !strings.HasSuffix(out, ": Number 13\n") {
+		t.Errorf("the search finds\n%s", out)
+	}
+	refused("--until must be a day", "message", "search", "--as", "jerry", "x", "--until", "noon")
 	if first := line("message", "tail", "--as", "tom", tea, "--since", "29", "--messages", "2", "--json"); first["text"] != "Number 29" {
 		t.Errorf("since message 29 tail begins with %v", first)
 	}

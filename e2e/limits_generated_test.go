@@ -229,7 +229,8 @@ func (g *generator) value(name string, schema apiSchema, required bool) any {
 }
 
 func (g *generator) nativeCall(operation string) call {
-	user, reads := limitsOwner, strings.HasPrefix(operation, "get_") || strings.HasPrefix(operation, "list_") || operation == "history" || operation == "read_log"
+	user, reads := limitsOwner, strings.HasPrefix(operation, "get_") || strings.HasPrefix(operation, "list_") ||
+		strings.HasPrefix(operation, "search_") || operation == "history" || operation == "read_log"
 	if as, given := g.given["as"].(string); given {
 		user = as
 	}

@@ -149,7 +149,7 @@ func bodyOf(req *pb.Request) protoreflect.Message {
 // all is set, it leaves out those that are not about the group.
 func (g *markedGroup) markFields(all bool) {
 	for _, op := range operations.All() {
-		if op.Callers == operations.AppOnly || op.Rate == operations.Reads || op.Rate == operations.Housekeeping {
+		if op.Callers == operations.AppOnly || onlyReads(op) || op.Rate == operations.Housekeeping {
 			continue
 		}
 		for _, path := range textFields(bodyOf(op.NewRequest()).Descriptor()) {
@@ -304,7 +304,7 @@ func (r *markerRun) ask(user string, requests ...*pb.Request) (responses []*pb.R
 func (g *markedGroup) nameTheUser() {
 	for _, op := range operations.All() {
 		sample := sampleRequests[op.Name]
-		if op.Rate == operations.Reads || op.Callers == operations.AppOnly || !strings.Contains(sample, `"ann"`) {
+		if onlyReads(op) || op.Callers == operations.AppOnly || !strings.Contains(sample, `"ann"`) {
 			continue
 		}
 		other, id := "other-"+op.Name, "group-"+op.Name
@@ -372,11 +372,11 @@ func (r *markerRun) eachResponse(visit func(place string, data []byte)) {
 		}
 		for _, op := range operations.All() {
 			sample := sampleRequests[op.Name]
-			if op.Rate == operations.Reads && !strings.Contains(sample, `"C"`) {
+			if onlyReads(op) && !strings.Contains(sample, `"C"`) {
 				requests = append(requests, g.request(op.Name, sample, nil))
 			}
 			for _, id := range ids {
-				if own := strings.HasSuffix(id, peer[len("ann-"):]) || id == string(state.PairOf(wire.UserID(peer), wire.UserID(r.user))); own && op.Rate == operations.Reads {
+				if own := strings.HasSuffix(id, peer[len("ann-"):]) || id == string(state.PairOf(wire.UserID(peer), wire.UserID(r.user))); own && onlyReads(op) {
 					requests = append(requests, g.request(op.Name, sample, map[string]string{"C": id}))
 				}
 			}
@@ -393,7 +393,7 @@ func (r *markerRun) eachResponse(visit func(place string, data []byte)) {
 func (r *markerRun) eachResponseToTheApp(visit func(place string, data []byte)) {
 	for _, id := range r.conversations {
 		for _, op := range operations.All() {
-			if sample := sampleRequests[op.Name]; op.Rate == operations.Reads && op.Callers == operations.Anyone && strings.Contains(sample, `"C"`) {
+			if sample := sampleRequests[op.Name]; onlyReads(op) && op.Callers == operations.Anyone && strings.Contains(sample, `"C"`) {
 				_, text := r.call(AppInfo{}, "", op.Name, strings.ReplaceAll(sample, `"C"`, strconv.Quote(id)))
 				visit("response to the app's "+op.Name, []byte(text))
 			}

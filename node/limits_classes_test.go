@@ -24,6 +24,7 @@ var rateSettings = map[operations.RateClass]struct {
 	operations.NewConversations: {"rate.conversations", time.Hour},
 	operations.FriendRequests:   {"rate.friend-requests", time.Hour},
 	operations.Writes:           {"rate.write", time.Minute},
+	operations.Searches:         {"rate.search", time.Minute},
 }
 
 var retryIn = regexp.MustCompile(`try again in ([\d.hms]+)`)
@@ -77,7 +78,7 @@ func TestEveryOperationHasItsRateLimit(t *testing.T) {
 		}
 		all.settings(`{"rate.conversations":"1"}`) // these count as writes too, so they go first
 		check(true)
-		all.settings(`{"rate.background":"1","rate.read":"1","rate.send":"1","rate.friend-requests":"1","rate.write":"1"}`)
+		all.settings(`{"rate.background":"1","rate.read":"1","rate.search":"1","rate.send":"1","rate.friend-requests":"1","rate.write":"1"}`)
 		check(false)
 	})
 }

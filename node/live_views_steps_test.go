@@ -147,7 +147,7 @@ func (w *viewWorld) step() {
 	}
 	for _, op := range operations.All() {
 		weight, ok := viewWeights[op.Name]
-		if !ok && op.Rate != operations.Reads && !op.SessionOnly {
+		if !ok && !onlyReads(op) && !op.SessionOnly {
 			weight = 2
 		}
 		add(weight, func() { w.perform(op) })

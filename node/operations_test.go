@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -82,6 +83,10 @@ var sampleRequests = map[string]string{
 	"set_friend":           `{"user":"ann","remark":"x"}`,
 	"remove_friends":       `{"users":["ann"]}`,
 	"block_users":          `{"users":["ann"]}`,
+	"search_messages":      `{"conversation":"C","query":"hi"}`,
+	"search_friends":       `{"query":"ann"}`,
+	"search_groups":        `{"query":"x"}`,
+	"search_members":       `{"conversation":"C","query":"ann"}`,
 	"set_device":           `{"id":"phone","service":"fcm","token":"cal"}`,
 	"list_devices":         `{"user":"cal"}`,
 	"sign_out":             `{"user":"cal","device":"phone"}`,
@@ -89,6 +94,10 @@ var sampleRequests = map[string]string{
 	"set_foreground":       `{"foreground":true}`,
 	"remove_device":        `{"id":"phone"}`,
 	"close_session":        `{}`,
+}
+
+func onlyReads(op *operations.Operation) bool {
+	return op.Rate == operations.Reads || op.Rate == operations.Searches
 }
 
 // firstError finds an error in a response, also one about a single item.

@@ -228,7 +228,7 @@ func (u *succeeding) run(r ruleRequest) (refusal string) {
 		u.scene = u.scenes.scene(u.state)
 	}
 	if refusal = r.run(u.scene); refusal == "" {
-		u.scene.changed = u.scene.changed || r.op.Rate != operations.Reads
+		u.scene.changed = u.scene.changed || !onlyReads(r.op)
 	} else if u.scene.changed && u.state.expel == nil {
 		u.close()
 		return u.run(r)

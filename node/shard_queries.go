@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/people"
@@ -30,9 +31,6 @@ const (
 // shardQueries returns the function with which the router answers queries from this node's replicas.
 func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) ([]byte, bool, error) {
 	loginAttempts := people.NewCounter(n.env.Wall.Millis)
-	// Queries wait here instead of in the scheduler, where hundreds of them would delay Raft's heartbeats
-	// until the node lost its leaderships.
-	chatQueries := semaphore.NewWeighted(int64(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors)))
 	handlers := map[byte]queryHandler{
 		peer.QueryUser: func(_ context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
 			return sessions.AnswerUser(r.State, q.App, q.User, string(q.Request))
@@ -49,16 +47,13 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		peer.QueryLoginAttempts: func(_ context.Context, _ *replicas.Replica, q route.Query) ([]byte, error) {
 			return loginAttempts.Answer(q.Request)
 		},
-		peer.QueryChat: func(ctx context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
-			if err := chatQueries.Acquire(ctx, 1); err != nil {
-				return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the node is busy with other queries", Err: err}
-			}
-			defer chatQueries.Release(1)
-			if r.Ended() { // a view would wait for rows that are gone
-				return nil, replicas.ErrReshaped
-			}
+		peer.QueryChat: limitQueries(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors), func(r *replicas.Replica, q route.Query) ([]byte, error) {
 			return chat.Execute(r.State, q.App, q.User, q.Request)
-		},
+		}),
+		// Searches leave half of the processors to everything else.
+		peer.QuerySearch: limitQueries(max(1, n.env.Processors/2), func(r *replicas.Replica, q route.Query) ([]byte, error) {
+			return search.Execute(r.State, r.Search, q.App, q.User, q.Request)
+		}),
 	}
 	return func(ctx context.Context, id wire.ShardID, q route.Query) ([]byte, bool, error) {
 		r := n.shards.Get(id)
@@ -73,6 +68,22 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 			return nil, false, replicas.ErrReshaped
 		}
 		return response, enough, err
+	}
+}
+
+// limitQueries runs at most limit queries at once. The others wait here instead of in the scheduler,
+// where hundreds of them would delay Raft's heartbeats until the node lost its leaderships.
+func limitQueries(limit int, answer func(*replicas.Replica, route.Query) ([]byte, error)) queryHandler {
+	running := semaphore.NewWeighted(int64(limit))
+	return func(ctx context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
+		if err := running.Acquire(ctx, 1); err != nil {
+			return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the node is busy with other queries", Err: err}
+		}
+		defer running.Release(1)
+		if r.Ended() { // a view would wait for rows that are gone
+			return nil, replicas.ErrReshaped
+		}
+		return answer(r, q)
 	}
 }
 

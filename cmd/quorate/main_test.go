@@ -48,8 +48,8 @@ func TestDashInFront(t *testing.T) {
 
 func TestCompletion(t *testing.T) {
 	for words, want := range map[string]string{
-		"message ":                    "list send tail",
-		"message se":                  "send",
+		"message ":                    "list search send tail",
+		"message se":                  "search send",
 		"mess":                        "message",
 		"app key w":                   "withdraw",
 		"app key ":                    "list new revoke",

@@ -17,9 +17,10 @@ import (
 )
 
 type messageCmd struct {
-	Send messageSendCmd `cmd:"" help:"Send one or more messages, and print the id and sequence number of each."`
-	List messageListCmd `cmd:"" help:"List a conversation's messages, oldest first."`
-	Tail messageTailCmd `cmd:"" help:"Follow a conversation live."`
+	Send   messageSendCmd   `cmd:"" help:"Send one or more messages, and print the id and sequence number of each."`
+	List   messageListCmd   `cmd:"" help:"List a conversation's messages, oldest first."`
+	Tail   messageTailCmd   `cmd:"" help:"Follow a conversation live."`
+	Search messageSearchCmd `cmd:"" help:"Search messages, newest first."`
 }
 
 type messageSendCmd struct {

@@ -54,6 +54,7 @@ func Harden(texts map[string]string) (changes []Hardening) {
 		{ratelimit.UploadBytes, max(1<<30, int64(s.Files.MaxBytes)), "upload bytes"}, // the largest file still fits
 		{ratelimit.Writes, 300, "make other changes"},
 		{ratelimit.Reads, 1200, "run queries"},
+		{ratelimit.Searches, 120, "search"},
 		{ratelimit.Background, 3000, "send cursors and receipts"},
 		{ratelimit.SignIns, 120, "sign in"}, // all of a user's devices can reconnect at once
 	} {

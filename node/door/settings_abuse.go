@@ -62,6 +62,7 @@ func (s *AbuseSettings) all() []setting {
 		rate(ratelimit.FriendRequests, "friend requests", ""),
 		rate(ratelimit.Writes, "other changes", ""),
 		rate(ratelimit.Reads, "queries", ""),
+		rate(ratelimit.Searches, "pages of search results", ""),
 		rate(ratelimit.Background, "read cursors, receipts and subscriptions", " Above it they are delayed, not refused."),
 		rate(ratelimit.SignIns, "sign-ins and reconnects", ""),
 		size(uploads.Setting(), &s.PerUser[uploads], help(uploads, "uploaded bytes", "")),

@@ -18,6 +18,7 @@ const (
 	Background                  // what clients send by themselves, such as cursors and receipts
 	Refusals                    // requests that a limit has refused
 	SignIns                     // new sessions, also reconnects
+	Searches                    // of messages, friends, groups and members
 	Classes                     // the number of classes
 )
 
@@ -26,6 +27,7 @@ func (c Class) Setting() string {
 	return [Classes]string{
 		Sends: "rate.send", Transients: "rate.send", Conversations: "rate.conversations", FriendRequests: "rate.friend-requests",
 		UploadBytes: "rate.upload-bytes", Writes: "rate.write", Reads: "rate.read", Background: "rate.background", SignIns: "rate.sign-ins",
+		Searches: "rate.search",
 	}[c]
 }
 

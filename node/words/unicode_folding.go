@@ -18,6 +18,22 @@ type letter struct {
 	at int32 // the offset in the text of what it was made from
 }
 
+// Folder converts texts to the form in which words are compared. The zero value is ready for one goroutine.
+type Folder struct{ letters []letter }
+
+// Append appends a folded text, in which each run of white space is one space.
+func (f *Folder) Append(folded []byte, text string) []byte {
+	f.letters = appendLetters(f.letters[:0], text)
+	for i, l := range f.letters {
+		if !unicode.IsSpace(l.r) {
+			folded = utf8.AppendRune(folded, l.r)
+		} else if i == 0 || !unicode.IsSpace(f.letters[i-1].r) {
+			folded = append(folded, ' ')
+		}
+	}
+	return folded
+}
+
 // appendLetters appends the letters of a text.
 func appendLetters(all []letter, text string) []letter {
 	if !strings.ContainsFunc(text, invisible) {

@@ -53,6 +53,7 @@ func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
 	t.DropCaches()
 	t.conversations.Clear()
 	t.members.Clear()
+	t.invalidate(h.App, "", 0)
 	t.pastGrew = true // empties the cache of the apps' messages
 	for _, slot := range c.Slots {
 		for table := range appTables {

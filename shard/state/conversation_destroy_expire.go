@@ -75,6 +75,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 		c.head.flags |= headExpired
 	}
 	c.head.gone = t.Stamp
+	t.invalidate(c.scope.App, c.id(), 0)
 	offset := c.append(t, &Entry{Kind: EntryDestroyed, Expired: expired, Stamp: c.info.next(t.Stamp)})
 	c.remove(t, users)
 	return offset, kernel.None

@@ -28,7 +28,8 @@ type txn struct {
 	conversations *kernel.Cache[conversation]
 	members       *kernel.Cache[member]
 	given         givenIDs
-	rewrites      []rewrite // of the current command
+	rewrites      []rewrite          // of the current command
+	onInvalidate  func(Invalidation) // may be nil
 
 	past     *runs // what was gathered of the past
 	pastGrew bool  // messages were added to it
@@ -41,6 +42,7 @@ func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {
 	s := &subjects{opts: opts, txn: txn{
 		Txn:           t,
 		past:          past,
+		onInvalidate:  opts.Invalidate,
 		conversations: kernel.NewCache[conversation](opts.Conversations),
 		members:       kernel.NewCache[member](opts.Members),
 		given:         givenIDs{round: 1},

@@ -32,6 +32,7 @@ type rewrite struct {
 
 // noteRewritten records that the current command has changed a stored message.
 func (c *conversation) noteRewritten(t *txn, seq wire.Seq) {
+	t.invalidate(c.scope.App, c.id(), seq)
 	if t.AtLevel(11) {
 		t.rewrites = append(t.rewrites, rewrite{c, seq})
 	}

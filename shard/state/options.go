@@ -13,6 +13,11 @@ type Options struct {
 	// block, nor keep the messages: see [Applied]. Default: nobody is told.
 	Applied func(Applied)
 
+	// Invalidate is told when stored messages change, before any query can see the change. It is
+	// not told of new or trimmed messages. It runs inside Apply, and must neither block nor query.
+	// Default: nobody is told.
+	Invalidate func(Invalidation)
+
 	// ScrubAt is handed the rows of a slot as they are right after a Scrub
 	// command, on the goroutine of Apply. It must not block, and must close the
 	// Scrub in time: it pins the store's files. Default: scrubs do nothing.

@@ -37,13 +37,17 @@ func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	}
 	return s.read(r, func(c reading, _ *Access) kernel.Refusal {
 		for _, m := range messages {
-			for i := 0; reacted(m) && i < len(m.More.Reactions); i++ {
-				one := &m.More.Reactions[i]
-				one.Own = c.v.Get(reactionKey(c.scope, m.Seq, one.Emoji, r.User)) != nil
-			}
+			c.markOwn(m, r.User)
 		}
 		return kernel.None
 	})
+}
+
+func (c reading) markOwn(m *Message, reader wire.UserID) {
+	for i := 0; m.More != nil && i < len(m.More.Reactions); i++ {
+		one := &m.More.Reactions[i]
+		one.Own = c.v.Get(reactionKey(c.scope, m.Seq, one.Emoji, reader)) != nil
+	}
 }
 
 // Reactors returns a page of who has reacted to a message in one way.

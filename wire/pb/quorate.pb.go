@@ -754,6 +754,126 @@ func (Relation) EnumDescriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{12}
 }
 
+// A message has the type of each of its attachments. It is a text if it has none.
+type MessageType int32
+
+const (
+	MessageType_MESSAGE_TYPE_UNSPECIFIED MessageType = 0
+	MessageType_MESSAGE_TYPE_TEXT        MessageType = 1
+	MessageType_MESSAGE_TYPE_IMAGE       MessageType = 2
+	MessageType_MESSAGE_TYPE_AUDIO       MessageType = 3
+	MessageType_MESSAGE_TYPE_VIDEO       MessageType = 4
+	MessageType_MESSAGE_TYPE_FILE        MessageType = 5
+	MessageType_MESSAGE_TYPE_LOCATION    MessageType = 6
+	MessageType_MESSAGE_TYPE_CUSTOM      MessageType = 7 // a custom element, or a body that is not text
+)
+
+// Enum value maps for MessageType.
+var (
+	MessageType_name = map[int32]string{
+		0: "MESSAGE_TYPE_UNSPECIFIED",
+		1: "MESSAGE_TYPE_TEXT",
+		2: "MESSAGE_TYPE_IMAGE",
+		3: "MESSAGE_TYPE_AUDIO",
+		4: "MESSAGE_TYPE_VIDEO",
+		5: "MESSAGE_TYPE_FILE",
+		6: "MESSAGE_TYPE_LOCATION",
+		7: "MESSAGE_TYPE_CUSTOM",
+	}
+	MessageType_value = map[string]int32{
+		"MESSAGE_TYPE_UNSPECIFIED": 0,
+		"MESSAGE_TYPE_TEXT":        1,
+		"MESSAGE_TYPE_IMAGE":       2,
+		"MESSAGE_TYPE_AUDIO":       3,
+		"MESSAGE_TYPE_VIDEO":       4,
+		"MESSAGE_TYPE_FILE":        5,
+		"MESSAGE_TYPE_LOCATION":    6,
+		"MESSAGE_TYPE_CUSTOM":      7,
+	}
+)
+
+func (x MessageType) Enum() *MessageType {
+	p := new(MessageType)
+	*p = x
+	return p
+}
+
+func (x MessageType) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (MessageType) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[13].Descriptor()
+}
+
+func (MessageType) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[13]
+}
+
+func (x MessageType) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use MessageType.Descriptor instead.
+func (MessageType) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{13}
+}
+
+type SearchField int32
+
+const (
+	SearchField_SEARCH_FIELD_UNSPECIFIED SearchField = 0
+	SearchField_SEARCH_FIELD_ID          SearchField = 1
+	SearchField_SEARCH_FIELD_NAME        SearchField = 2 // of a profile or a group
+	SearchField_SEARCH_FIELD_REMARK      SearchField = 3 // the caller's own name for a friend
+	SearchField_SEARCH_FIELD_NICKNAME    SearchField = 4 // of a member in a group
+)
+
+// Enum value maps for SearchField.
+var (
+	SearchField_name = map[int32]string{
+		0: "SEARCH_FIELD_UNSPECIFIED",
+		1: "SEARCH_FIELD_ID",
+		2: "SEARCH_FIELD_NAME",
+		3: "SEARCH_FIELD_REMARK",
+		4: "SEARCH_FIELD_NICKNAME",
+	}
+	SearchField_value = map[string]int32{
+		"SEARCH_FIELD_UNSPECIFIED": 0,
+		"SEARCH_FIELD_ID":          1,
+		"SEARCH_FIELD_NAME":        2,
+		"SEARCH_FIELD_REMARK":      3,
+		"SEARCH_FIELD_NICKNAME":    4,
+	}
+)
+
+func (x SearchField) Enum() *SearchField {
+	p := new(SearchField)
+	*p = x
+	return p
+}
+
+func (x SearchField) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (SearchField) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[14].Descriptor()
+}
+
+func (SearchField) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[14]
+}
+
+func (x SearchField) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use SearchField.Descriptor instead.
+func (SearchField) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{14}
+}
+
 // EndReason says why a login or a session has ended. A client does not sign in again by itself, except
 // with a new token after END_REASON_TOKEN_EXPIRED.
 type EndReason int32
@@ -798,11 +918,11 @@ func (x EndReason) String() string {
 }
 
 func (EndReason) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[13].Descriptor()
+	return file_wire_quorate_proto_enumTypes[15].Descriptor()
 }
 
 func (EndReason) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[13]
+	return &file_wire_quorate_proto_enumTypes[15]
 }
 
 func (x EndReason) Number() protoreflect.EnumNumber {
@@ -811,7 +931,7 @@ func (x EndReason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use EndReason.Descriptor instead.
 func (EndReason) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{13}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{15}
 }
 
 // What a client sends.
@@ -1793,6 +1913,10 @@ type Request struct {
 	//	*Request_SetFriend
 	//	*Request_ListContacts
 	//	*Request_KickUser
+	//	*Request_SearchMessages
+	//	*Request_SearchFriends
+	//	*Request_SearchGroups
+	//	*Request_SearchMembers
 	//	*Request_ListDevices
 	//	*Request_SignOut
 	//	*Request_RefreshToken
@@ -2472,6 +2596,42 @@ func (x *Request) GetKickUser() *KickUser {
 	return nil
 }
 
+func (x *Request) GetSearchMessages() *SearchMessages {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SearchMessages); ok {
+			return x.SearchMessages
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSearchFriends() *SearchFriends {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SearchFriends); ok {
+			return x.SearchFriends
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSearchGroups() *SearchGroups {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SearchGroups); ok {
+			return x.SearchGroups
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSearchMembers() *SearchMembers {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SearchMembers); ok {
+			return x.SearchMembers
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetListDevices() *ListDevices {
 	if x != nil {
 		if x, ok := x.Op.(*Request_ListDevices); ok {
@@ -2788,6 +2948,23 @@ type Request_KickUser struct {
 	KickUser *KickUser `protobuf:"bytes,77,opt,name=kick_user,json=kickUser,proto3,oneof"`
 }
 
+type Request_SearchMessages struct {
+	// Search.
+	SearchMessages *SearchMessages `protobuf:"bytes,92,opt,name=search_messages,json=searchMessages,proto3,oneof"`
+}
+
+type Request_SearchFriends struct {
+	SearchFriends *SearchFriends `protobuf:"bytes,93,opt,name=search_friends,json=searchFriends,proto3,oneof"`
+}
+
+type Request_SearchGroups struct {
+	SearchGroups *SearchGroups `protobuf:"bytes,94,opt,name=search_groups,json=searchGroups,proto3,oneof"`
+}
+
+type Request_SearchMembers struct {
+	SearchMembers *SearchMembers `protobuf:"bytes,95,opt,name=search_members,json=searchMembers,proto3,oneof"`
+}
+
 type Request_ListDevices struct {
 	// Devices and tokens.
 	ListDevices *ListDevices `protobuf:"bytes,78,opt,name=list_devices,json=listDevices,proto3,oneof"`
@@ -2941,6 +3118,14 @@ func (*Request_ListContacts) isRequest_Op() {}
 
 func (*Request_KickUser) isRequest_Op() {}
 
+func (*Request_SearchMessages) isRequest_Op() {}
+
+func (*Request_SearchFriends) isRequest_Op() {}
+
+func (*Request_SearchGroups) isRequest_Op() {}
+
+func (*Request_SearchMembers) isRequest_Op() {}
+
 func (*Request_ListDevices) isRequest_Op() {}
 
 func (*Request_SignOut) isRequest_Op() {}
@@ -2976,6 +3161,9 @@ type Response struct {
 	//	*Response_Chats
 	//	*Response_Labels
 	//	*Response_People
+	//	*Response_FoundMessages
+	//	*Response_FoundGroups
+	//	*Response_FoundMembers
 	//	*Response_Devices
 	//	*Response_Refreshed
 	Result        isResponse_Result `protobuf_oneof:"result"`
@@ -3216,6 +3404,33 @@ func (x *Response) GetPeople() *PeoplePage {
 	return nil
 }
 
+func (x *Response) GetFoundMessages() *FoundMessages {
+	if x != nil {
+		if x, ok := x.Result.(*Response_FoundMessages); ok {
+			return x.FoundMessages
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetFoundGroups() *FoundGroups {
+	if x != nil {
+		if x, ok := x.Result.(*Response_FoundGroups); ok {
+			return x.FoundGroups
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetFoundMembers() *FoundMembers {
+	if x != nil {
+		if x, ok := x.Result.(*Response_FoundMembers); ok {
+			return x.FoundMembers
+		}
+	}
+	return nil
+}
+
 func (x *Response) GetDevices() *DeviceList {
 	if x != nil {
 		if x, ok := x.Result.(*Response_Devices); ok {
@@ -3322,6 +3537,18 @@ type Response_People struct {
 	People *PeoplePage `protobuf:"bytes,29,opt,name=people,proto3,oneof"`
 }
 
+type Response_FoundMessages struct {
+	FoundMessages *FoundMessages `protobuf:"bytes,42,opt,name=found_messages,json=foundMessages,proto3,oneof"`
+}
+
+type Response_FoundGroups struct {
+	FoundGroups *FoundGroups `protobuf:"bytes,43,opt,name=found_groups,json=foundGroups,proto3,oneof"`
+}
+
+type Response_FoundMembers struct {
+	FoundMembers *FoundMembers `protobuf:"bytes,44,opt,name=found_members,json=foundMembers,proto3,oneof"`
+}
+
 type Response_Devices struct {
 	Devices *DeviceList `protobuf:"bytes,30,opt,name=devices,proto3,oneof"`
 }
@@ -3371,6 +3598,12 @@ func (*Response_Chats) isResponse_Result() {}
 func (*Response_Labels) isResponse_Result() {}
 
 func (*Response_People) isResponse_Result() {}
+
+func (*Response_FoundMessages) isResponse_Result() {}
+
+func (*Response_FoundGroups) isResponse_Result() {}
+
+func (*Response_FoundMembers) isResponse_Result() {}
 
 func (*Response_Devices) isResponse_Result() {}
 
@@ -13541,6 +13774,573 @@ func (x *ListContacts) GetLimit() uint32 {
 	return 0
 }
 
+// SearchMessages finds messages that the caller may read now, newest first. It needs a query, senders or types.
+// A page of any search may be short or empty although more follows: only an empty "next" is the end.
+type SearchMessages struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Up to 10 words or "quoted phrases", in at most 256 bytes. Each matches anywhere in a text, a caption or a file
+	// name, whatever its case or width.
+	Query         string        `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`
+	Conversation  string        `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"`                       // empty: all of which the user is a member
+	MatchAny      bool          `protobuf:"varint,3,opt,name=match_any,json=matchAny,proto3" json:"match_any,omitempty"`              // one of the words is enough; otherwise all must occur
+	Senders       []string      `protobuf:"bytes,4,rep,name=senders,proto3" json:"senders,omitempty"`                                 // only from one of these, at most 100
+	Types         []MessageType `protobuf:"varint,5,rep,packed,name=types,proto3,enum=quorate.v1.MessageType" json:"types,omitempty"` // only of one of these
+	SinceMillis   int64         `protobuf:"varint,6,opt,name=since_millis,json=sinceMillis,proto3" json:"since_millis,omitempty"`     // only at or after this time
+	UntilMillis   int64         `protobuf:"varint,7,opt,name=until_millis,json=untilMillis,proto3" json:"until_millis,omitempty"`     // only at or before this time; 0: no bound
+	After         string        `protobuf:"bytes,8,opt,name=after,proto3" json:"after,omitempty"`                                     // the "next" of the previous page
+	Limit         uint32        `protobuf:"varint,9,opt,name=limit,proto3" json:"limit,omitempty"`                                    // at most 100; 0: 20
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SearchMessages) Reset() {
+	*x = SearchMessages{}
+	mi := &file_wire_quorate_proto_msgTypes[151]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SearchMessages) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SearchMessages) ProtoMessage() {}
+
+func (x *SearchMessages) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[151]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SearchMessages.ProtoReflect.Descriptor instead.
+func (*SearchMessages) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
+}
+
+func (x *SearchMessages) GetQuery() string {
+	if x != nil {
+		return x.Query
+	}
+	return ""
+}
+
+func (x *SearchMessages) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *SearchMessages) GetMatchAny() bool {
+	if x != nil {
+		return x.MatchAny
+	}
+	return false
+}
+
+func (x *SearchMessages) GetSenders() []string {
+	if x != nil {
+		return x.Senders
+	}
+	return nil
+}
+
+func (x *SearchMessages) GetTypes() []MessageType {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
+func (x *SearchMessages) GetSinceMillis() int64 {
+	if x != nil {
+		return x.SinceMillis
+	}
+	return 0
+}
+
+func (x *SearchMessages) GetUntilMillis() int64 {
+	if x != nil {
+		return x.UntilMillis
+	}
+	return 0
+}
+
+func (x *SearchMessages) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *SearchMessages) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type FoundMessages struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Messages      []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"` // each names its conversation
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FoundMessages) Reset() {
+	*x = FoundMessages{}
+	mi := &file_wire_quorate_proto_msgTypes[152]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FoundMessages) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FoundMessages) ProtoMessage() {}
+
+func (x *FoundMessages) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[152]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FoundMessages.ProtoReflect.Descriptor instead.
+func (*FoundMessages) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
+}
+
+func (x *FoundMessages) GetMessages() []*Message {
+	if x != nil {
+		return x.Messages
+	}
+	return nil
+}
+
+func (x *FoundMessages) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// SearchFriends finds the user's friends, in the order of their ids. Queries and pages are as in SearchMessages.
+type SearchFriends struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`
+	MatchAny      bool                   `protobuf:"varint,2,opt,name=match_any,json=matchAny,proto3" json:"match_any,omitempty"`
+	Fields        []SearchField          `protobuf:"varint,3,rep,packed,name=fields,proto3,enum=quorate.v1.SearchField" json:"fields,omitempty"` // empty: id, name and remark
+	After         string                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SearchFriends) Reset() {
+	*x = SearchFriends{}
+	mi := &file_wire_quorate_proto_msgTypes[153]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SearchFriends) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SearchFriends) ProtoMessage() {}
+
+func (x *SearchFriends) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[153]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SearchFriends.ProtoReflect.Descriptor instead.
+func (*SearchFriends) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
+}
+
+func (x *SearchFriends) GetQuery() string {
+	if x != nil {
+		return x.Query
+	}
+	return ""
+}
+
+func (x *SearchFriends) GetMatchAny() bool {
+	if x != nil {
+		return x.MatchAny
+	}
+	return false
+}
+
+func (x *SearchFriends) GetFields() []SearchField {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+func (x *SearchFriends) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *SearchFriends) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// SearchGroups finds the user's conversations other than direct chats, in the order of their ids.
+type SearchGroups struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`
+	MatchAny      bool                   `protobuf:"varint,2,opt,name=match_any,json=matchAny,proto3" json:"match_any,omitempty"`
+	Fields        []SearchField          `protobuf:"varint,3,rep,packed,name=fields,proto3,enum=quorate.v1.SearchField" json:"fields,omitempty"` // empty: id and name
+	After         string                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SearchGroups) Reset() {
+	*x = SearchGroups{}
+	mi := &file_wire_quorate_proto_msgTypes[154]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SearchGroups) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SearchGroups) ProtoMessage() {}
+
+func (x *SearchGroups) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[154]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SearchGroups.ProtoReflect.Descriptor instead.
+func (*SearchGroups) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
+}
+
+func (x *SearchGroups) GetQuery() string {
+	if x != nil {
+		return x.Query
+	}
+	return ""
+}
+
+func (x *SearchGroups) GetMatchAny() bool {
+	if x != nil {
+		return x.MatchAny
+	}
+	return false
+}
+
+func (x *SearchGroups) GetFields() []SearchField {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+func (x *SearchGroups) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *SearchGroups) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type FoundGroups struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversations []*Conversation        `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FoundGroups) Reset() {
+	*x = FoundGroups{}
+	mi := &file_wire_quorate_proto_msgTypes[155]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FoundGroups) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FoundGroups) ProtoMessage() {}
+
+func (x *FoundGroups) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[155]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FoundGroups.ProtoReflect.Descriptor instead.
+func (*FoundGroups) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
+}
+
+func (x *FoundGroups) GetConversations() []*Conversation {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+func (x *FoundGroups) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// SearchMembers finds members, in the order of their conversations' ids and then their own.
+type SearchMembers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`
+	MatchAny      bool                   `protobuf:"varint,2,opt,name=match_any,json=matchAny,proto3" json:"match_any,omitempty"`
+	Fields        []SearchField          `protobuf:"varint,3,rep,packed,name=fields,proto3,enum=quorate.v1.SearchField" json:"fields,omitempty"` // empty: all
+	After         string                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	Limit         uint32                 `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`
+	Conversation  string                 `protobuf:"bytes,6,opt,name=conversation,proto3" json:"conversation,omitempty"` // empty: all of the user's other than direct chats
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SearchMembers) Reset() {
+	*x = SearchMembers{}
+	mi := &file_wire_quorate_proto_msgTypes[156]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SearchMembers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SearchMembers) ProtoMessage() {}
+
+func (x *SearchMembers) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[156]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SearchMembers.ProtoReflect.Descriptor instead.
+func (*SearchMembers) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
+}
+
+func (x *SearchMembers) GetQuery() string {
+	if x != nil {
+		return x.Query
+	}
+	return ""
+}
+
+func (x *SearchMembers) GetMatchAny() bool {
+	if x != nil {
+		return x.MatchAny
+	}
+	return false
+}
+
+func (x *SearchMembers) GetFields() []SearchField {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+func (x *SearchMembers) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *SearchMembers) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+func (x *SearchMembers) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+type FoundMembers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Members       []*FoundMember         `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FoundMembers) Reset() {
+	*x = FoundMembers{}
+	mi := &file_wire_quorate_proto_msgTypes[157]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FoundMembers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FoundMembers) ProtoMessage() {}
+
+func (x *FoundMembers) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[157]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FoundMembers.ProtoReflect.Descriptor instead.
+func (*FoundMembers) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
+}
+
+func (x *FoundMembers) GetMembers() []*FoundMember {
+	if x != nil {
+		return x.Members
+	}
+	return nil
+}
+
+func (x *FoundMembers) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+type FoundMember struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Member        *Member                `protobuf:"bytes,2,opt,name=member,proto3" json:"member,omitempty"`
+	Person        *Person                `protobuf:"bytes,3,opt,name=person,proto3" json:"person,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FoundMember) Reset() {
+	*x = FoundMember{}
+	mi := &file_wire_quorate_proto_msgTypes[158]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FoundMember) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FoundMember) ProtoMessage() {}
+
+func (x *FoundMember) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[158]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FoundMember.ProtoReflect.Descriptor instead.
+func (*FoundMember) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
+}
+
+func (x *FoundMember) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *FoundMember) GetMember() *Member {
+	if x != nil {
+		return x.Member
+	}
+	return nil
+}
+
+func (x *FoundMember) GetPerson() *Person {
+	if x != nil {
+		return x.Person
+	}
+	return nil
+}
+
 // KickUser, of the app, signs a user out: on one device, or on all, and then tokens from before that second open nothing.
 type KickUser struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -13553,7 +14353,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13565,7 +14365,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13578,7 +14378,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *KickUser) GetUser() string {
@@ -13612,7 +14412,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13624,7 +14424,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13637,7 +14437,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -13656,7 +14456,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13668,7 +14468,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13681,7 +14481,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -13707,7 +14507,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13719,7 +14519,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13732,7 +14532,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *Device) GetName() string {
@@ -13804,7 +14604,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13816,7 +14616,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13829,7 +14629,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *SignOut) GetUser() string {
@@ -13863,7 +14663,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13875,7 +14675,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13888,7 +14688,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -13909,7 +14709,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13921,7 +14721,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13934,7 +14734,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -13969,7 +14769,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13981,7 +14781,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13994,7 +14794,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -14078,7 +14878,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x8c#\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x9c%\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -14175,12 +14975,16 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"set_friend\x18K \x01(\v2\x15.quorate.v1.SetFriendH\x00R\tsetFriend\x12?\n" +
 	"\rlist_contacts\x18L \x01(\v2\x18.quorate.v1.ListContactsH\x00R\flistContacts\x123\n" +
-	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x12<\n" +
+	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x12E\n" +
+	"\x0fsearch_messages\x18\\ \x01(\v2\x1a.quorate.v1.SearchMessagesH\x00R\x0esearchMessages\x12B\n" +
+	"\x0esearch_friends\x18] \x01(\v2\x19.quorate.v1.SearchFriendsH\x00R\rsearchFriends\x12?\n" +
+	"\rsearch_groups\x18^ \x01(\v2\x18.quorate.v1.SearchGroupsH\x00R\fsearchGroups\x12B\n" +
+	"\x0esearch_members\x18_ \x01(\v2\x19.quorate.v1.SearchMembersH\x00R\rsearchMembers\x12<\n" +
 	"\flist_devices\x18N \x01(\v2\x17.quorate.v1.ListDevicesH\x00R\vlistDevices\x120\n" +
 	"\bsign_out\x18O \x01(\v2\x13.quorate.v1.SignOutH\x00R\asignOut\x12?\n" +
 	"\rrefresh_token\x18P \x01(\v2\x18.quorate.v1.RefreshTokenH\x00R\frefreshToken\x12B\n" +
 	"\x0eset_foreground\x18Q \x01(\v2\x19.quorate.v1.SetForegroundH\x00R\rsetForegroundB\x04\n" +
-	"\x02op\"\xd2\t\n" +
+	"\x02op\"\x95\v\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -14208,7 +15012,10 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\breceipts\x18\x1a \x01(\v2\x14.quorate.v1.ReceiptsH\x00R\breceipts\x12,\n" +
 	"\x05chats\x18\x1b \x01(\v2\x14.quorate.v1.ChatPageH\x00R\x05chats\x12,\n" +
 	"\x06labels\x18\x1c \x01(\v2\x12.quorate.v1.LabelsH\x00R\x06labels\x120\n" +
-	"\x06people\x18\x1d \x01(\v2\x16.quorate.v1.PeoplePageH\x00R\x06people\x122\n" +
+	"\x06people\x18\x1d \x01(\v2\x16.quorate.v1.PeoplePageH\x00R\x06people\x12B\n" +
+	"\x0efound_messages\x18* \x01(\v2\x19.quorate.v1.FoundMessagesH\x00R\rfoundMessages\x12<\n" +
+	"\ffound_groups\x18+ \x01(\v2\x17.quorate.v1.FoundGroupsH\x00R\vfoundGroups\x12?\n" +
+	"\rfound_members\x18, \x01(\v2\x18.quorate.v1.FoundMembersH\x00R\ffoundMembers\x122\n" +
 	"\adevices\x18\x1e \x01(\v2\x16.quorate.v1.DeviceListH\x00R\adevices\x125\n" +
 	"\trefreshed\x18\x1f \x01(\v2\x15.quorate.v1.RefreshedH\x00R\trefreshedB\b\n" +
 	"\x06result\"M\n" +
@@ -15068,7 +15875,49 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\brelation\x18\x01 \x01(\x0e2\x14.quorate.v1.RelationR\brelation\x12\x12\n" +
 	"\x04list\x18\x02 \x01(\tR\x04list\x12\x14\n" +
 	"\x05after\x18\x03 \x01(\tR\x05after\x12\x14\n" +
-	"\x05limit\x18\x04 \x01(\rR\x05limit\"N\n" +
+	"\x05limit\x18\x04 \x01(\rR\x05limit\"\xa2\x02\n" +
+	"\x0eSearchMessages\x12\x14\n" +
+	"\x05query\x18\x01 \x01(\tR\x05query\x12\"\n" +
+	"\fconversation\x18\x02 \x01(\tR\fconversation\x12\x1b\n" +
+	"\tmatch_any\x18\x03 \x01(\bR\bmatchAny\x12\x18\n" +
+	"\asenders\x18\x04 \x03(\tR\asenders\x12-\n" +
+	"\x05types\x18\x05 \x03(\x0e2\x17.quorate.v1.MessageTypeR\x05types\x12!\n" +
+	"\fsince_millis\x18\x06 \x01(\x03R\vsinceMillis\x12!\n" +
+	"\funtil_millis\x18\a \x01(\x03R\vuntilMillis\x12\x14\n" +
+	"\x05after\x18\b \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\t \x01(\rR\x05limit\"T\n" +
+	"\rFoundMessages\x12/\n" +
+	"\bmessages\x18\x01 \x03(\v2\x13.quorate.v1.MessageR\bmessages\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\x9f\x01\n" +
+	"\rSearchFriends\x12\x14\n" +
+	"\x05query\x18\x01 \x01(\tR\x05query\x12\x1b\n" +
+	"\tmatch_any\x18\x02 \x01(\bR\bmatchAny\x12/\n" +
+	"\x06fields\x18\x03 \x03(\x0e2\x17.quorate.v1.SearchFieldR\x06fields\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\rR\x05limit\"\x9e\x01\n" +
+	"\fSearchGroups\x12\x14\n" +
+	"\x05query\x18\x01 \x01(\tR\x05query\x12\x1b\n" +
+	"\tmatch_any\x18\x02 \x01(\bR\bmatchAny\x12/\n" +
+	"\x06fields\x18\x03 \x03(\x0e2\x17.quorate.v1.SearchFieldR\x06fields\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\rR\x05limit\"a\n" +
+	"\vFoundGroups\x12>\n" +
+	"\rconversations\x18\x01 \x03(\v2\x18.quorate.v1.ConversationR\rconversations\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\xc3\x01\n" +
+	"\rSearchMembers\x12\x14\n" +
+	"\x05query\x18\x01 \x01(\tR\x05query\x12\x1b\n" +
+	"\tmatch_any\x18\x02 \x01(\bR\bmatchAny\x12/\n" +
+	"\x06fields\x18\x03 \x03(\x0e2\x17.quorate.v1.SearchFieldR\x06fields\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\rR\x05limit\x12\"\n" +
+	"\fconversation\x18\x06 \x01(\tR\fconversation\"U\n" +
+	"\fFoundMembers\x121\n" +
+	"\amembers\x18\x01 \x03(\v2\x17.quorate.v1.FoundMemberR\amembers\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\x89\x01\n" +
+	"\vFoundMember\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12*\n" +
+	"\x06member\x18\x02 \x01(\v2\x12.quorate.v1.MemberR\x06member\x12*\n" +
+	"\x06person\x18\x03 \x01(\v2\x12.quorate.v1.PersonR\x06person\"N\n" +
 	"\bKickUser\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
 	"\x06device\x18\x02 \x01(\tR\x06device\x12\x16\n" +
@@ -15186,7 +16035,22 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x14RELATION_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10RELATION_FRIENDS\x10\x01\x12\x14\n" +
 	"\x10RELATION_BLOCKED\x10\x02\x12\x15\n" +
-	"\x11RELATION_REQUESTS\x10\x03*\xae\x01\n" +
+	"\x11RELATION_REQUESTS\x10\x03*\xd5\x01\n" +
+	"\vMessageType\x12\x1c\n" +
+	"\x18MESSAGE_TYPE_UNSPECIFIED\x10\x00\x12\x15\n" +
+	"\x11MESSAGE_TYPE_TEXT\x10\x01\x12\x16\n" +
+	"\x12MESSAGE_TYPE_IMAGE\x10\x02\x12\x16\n" +
+	"\x12MESSAGE_TYPE_AUDIO\x10\x03\x12\x16\n" +
+	"\x12MESSAGE_TYPE_VIDEO\x10\x04\x12\x15\n" +
+	"\x11MESSAGE_TYPE_FILE\x10\x05\x12\x19\n" +
+	"\x15MESSAGE_TYPE_LOCATION\x10\x06\x12\x17\n" +
+	"\x13MESSAGE_TYPE_CUSTOM\x10\a*\x8b\x01\n" +
+	"\vSearchField\x12\x1c\n" +
+	"\x18SEARCH_FIELD_UNSPECIFIED\x10\x00\x12\x13\n" +
+	"\x0fSEARCH_FIELD_ID\x10\x01\x12\x15\n" +
+	"\x11SEARCH_FIELD_NAME\x10\x02\x12\x17\n" +
+	"\x13SEARCH_FIELD_REMARK\x10\x03\x12\x19\n" +
+	"\x15SEARCH_FIELD_NICKNAME\x10\x04*\xae\x01\n" +
 	"\tEndReason\x12\x1a\n" +
 	"\x16END_REASON_UNSPECIFIED\x10\x00\x12\x15\n" +
 	"\x11END_REASON_KICKED\x10\x01\x12\x19\n" +
@@ -15207,8 +16071,8 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 	return file_wire_quorate_proto_rawDescData
 }
 
-var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 14)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 169)
+var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 16)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 177)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -15223,437 +16087,463 @@ var file_wire_quorate_proto_goTypes = []any{
 	(Audience)(0),               // 10: quorate.v1.Audience
 	(Online)(0),                 // 11: quorate.v1.Online
 	(Relation)(0),               // 12: quorate.v1.Relation
-	(EndReason)(0),              // 13: quorate.v1.EndReason
-	(*ClientFrame)(nil),         // 14: quorate.v1.ClientFrame
-	(*ServerFrame)(nil),         // 15: quorate.v1.ServerFrame
-	(*Ping)(nil),                // 16: quorate.v1.Ping
-	(*Pong)(nil),                // 17: quorate.v1.Pong
-	(*Goaway)(nil),              // 18: quorate.v1.Goaway
-	(*Error)(nil),               // 19: quorate.v1.Error
-	(*Hello)(nil),               // 20: quorate.v1.Hello
-	(*Will)(nil),                // 21: quorate.v1.Will
-	(*Welcome)(nil),             // 22: quorate.v1.Welcome
-	(*NodeInfo)(nil),            // 23: quorate.v1.NodeInfo
-	(*Request)(nil),             // 24: quorate.v1.Request
-	(*Response)(nil),            // 25: quorate.v1.Response
-	(*Done)(nil),                // 26: quorate.v1.Done
-	(*Skipped)(nil),             // 27: quorate.v1.Skipped
-	(*CreateConversation)(nil),  // 28: quorate.v1.CreateConversation
-	(*GetConversation)(nil),     // 29: quorate.v1.GetConversation
-	(*Conversation)(nil),        // 30: quorate.v1.Conversation
-	(*ListConversations)(nil),   // 31: quorate.v1.ListConversations
-	(*ConversationPage)(nil),    // 32: quorate.v1.ConversationPage
-	(*Membership)(nil),          // 33: quorate.v1.Membership
-	(*UpdateConversation)(nil),  // 34: quorate.v1.UpdateConversation
-	(*DestroyConversation)(nil), // 35: quorate.v1.DestroyConversation
-	(*AddMembers)(nil),          // 36: quorate.v1.AddMembers
-	(*RemoveMembers)(nil),       // 37: quorate.v1.RemoveMembers
-	(*ListMembers)(nil),         // 38: quorate.v1.ListMembers
-	(*MemberPage)(nil),          // 39: quorate.v1.MemberPage
-	(*Member)(nil),              // 40: quorate.v1.Member
-	(*SetRole)(nil),             // 41: quorate.v1.SetRole
-	(*Mute)(nil),                // 42: quorate.v1.Mute
-	(*BlockConversation)(nil),   // 43: quorate.v1.BlockConversation
-	(*SetQuiet)(nil),            // 44: quorate.v1.SetQuiet
-	(*SetDevice)(nil),           // 45: quorate.v1.SetDevice
-	(*RemoveDevice)(nil),        // 46: quorate.v1.RemoveDevice
-	(*SendMessage)(nil),         // 47: quorate.v1.SendMessage
-	(*PushOptions)(nil),         // 48: quorate.v1.PushOptions
-	(*Sent)(nil),                // 49: quorate.v1.Sent
-	(*EditMessage)(nil),         // 50: quorate.v1.EditMessage
-	(*RecallMessage)(nil),       // 51: quorate.v1.RecallMessage
-	(*History)(nil),             // 52: quorate.v1.History
-	(*MessagePage)(nil),         // 53: quorate.v1.MessagePage
-	(*Message)(nil),             // 54: quorate.v1.Message
-	(*LogRef)(nil),              // 55: quorate.v1.LogRef
-	(*ReadLog)(nil),             // 56: quorate.v1.ReadLog
-	(*LogBatch)(nil),            // 57: quorate.v1.LogBatch
-	(*LogEntry)(nil),            // 58: quorate.v1.LogEntry
-	(*Trimmed)(nil),             // 59: quorate.v1.Trimmed
-	(*Rewritten)(nil),           // 60: quorate.v1.Rewritten
-	(*MembersChanged)(nil),      // 61: quorate.v1.MembersChanged
-	(*RoleChanged)(nil),         // 62: quorate.v1.RoleChanged
-	(*MutesChanged)(nil),        // 63: quorate.v1.MutesChanged
-	(*Destroyed)(nil),           // 64: quorate.v1.Destroyed
-	(*Joined)(nil),              // 65: quorate.v1.Joined
-	(*Left)(nil),                // 66: quorate.v1.Left
-	(*TagTaken)(nil),            // 67: quorate.v1.TagTaken
-	(*Kicked)(nil),              // 68: quorate.v1.Kicked
-	(*Blocked)(nil),             // 69: quorate.v1.Blocked
-	(*Events)(nil),              // 70: quorate.v1.Events
-	(*CursorMoved)(nil),         // 71: quorate.v1.CursorMoved
-	(*MoveCursor)(nil),          // 72: quorate.v1.MoveCursor
-	(*GetCursors)(nil),          // 73: quorate.v1.GetCursors
-	(*Cursors)(nil),             // 74: quorate.v1.Cursors
-	(*Cursor)(nil),              // 75: quorate.v1.Cursor
-	(*GetUnread)(nil),           // 76: quorate.v1.GetUnread
-	(*Unreads)(nil),             // 77: quorate.v1.Unreads
-	(*Unread)(nil),              // 78: quorate.v1.Unread
-	(*Subscribe)(nil),           // 79: quorate.v1.Subscribe
-	(*Position)(nil),            // 80: quorate.v1.Position
-	(*Subscribed)(nil),          // 81: quorate.v1.Subscribed
-	(*SubscribedLog)(nil),       // 82: quorate.v1.SubscribedLog
-	(*Unsubscribe)(nil),         // 83: quorate.v1.Unsubscribe
-	(*EnterRoom)(nil),           // 84: quorate.v1.EnterRoom
-	(*LeaveRoom)(nil),           // 85: quorate.v1.LeaveRoom
-	(*CloseSession)(nil),        // 86: quorate.v1.CloseSession
-	(*Permissions)(nil),         // 87: quorate.v1.Permissions
-	(*Policy)(nil),              // 88: quorate.v1.Policy
-	(*GetConversations)(nil),    // 89: quorate.v1.GetConversations
-	(*ConversationList)(nil),    // 90: quorate.v1.ConversationList
-	(*SetPolicy)(nil),           // 91: quorate.v1.SetPolicy
-	(*RequestJoin)(nil),         // 92: quorate.v1.RequestJoin
-	(*Asked)(nil),               // 93: quorate.v1.Asked
-	(*DecideJoin)(nil),          // 94: quorate.v1.DecideJoin
-	(*ListJoinRequests)(nil),    // 95: quorate.v1.ListJoinRequests
-	(*JoinRequestPage)(nil),     // 96: quorate.v1.JoinRequestPage
-	(*JoinRequest)(nil),         // 97: quorate.v1.JoinRequest
-	(*MarkRequestsRead)(nil),    // 98: quorate.v1.MarkRequestsRead
-	(*Ban)(nil),                 // 99: quorate.v1.Ban
-	(*BansChanged)(nil),         // 100: quorate.v1.BansChanged
-	(*ListBans)(nil),            // 101: quorate.v1.ListBans
-	(*BanPage)(nil),             // 102: quorate.v1.BanPage
-	(*Banned)(nil),              // 103: quorate.v1.Banned
-	(*SetMember)(nil),           // 104: quorate.v1.SetMember
-	(*GetMembers)(nil),          // 105: quorate.v1.GetMembers
-	(*Element)(nil),             // 106: quorate.v1.Element
-	(*Media)(nil),               // 107: quorate.v1.Media
-	(*Location)(nil),            // 108: quorate.v1.Location
-	(*Custom)(nil),              // 109: quorate.v1.Custom
-	(*Reply)(nil),               // 110: quorate.v1.Reply
-	(*Sender)(nil),              // 111: quorate.v1.Sender
-	(*GetMessages)(nil),         // 112: quorate.v1.GetMessages
-	(*React)(nil),               // 113: quorate.v1.React
-	(*Reaction)(nil),            // 114: quorate.v1.Reaction
-	(*Reacted)(nil),             // 115: quorate.v1.Reacted
-	(*ListReactors)(nil),        // 116: quorate.v1.ListReactors
-	(*UserPage)(nil),            // 117: quorate.v1.UserPage
-	(*SetExtensions)(nil),       // 118: quorate.v1.SetExtensions
-	(*Extension)(nil),           // 119: quorate.v1.Extension
-	(*Extensions)(nil),          // 120: quorate.v1.Extensions
-	(*GetExtensions)(nil),       // 121: quorate.v1.GetExtensions
-	(*SendReceipts)(nil),        // 122: quorate.v1.SendReceipts
-	(*GetReceipts)(nil),         // 123: quorate.v1.GetReceipts
-	(*Receipts)(nil),            // 124: quorate.v1.Receipts
-	(*Receipt)(nil),             // 125: quorate.v1.Receipt
-	(*ListReaders)(nil),         // 126: quorate.v1.ListReaders
-	(*PinMessage)(nil),          // 127: quorate.v1.PinMessage
-	(*Pinned)(nil),              // 128: quorate.v1.Pinned
-	(*ListPinned)(nil),          // 129: quorate.v1.ListPinned
-	(*Chat)(nil),                // 130: quorate.v1.Chat
-	(*Mention)(nil),             // 131: quorate.v1.Mention
-	(*Totals)(nil),              // 132: quorate.v1.Totals
-	(*ListChats)(nil),           // 133: quorate.v1.ListChats
-	(*ChatPage)(nil),            // 134: quorate.v1.ChatPage
-	(*WatchChats)(nil),          // 135: quorate.v1.WatchChats
-	(*ChatsChanged)(nil),        // 136: quorate.v1.ChatsChanged
-	(*SetChats)(nil),            // 137: quorate.v1.SetChats
-	(*SetNotify)(nil),           // 138: quorate.v1.SetNotify
-	(*HideMessages)(nil),        // 139: quorate.v1.HideMessages
-	(*Hidden)(nil),              // 140: quorate.v1.Hidden
-	(*ClearHistory)(nil),        // 141: quorate.v1.ClearHistory
-	(*Cleared)(nil),             // 142: quorate.v1.Cleared
-	(*MarkAllRead)(nil),         // 143: quorate.v1.MarkAllRead
-	(*ChangeLabel)(nil),         // 144: quorate.v1.ChangeLabel
-	(*ListLabels)(nil),          // 145: quorate.v1.ListLabels
-	(*Labels)(nil),              // 146: quorate.v1.Labels
-	(*OwnChanged)(nil),          // 147: quorate.v1.OwnChanged
-	(*SetProfile)(nil),          // 148: quorate.v1.SetProfile
-	(*Profile)(nil),             // 149: quorate.v1.Profile
-	(*Presence)(nil),            // 150: quorate.v1.Presence
-	(*SetStatus)(nil),           // 151: quorate.v1.SetStatus
-	(*Contact)(nil),             // 152: quorate.v1.Contact
-	(*FriendRequest)(nil),       // 153: quorate.v1.FriendRequest
-	(*Person)(nil),              // 154: quorate.v1.Person
-	(*PeoplePage)(nil),          // 155: quorate.v1.PeoplePage
-	(*GetPeople)(nil),           // 156: quorate.v1.GetPeople
-	(*WatchPeople)(nil),         // 157: quorate.v1.WatchPeople
-	(*OpenPair)(nil),            // 158: quorate.v1.OpenPair
-	(*AddFriend)(nil),           // 159: quorate.v1.AddFriend
-	(*DecideFriend)(nil),        // 160: quorate.v1.DecideFriend
-	(*RemoveFriends)(nil),       // 161: quorate.v1.RemoveFriends
-	(*BlockUsers)(nil),          // 162: quorate.v1.BlockUsers
-	(*SetFriend)(nil),           // 163: quorate.v1.SetFriend
-	(*ListContacts)(nil),        // 164: quorate.v1.ListContacts
-	(*KickUser)(nil),            // 165: quorate.v1.KickUser
-	(*ListDevices)(nil),         // 166: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 167: quorate.v1.DeviceList
-	(*Device)(nil),              // 168: quorate.v1.Device
-	(*SignOut)(nil),             // 169: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 170: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 171: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 172: quorate.v1.SetForeground
-	nil,                         // 173: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 174: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 175: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 176: quorate.v1.Member.PropertiesEntry
-	nil,                         // 177: quorate.v1.Policy.RolesEntry
-	nil,                         // 178: quorate.v1.SetMember.SetEntry
-	nil,                         // 179: quorate.v1.SetProfile.SetEntry
-	nil,                         // 180: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 181: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 182: quorate.v1.SetFriend.SetEntry
+	(MessageType)(0),            // 13: quorate.v1.MessageType
+	(SearchField)(0),            // 14: quorate.v1.SearchField
+	(EndReason)(0),              // 15: quorate.v1.EndReason
+	(*ClientFrame)(nil),         // 16: quorate.v1.ClientFrame
+	(*ServerFrame)(nil),         // 17: quorate.v1.ServerFrame
+	(*Ping)(nil),                // 18: quorate.v1.Ping
+	(*Pong)(nil),                // 19: quorate.v1.Pong
+	(*Goaway)(nil),              // 20: quorate.v1.Goaway
+	(*Error)(nil),               // 21: quorate.v1.Error
+	(*Hello)(nil),               // 22: quorate.v1.Hello
+	(*Will)(nil),                // 23: quorate.v1.Will
+	(*Welcome)(nil),             // 24: quorate.v1.Welcome
+	(*NodeInfo)(nil),            // 25: quorate.v1.NodeInfo
+	(*Request)(nil),             // 26: quorate.v1.Request
+	(*Response)(nil),            // 27: quorate.v1.Response
+	(*Done)(nil),                // 28: quorate.v1.Done
+	(*Skipped)(nil),             // 29: quorate.v1.Skipped
+	(*CreateConversation)(nil),  // 30: quorate.v1.CreateConversation
+	(*GetConversation)(nil),     // 31: quorate.v1.GetConversation
+	(*Conversation)(nil),        // 32: quorate.v1.Conversation
+	(*ListConversations)(nil),   // 33: quorate.v1.ListConversations
+	(*ConversationPage)(nil),    // 34: quorate.v1.ConversationPage
+	(*Membership)(nil),          // 35: quorate.v1.Membership
+	(*UpdateConversation)(nil),  // 36: quorate.v1.UpdateConversation
+	(*DestroyConversation)(nil), // 37: quorate.v1.DestroyConversation
+	(*AddMembers)(nil),          // 38: quorate.v1.AddMembers
+	(*RemoveMembers)(nil),       // 39: quorate.v1.RemoveMembers
+	(*ListMembers)(nil),         // 40: quorate.v1.ListMembers
+	(*MemberPage)(nil),          // 41: quorate.v1.MemberPage
+	(*Member)(nil),              // 42: quorate.v1.Member
+	(*SetRole)(nil),             // 43: quorate.v1.SetRole
+	(*Mute)(nil),                // 44: quorate.v1.Mute
+	(*BlockConversation)(nil),   // 45: quorate.v1.BlockConversation
+	(*SetQuiet)(nil),            // 46: quorate.v1.SetQuiet
+	(*SetDevice)(nil),           // 47: quorate.v1.SetDevice
+	(*RemoveDevice)(nil),        // 48: quorate.v1.RemoveDevice
+	(*SendMessage)(nil),         // 49: quorate.v1.SendMessage
+	(*PushOptions)(nil),         // 50: quorate.v1.PushOptions
+	(*Sent)(nil),                // 51: quorate.v1.Sent
+	(*EditMessage)(nil),         // 52: quorate.v1.EditMessage
+	(*RecallMessage)(nil),       // 53: quorate.v1.RecallMessage
+	(*History)(nil),             // 54: quorate.v1.History
+	(*MessagePage)(nil),         // 55: quorate.v1.MessagePage
+	(*Message)(nil),             // 56: quorate.v1.Message
+	(*LogRef)(nil),              // 57: quorate.v1.LogRef
+	(*ReadLog)(nil),             // 58: quorate.v1.ReadLog
+	(*LogBatch)(nil),            // 59: quorate.v1.LogBatch
+	(*LogEntry)(nil),            // 60: quorate.v1.LogEntry
+	(*Trimmed)(nil),             // 61: quorate.v1.Trimmed
+	(*Rewritten)(nil),           // 62: quorate.v1.Rewritten
+	(*MembersChanged)(nil),      // 63: quorate.v1.MembersChanged
+	(*RoleChanged)(nil),         // 64: quorate.v1.RoleChanged
+	(*MutesChanged)(nil),        // 65: quorate.v1.MutesChanged
+	(*Destroyed)(nil),           // 66: quorate.v1.Destroyed
+	(*Joined)(nil),              // 67: quorate.v1.Joined
+	(*Left)(nil),                // 68: quorate.v1.Left
+	(*TagTaken)(nil),            // 69: quorate.v1.TagTaken
+	(*Kicked)(nil),              // 70: quorate.v1.Kicked
+	(*Blocked)(nil),             // 71: quorate.v1.Blocked
+	(*Events)(nil),              // 72: quorate.v1.Events
+	(*CursorMoved)(nil),         // 73: quorate.v1.CursorMoved
+	(*MoveCursor)(nil),          // 74: quorate.v1.MoveCursor
+	(*GetCursors)(nil),          // 75: quorate.v1.GetCursors
+	(*Cursors)(nil),             // 76: quorate.v1.Cursors
+	(*Cursor)(nil),              // 77: quorate.v1.Cursor
+	(*GetUnread)(nil),           // 78: quorate.v1.GetUnread
+	(*Unreads)(nil),             // 79: quorate.v1.Unreads
+	(*Unread)(nil),              // 80: quorate.v1.Unread
+	(*Subscribe)(nil),           // 81: quorate.v1.Subscribe
+	(*Position)(nil),            // 82: quorate.v1.Position
+	(*Subscribed)(nil),          // 83: quorate.v1.Subscribed
+	(*SubscribedLog)(nil),       // 84: quorate.v1.SubscribedLog
+	(*Unsubscribe)(nil),         // 85: quorate.v1.Unsubscribe
+	(*EnterRoom)(nil),           // 86: quorate.v1.EnterRoom
+	(*LeaveRoom)(nil),           // 87: quorate.v1.LeaveRoom
+	(*CloseSession)(nil),        // 88: quorate.v1.CloseSession
+	(*Permissions)(nil),         // 89: quorate.v1.Permissions
+	(*Policy)(nil),              // 90: quorate.v1.Policy
+	(*GetConversations)(nil),    // 91: quorate.v1.GetConversations
+	(*ConversationList)(nil),    // 92: quorate.v1.ConversationList
+	(*SetPolicy)(nil),           // 93: quorate.v1.SetPolicy
+	(*RequestJoin)(nil),         // 94: quorate.v1.RequestJoin
+	(*Asked)(nil),               // 95: quorate.v1.Asked
+	(*DecideJoin)(nil),          // 96: quorate.v1.DecideJoin
+	(*ListJoinRequests)(nil),    // 97: quorate.v1.ListJoinRequests
+	(*JoinRequestPage)(nil),     // 98: quorate.v1.JoinRequestPage
+	(*JoinRequest)(nil),         // 99: quorate.v1.JoinRequest
+	(*MarkRequestsRead)(nil),    // 100: quorate.v1.MarkRequestsRead
+	(*Ban)(nil),                 // 101: quorate.v1.Ban
+	(*BansChanged)(nil),         // 102: quorate.v1.BansChanged
+	(*ListBans)(nil),            // 103: quorate.v1.ListBans
+	(*BanPage)(nil),             // 104: quorate.v1.BanPage
+	(*Banned)(nil),              // 105: quorate.v1.Banned
+	(*SetMember)(nil),           // 106: quorate.v1.SetMember
+	(*GetMembers)(nil),          // 107: quorate.v1.GetMembers
+	(*Element)(nil),             // 108: quorate.v1.Element
+	(*Media)(nil),               // 109: quorate.v1.Media
+	(*Location)(nil),            // 110: quorate.v1.Location
+	(*Custom)(nil),              // 111: quorate.v1.Custom
+	(*Reply)(nil),               // 112: quorate.v1.Reply
+	(*Sender)(nil),              // 113: quorate.v1.Sender
+	(*GetMessages)(nil),         // 114: quorate.v1.GetMessages
+	(*React)(nil),               // 115: quorate.v1.React
+	(*Reaction)(nil),            // 116: quorate.v1.Reaction
+	(*Reacted)(nil),             // 117: quorate.v1.Reacted
+	(*ListReactors)(nil),        // 118: quorate.v1.ListReactors
+	(*UserPage)(nil),            // 119: quorate.v1.UserPage
+	(*SetExtensions)(nil),       // 120: quorate.v1.SetExtensions
+	(*Extension)(nil),           // 121: quorate.v1.Extension
+	(*Extensions)(nil),          // 122: quorate.v1.Extensions
+	(*GetExtensions)(nil),       // 123: quorate.v1.GetExtensions
+	(*SendReceipts)(nil),        // 124: quorate.v1.SendReceipts
+	(*GetReceipts)(nil),         // 125: quorate.v1.GetReceipts
+	(*Receipts)(nil),            // 126: quorate.v1.Receipts
+	(*Receipt)(nil),             // 127: quorate.v1.Receipt
+	(*ListReaders)(nil),         // 128: quorate.v1.ListReaders
+	(*PinMessage)(nil),          // 129: quorate.v1.PinMessage
+	(*Pinned)(nil),              // 130: quorate.v1.Pinned
+	(*ListPinned)(nil),          // 131: quorate.v1.ListPinned
+	(*Chat)(nil),                // 132: quorate.v1.Chat
+	(*Mention)(nil),             // 133: quorate.v1.Mention
+	(*Totals)(nil),              // 134: quorate.v1.Totals
+	(*ListChats)(nil),           // 135: quorate.v1.ListChats
+	(*ChatPage)(nil),            // 136: quorate.v1.ChatPage
+	(*WatchChats)(nil),          // 137: quorate.v1.WatchChats
+	(*ChatsChanged)(nil),        // 138: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 139: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 140: quorate.v1.SetNotify
+	(*HideMessages)(nil),        // 141: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 142: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 143: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 144: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 145: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 146: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 147: quorate.v1.ListLabels
+	(*Labels)(nil),              // 148: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 149: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 150: quorate.v1.SetProfile
+	(*Profile)(nil),             // 151: quorate.v1.Profile
+	(*Presence)(nil),            // 152: quorate.v1.Presence
+	(*SetStatus)(nil),           // 153: quorate.v1.SetStatus
+	(*Contact)(nil),             // 154: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 155: quorate.v1.FriendRequest
+	(*Person)(nil),              // 156: quorate.v1.Person
+	(*PeoplePage)(nil),          // 157: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 158: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 159: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 160: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 161: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 162: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 163: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 164: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 165: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 166: quorate.v1.ListContacts
+	(*SearchMessages)(nil),      // 167: quorate.v1.SearchMessages
+	(*FoundMessages)(nil),       // 168: quorate.v1.FoundMessages
+	(*SearchFriends)(nil),       // 169: quorate.v1.SearchFriends
+	(*SearchGroups)(nil),        // 170: quorate.v1.SearchGroups
+	(*FoundGroups)(nil),         // 171: quorate.v1.FoundGroups
+	(*SearchMembers)(nil),       // 172: quorate.v1.SearchMembers
+	(*FoundMembers)(nil),        // 173: quorate.v1.FoundMembers
+	(*FoundMember)(nil),         // 174: quorate.v1.FoundMember
+	(*KickUser)(nil),            // 175: quorate.v1.KickUser
+	(*ListDevices)(nil),         // 176: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 177: quorate.v1.DeviceList
+	(*Device)(nil),              // 178: quorate.v1.Device
+	(*SignOut)(nil),             // 179: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 180: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 181: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 182: quorate.v1.SetForeground
+	nil,                         // 183: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 184: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 185: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 186: quorate.v1.Member.PropertiesEntry
+	nil,                         // 187: quorate.v1.Policy.RolesEntry
+	nil,                         // 188: quorate.v1.SetMember.SetEntry
+	nil,                         // 189: quorate.v1.SetProfile.SetEntry
+	nil,                         // 190: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 191: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 192: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
-	20,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
-	24,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
-	16,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
-	17,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
-	22,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
-	25,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
-	70,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
-	16,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
-	17,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
-	18,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
-	19,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
-	23,  // 11: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
-	13,  // 12: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
-	21,  // 13: quorate.v1.Hello.will:type_name -> quorate.v1.Will
-	23,  // 14: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
-	28,  // 15: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
-	29,  // 16: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
-	31,  // 17: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
-	34,  // 18: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
-	35,  // 19: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
-	36,  // 20: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
-	37,  // 21: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
-	38,  // 22: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
-	41,  // 23: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
-	47,  // 24: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
-	50,  // 25: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
-	51,  // 26: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
-	52,  // 27: quorate.v1.Request.history:type_name -> quorate.v1.History
-	56,  // 28: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
-	72,  // 29: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
-	73,  // 30: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
-	76,  // 31: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
-	79,  // 32: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
-	83,  // 33: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
-	43,  // 34: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
-	84,  // 35: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
-	85,  // 36: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
-	42,  // 37: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
-	86,  // 38: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
-	45,  // 39: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
-	46,  // 40: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
-	44,  // 41: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
-	89,  // 42: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
-	91,  // 43: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
-	92,  // 44: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
-	94,  // 45: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
-	95,  // 46: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
-	98,  // 47: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
-	99,  // 48: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
-	101, // 49: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
-	104, // 50: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
-	105, // 51: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
-	112, // 52: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
-	113, // 53: quorate.v1.Request.react:type_name -> quorate.v1.React
-	116, // 54: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
-	118, // 55: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
-	121, // 56: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
-	122, // 57: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
-	123, // 58: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
-	126, // 59: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
-	127, // 60: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
-	129, // 61: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
-	133, // 62: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
-	135, // 63: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	137, // 64: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	138, // 65: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	139, // 66: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	141, // 67: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	143, // 68: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	144, // 69: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	145, // 70: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	148, // 71: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	156, // 72: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	157, // 73: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	151, // 74: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	158, // 75: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	159, // 76: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	160, // 77: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	161, // 78: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	162, // 79: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	163, // 80: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	164, // 81: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	165, // 82: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	166, // 83: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	169, // 84: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	170, // 85: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	172, // 86: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	19,  // 87: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	26,  // 88: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	30,  // 89: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	32,  // 90: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	39,  // 91: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	49,  // 92: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	53,  // 93: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	57,  // 94: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	74,  // 95: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	77,  // 96: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	81,  // 97: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	90,  // 98: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	93,  // 99: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	96,  // 100: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	102, // 101: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	117, // 102: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	120, // 103: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	124, // 104: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	134, // 105: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	146, // 106: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	155, // 107: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	167, // 108: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	171, // 109: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	27,  // 110: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	19,  // 111: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 112: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	173, // 113: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 114: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	3,   // 115: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	88,  // 116: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 117: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	174, // 118: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 119: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	88,  // 120: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	27,  // 121: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	33,  // 122: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	175, // 123: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 124: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	40,  // 125: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 126: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	176, // 127: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 128: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	106, // 129: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	48,  // 130: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	106, // 131: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	54,  // 132: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	106, // 133: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	110, // 134: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	111, // 135: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	114, // 136: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	55,  // 137: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	55,  // 138: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	58,  // 139: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	54,  // 140: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	54,  // 141: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	54,  // 142: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	61,  // 143: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	61,  // 144: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	62,  // 145: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	30,  // 146: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	30,  // 147: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	64,  // 148: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	63,  // 149: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	63,  // 150: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	100, // 151: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	100, // 152: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	26,  // 153: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	61,  // 154: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	115, // 155: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	120, // 156: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	128, // 157: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	140, // 158: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	142, // 159: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	59,  // 160: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	60,  // 161: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	65,  // 162: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	66,  // 163: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	67,  // 164: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	68,  // 165: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	69,  // 166: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	97,  // 167: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	97,  // 168: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	152, // 169: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	26,  // 170: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	147, // 171: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 172: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	13,  // 173: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	57,  // 174: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	71,  // 175: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	54,  // 176: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	125, // 177: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	136, // 178: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	154, // 179: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	75,  // 180: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	78,  // 181: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	19,  // 182: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	80,  // 183: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	55,  // 184: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	82,  // 185: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	55,  // 186: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	19,  // 187: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	55,  // 188: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 189: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	3,   // 190: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 191: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	4,   // 192: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	4,   // 193: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	4,   // 194: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	4,   // 195: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	4,   // 196: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	4,   // 197: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	4,   // 198: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	4,   // 199: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	4,   // 200: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	4,   // 201: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	4,   // 202: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	4,   // 203: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	4,   // 204: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	4,   // 205: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	177, // 206: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	30,  // 207: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	27,  // 208: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	88,  // 209: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	97,  // 210: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	103, // 211: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	178, // 212: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	107, // 213: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	107, // 214: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	107, // 215: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	107, // 216: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	108, // 217: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	109, // 218: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	2,   // 219: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	119, // 220: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	119, // 221: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	125, // 222: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	0,   // 223: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	3,   // 224: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	54,  // 225: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	131, // 226: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	6,   // 227: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	7,   // 228: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	130, // 229: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	132, // 230: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	130, // 231: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	132, // 232: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	6,   // 233: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	7,   // 234: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	8,   // 235: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	179, // 236: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	9,   // 237: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	10,  // 238: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	180, // 239: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	9,   // 240: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	10,  // 241: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	11,  // 242: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	153, // 243: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	153, // 244: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	181, // 245: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	149, // 246: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	150, // 247: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	152, // 248: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	154, // 249: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	182, // 250: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	12,  // 251: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	168, // 252: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	87,  // 253: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	254, // [254:254] is the sub-list for method output_type
-	254, // [254:254] is the sub-list for method input_type
-	254, // [254:254] is the sub-list for extension type_name
-	254, // [254:254] is the sub-list for extension extendee
-	0,   // [0:254] is the sub-list for field type_name
+	22,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
+	26,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
+	18,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
+	19,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
+	24,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
+	27,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
+	72,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
+	18,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
+	19,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
+	20,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
+	21,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
+	25,  // 11: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
+	15,  // 12: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
+	23,  // 13: quorate.v1.Hello.will:type_name -> quorate.v1.Will
+	25,  // 14: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
+	30,  // 15: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
+	31,  // 16: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
+	33,  // 17: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
+	36,  // 18: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
+	37,  // 19: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
+	38,  // 20: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
+	39,  // 21: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
+	40,  // 22: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
+	43,  // 23: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
+	49,  // 24: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
+	52,  // 25: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
+	53,  // 26: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
+	54,  // 27: quorate.v1.Request.history:type_name -> quorate.v1.History
+	58,  // 28: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
+	74,  // 29: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
+	75,  // 30: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
+	78,  // 31: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
+	81,  // 32: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
+	85,  // 33: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
+	45,  // 34: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
+	86,  // 35: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
+	87,  // 36: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
+	44,  // 37: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
+	88,  // 38: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
+	47,  // 39: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
+	48,  // 40: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
+	46,  // 41: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
+	91,  // 42: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
+	93,  // 43: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
+	94,  // 44: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
+	96,  // 45: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
+	97,  // 46: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
+	100, // 47: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
+	101, // 48: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
+	103, // 49: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
+	106, // 50: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
+	107, // 51: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
+	114, // 52: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
+	115, // 53: quorate.v1.Request.react:type_name -> quorate.v1.React
+	118, // 54: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
+	120, // 55: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
+	123, // 56: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
+	124, // 57: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
+	125, // 58: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
+	128, // 59: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
+	129, // 60: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
+	131, // 61: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
+	135, // 62: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	137, // 63: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	139, // 64: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	140, // 65: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	141, // 66: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	143, // 67: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	145, // 68: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	146, // 69: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	147, // 70: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	150, // 71: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	158, // 72: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	159, // 73: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	153, // 74: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	160, // 75: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	161, // 76: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	162, // 77: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	163, // 78: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	164, // 79: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	165, // 80: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	166, // 81: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	175, // 82: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	167, // 83: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	169, // 84: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	170, // 85: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	172, // 86: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	176, // 87: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	179, // 88: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	180, // 89: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	182, // 90: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	21,  // 91: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	28,  // 92: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	32,  // 93: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	34,  // 94: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	41,  // 95: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	51,  // 96: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	55,  // 97: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	59,  // 98: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	76,  // 99: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	79,  // 100: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	83,  // 101: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	92,  // 102: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	95,  // 103: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	98,  // 104: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	104, // 105: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	119, // 106: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	122, // 107: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	126, // 108: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	136, // 109: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	148, // 110: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	157, // 111: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	168, // 112: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	171, // 113: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	173, // 114: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	177, // 115: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	181, // 116: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	29,  // 117: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	21,  // 118: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 119: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	183, // 120: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 121: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	3,   // 122: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	90,  // 123: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 124: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	184, // 125: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 126: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	90,  // 127: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	29,  // 128: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	35,  // 129: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	185, // 130: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 131: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	42,  // 132: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 133: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	186, // 134: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 135: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	108, // 136: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	50,  // 137: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	108, // 138: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	56,  // 139: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	108, // 140: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	112, // 141: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	113, // 142: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	116, // 143: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	57,  // 144: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	57,  // 145: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	60,  // 146: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	56,  // 147: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	56,  // 148: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	56,  // 149: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	63,  // 150: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	63,  // 151: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	64,  // 152: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	32,  // 153: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	32,  // 154: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	66,  // 155: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	65,  // 156: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	65,  // 157: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	102, // 158: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	102, // 159: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	28,  // 160: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	63,  // 161: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	117, // 162: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	122, // 163: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	130, // 164: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	142, // 165: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	144, // 166: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	61,  // 167: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	62,  // 168: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	67,  // 169: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	68,  // 170: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	69,  // 171: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	70,  // 172: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	71,  // 173: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	99,  // 174: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	99,  // 175: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	154, // 176: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	28,  // 177: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	149, // 178: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 179: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	15,  // 180: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	59,  // 181: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	73,  // 182: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	56,  // 183: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	127, // 184: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	138, // 185: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	156, // 186: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	77,  // 187: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	80,  // 188: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	21,  // 189: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	82,  // 190: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	57,  // 191: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	84,  // 192: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	57,  // 193: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	21,  // 194: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	57,  // 195: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 196: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	3,   // 197: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 198: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	4,   // 199: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	4,   // 200: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	4,   // 201: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	4,   // 202: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	4,   // 203: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	4,   // 204: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	4,   // 205: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	4,   // 206: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	4,   // 207: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	4,   // 208: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	4,   // 209: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	4,   // 210: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	4,   // 211: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	4,   // 212: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	187, // 213: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	32,  // 214: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	29,  // 215: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	90,  // 216: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	99,  // 217: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	105, // 218: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	188, // 219: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	109, // 220: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	109, // 221: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	109, // 222: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	109, // 223: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	110, // 224: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	111, // 225: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	2,   // 226: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	121, // 227: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	121, // 228: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	127, // 229: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	0,   // 230: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	3,   // 231: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	56,  // 232: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	133, // 233: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	6,   // 234: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	7,   // 235: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	132, // 236: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	134, // 237: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	132, // 238: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	134, // 239: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	6,   // 240: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	7,   // 241: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	8,   // 242: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	189, // 243: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	9,   // 244: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 245: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	190, // 246: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	9,   // 247: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 248: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	11,  // 249: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	155, // 250: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	155, // 251: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	191, // 252: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	151, // 253: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	152, // 254: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	154, // 255: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	156, // 256: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	192, // 257: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	12,  // 258: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	13,  // 259: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	56,  // 260: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	14,  // 261: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	14,  // 262: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	32,  // 263: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	14,  // 264: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	174, // 265: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	42,  // 266: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	156, // 267: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	178, // 268: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	89,  // 269: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	270, // [270:270] is the sub-list for method output_type
+	270, // [270:270] is the sub-list for method input_type
+	270, // [270:270] is the sub-list for extension type_name
+	270, // [270:270] is the sub-list for extension extendee
+	0,   // [0:270] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -15745,6 +16635,10 @@ func file_wire_quorate_proto_init() {
 		(*Request_SetFriend)(nil),
 		(*Request_ListContacts)(nil),
 		(*Request_KickUser)(nil),
+		(*Request_SearchMessages)(nil),
+		(*Request_SearchFriends)(nil),
+		(*Request_SearchGroups)(nil),
+		(*Request_SearchMembers)(nil),
 		(*Request_ListDevices)(nil),
 		(*Request_SignOut)(nil),
 		(*Request_RefreshToken)(nil),
@@ -15772,6 +16666,9 @@ func file_wire_quorate_proto_init() {
 		(*Response_Chats)(nil),
 		(*Response_Labels)(nil),
 		(*Response_People)(nil),
+		(*Response_FoundMessages)(nil),
+		(*Response_FoundGroups)(nil),
+		(*Response_FoundMembers)(nil),
 		(*Response_Devices)(nil),
 		(*Response_Refreshed)(nil),
 	}
@@ -15832,8 +16729,8 @@ func file_wire_quorate_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
-			NumEnums:      14,
-			NumMessages:   169,
+			NumEnums:      16,
+			NumMessages:   177,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

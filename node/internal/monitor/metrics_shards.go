@@ -10,7 +10,7 @@ import (
 
 // CollectShards writes the metrics of each replica on this node, labelled with its shard.
 func CollectShards(v *metrics.Values, set *replicas.Set, table *cluster.Table) {
-	v.Gauge("index_bytes", "Memory used by the indexes of classes and conversations.", float64(set.IndexBytes()))
+	v.Gauge("index_bytes", "Memory used by the indexes of classes, conversations and messages.", float64(set.IndexBytes()))
 	v.Gauge("row_cache_bytes", "Memory used by the row cache and the key filter.", float64(set.RowCacheBytes()))
 	for _, r := range set.All() {
 		shard := metrics.Label{Name: "shard", Value: strconv.FormatUint(uint64(r.ID), 10)}

@@ -89,6 +89,7 @@ const (
 	NewConversations                      // of all kinds
 	FriendRequests                        // to other users
 	Writes                                // all other changes
+	Searches                              // queries that may read many rows
 )
 
 // checkCaller refuses a caller who may not make the request.

@@ -61,7 +61,7 @@ func (c *call) takeInOrder(holds *session.Holds) error {
 func (c *call) use() door.Use {
 	use := door.Use{User: c.caller.User, Amount: 1, Class: [...]ratelimit.Class{
 		Housekeeping: ratelimit.Background, Reads: ratelimit.Reads, Sends: ratelimit.Sends,
-		NewConversations: ratelimit.Conversations, FriendRequests: ratelimit.FriendRequests, Writes: ratelimit.Writes,
+		NewConversations: ratelimit.Conversations, FriendRequests: ratelimit.FriendRequests, Writes: ratelimit.Writes, Searches: ratelimit.Searches,
 	}[c.op.Rate]}
 	if c.req.GetSendMessage().GetTransient() {
 		use.Class = ratelimit.Transients

@@ -3,6 +3,7 @@ package operations
 import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/search"
 )
 
 // table declares every request of the native protocol. [Operation] explains the columns, and
@@ -138,6 +139,12 @@ var table = []*Operation{
 	{Name: "set_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Command: setFriend},
 	{Name: "remove_friends", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Handle: viaChat(chat.Client.RemoveFriends)},
 	{Name: "block_users", Level: 8, Callers: UsersOnly, Rate: Writes, Handle: viaChat(chat.Client.BlockUsers)},
+
+	// Search.
+	{Name: "search_messages", Response: "found_messages", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Handle: viaSearch(search.Client.Messages)},
+	{Name: "search_friends", Response: "people", Level: 12, Callers: UsersOnly, Rate: Searches, Handle: viaSearch(search.Client.Friends)},
+	{Name: "search_groups", Response: "found_groups", Level: 12, Callers: UsersOnly, Rate: Searches, Handle: viaSearch(search.Client.Groups)},
+	{Name: "search_members", Response: "found_members", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Handle: viaSearch(search.Client.Members)},
 
 	// Devices and sessions.
 	{Name: "set_device", Label: "device.set", Level: 4, Callers: UsersOnly, Rate: Writes, Handle: inSteps(setDevice)},

@@ -186,7 +186,7 @@ func TestReference(t *testing.T) {
 		fmt.Fprintf(&out, "| `%s` | `%s` | %s | %s | %s | %s | %s | %s |\n", op.Name, op.Response,
 			map[Callers]string{Anyone: "users, app", UsersOnly: "users", AppOnly: "app"}[op.Callers], map[bool]string{false: "yes", true: "no"}[op.SessionOnly],
 			strings.Join(stops, ", "), hook,
-			map[RateClass]string{Housekeeping: "housekeeping", Reads: "reads", Sends: "sends", NewConversations: "new conversations", FriendRequests: "friend requests", Writes: "writes"}[op.Rate], level)
+			map[RateClass]string{Housekeeping: "housekeeping", Reads: "reads", Sends: "sends", NewConversations: "new conversations", FriendRequests: "friend requests", Writes: "writes", Searches: "searches"}[op.Rate], level)
 	}
 	golden.Section(t, "../../../docs/reference/operations.md", "operations", out.String())
 }

@@ -10,4 +10,5 @@ const (
 	QueryLoginAttempts byte = 5 // failed logins, which a shard's leader counts in memory; see package people
 	QueryChat          byte = 6 // see package chat
 	QueryUserDevices   byte = 7 // as QueryUser, and the user's devices
+	QuerySearch        byte = 8 // see package search
 )

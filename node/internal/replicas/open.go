@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/holding"
+	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/raftlog"
@@ -47,9 +48,11 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 		}
 	}()
 	r.Hub = tail.NewHub(r.access)
+	r.Search = search.NewIndex(s.filters)
 	r.State, err = state.Open(stores.State(), r.Slots, state.Options{
 		BatchBytes: batchBytes(len(s.ledger.Replicas)), Packed: s.packed, Keys: s.keys, Applied: r.applied, ScrubAt: r.Scrubber.Start, Logger: logger,
 		Conversations: s.opts.DecodedRows, Members: s.opts.DecodedRows, Tokens: s.opts.DecodedRows, Parent: parentAmong(ended, r.Slots),
+		Invalidate: r.Search.Invalidate,
 	})
 	if err != nil {
 		return fmt.Errorf("open the state of shard %d: %w", r.ID, err)
@@ -168,6 +171,12 @@ const minIndexBytes = 128 << 20
 
 // indexBytes returns the memory for all indexes of conversations and objects: an eighth of the node's.
 func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
+
+// minSearchBytes is the least memory that the search filters get. It holds those of a million short messages.
+const minSearchBytes = 64 << 20
+
+// searchBytes returns the most memory for the search filters: 1/32 of the node's.
+func searchBytes(memory uint64) int64 { return max(packedBytes(memory), minSearchBytes) }
 
 // minPackedBytes is the least memory that the packed row cache gets.
 const minPackedBytes = 16 << 20

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/internal/hookqueue"
+	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/node/telling"
@@ -54,6 +55,7 @@ type Replica struct {
 	Hub       *tail.Hub          // live delivery to edges
 	Columns   *columns.Index     // the index of conversations
 	Objects   *columns.Index     // the index of objects
+	Search    *search.Index      // the index of messages
 	Events    *telling.Replica   // event delivery to sinks
 	Hooks     *hookqueue.Replica // the queue of after-hooks
 	Scrubber  *shard.Scrubber
@@ -182,6 +184,7 @@ func closeAll(replicas []*Replica) error {
 		err := r.stopRaft()
 		r.Columns.Close()
 		r.Objects.Close()
+		r.Search.Close()
 		r.Scrubber.Close()
 		return err
 	})

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/hookqueue"
+	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/telling"
@@ -80,6 +81,7 @@ type Set struct {
 	installs *raftnet.Limiter // bounds concurrent snapshot transfers
 	beat     *shard.Beat
 	indexes  *columns.Room
+	filters  *search.Cache
 	packed   *kernel.PackedCache
 	keys     *kernel.KeyFilter
 
@@ -103,6 +105,7 @@ func NewSet(opts Options) *Set {
 		installs:      raftnet.NewLimiter(2),
 		beat:          shard.NewBeat(unbatchedPerProcessor * cmp.Or(opts.Processors, runtime.GOMAXPROCS(0))),
 		indexes:       columns.NewRoom(indexBytes(opts.Memory)),
+		filters:       search.NewCache(searchBytes(opts.Memory)),
 		packed:        kernel.NewPackedCache(packedBytes(opts.Memory)),
 		keys:          kernel.NewKeyFilter(keyFilterBytes(opts.Memory)),
 		leaderChanged: make(chan struct{}, 1),
@@ -181,7 +184,7 @@ func (s *Set) Self() raftnet.Server { return s.opts.Self }
 func (s *Set) RowCacheBytes() int64 { return s.packed.Bytes() + s.keys.Bytes() }
 
 // IndexBytes returns the memory that the indexes of all replicas use.
-func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() }
+func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() + s.filters.Bytes() }
 
 // PauseOutbox stops or resumes the delivery of all outboxes. Tests use it to inject a fault.
 func (s *Set) PauseOutbox(paused bool) {

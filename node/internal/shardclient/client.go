@@ -40,6 +40,8 @@ const (
 	maxScans, maxScansWaiting = 2, 64
 	// The same for searches of objects. Nearly all of those use an index, and apps depend on them.
 	maxSearches, maxSearchesWaiting = 16, 1000
+	// The same for searches of messages and names.
+	maxTextSearches, maxTextSearchesWaiting = 16, 256
 )
 
 // Options are the dependencies of a [Client].
@@ -62,6 +64,8 @@ type Client struct {
 	scans    *fairqueue.Semaphore
 	searches *fairqueue.Semaphore
 	memory   *budget.Pool
+
+	textSearches *fairqueue.Semaphore
 }
 
 // New returns a client.
@@ -69,6 +73,7 @@ func New(opts Options) *Client {
 	return &Client{
 		opts: opts, pages: make(chan struct{}, maxPages), memory: budget.NewPool(opts.Memory),
 		scans: fairqueue.New(maxScans, maxScansWaiting), searches: fairqueue.New(maxSearches, maxSearchesWaiting),
+		textSearches: fairqueue.New(maxTextSearches, maxTextSearchesWaiting),
 	}
 }
 
@@ -92,6 +97,9 @@ func (c *Client) Objects() data.Store {
 	return data.New(c, c.Millis, func() bool { return cluster.KnowsDocuments(c.opts.Table()) }).
 		WithLargeObjects(func() bool { return cluster.KnowsLargeObjects(c.opts.Table()) })
 }
+
+// TextSearches returns the permits for searches of messages and names.
+func (c *Client) TextSearches() *fairqueue.Semaphore { return c.textSearches }
 
 // AcquirePage waits until the node may hold one more page of results. It fails only if it had to wait.
 func (c *Client) AcquirePage(ctx context.Context) error {

@@ -3,9 +3,17 @@ import { devices } from "./devices.js";
 import { groups } from "./groups.js";
 import { messages } from "./messages.js";
 import { people } from "./people.js";
+import { search } from "./search.js";
 import { World, type Setup } from "./world.js";
 
-const scenarios = { ...groups, ...messages, ...chats, ...people, ...devices };
+const scenarios = {
+  ...groups,
+  ...messages,
+  ...chats,
+  ...people,
+  ...devices,
+  ...search,
+};
 
 export const names = Object.keys(scenarios);
 

@@ -1,0 +1,27 @@
+package operations
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/node/internal/fairqueue"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/search"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// viaSearch runs a handler of package search when it is the caller's turn.
+func viaSearch(handler func(search.Client, context.Context, *pb.Request) (*pb.Response, error)) func(*call) {
+	return inSteps(func(ctx context.Context, c *call) (*pb.Response, error) {
+		permits, by := c.Shards.TextSearches(), fairqueue.Caller{App: c.caller.App, User: c.caller.User}
+		if err := permits.Acquire(ctx, by); err != nil {
+			return nil, err
+		}
+		defer permits.Release(by)
+		query := func(ctx context.Context, id wire.ConversationID, request []byte) ([]byte, error) {
+			return c.Shards.RawQuery(ctx, peer.QuerySearch, route.Query{Slot: wire.SlotOf(by.App, string(id)), App: by.App, User: by.User, Request: request})
+		}
+		return handler(search.Client{Chat: c.Shards.Chat(c.caller), Query: query}, ctx, c.req)
+	})
+}

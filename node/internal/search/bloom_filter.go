@@ -1,0 +1,103 @@
+package search
+
+import (
+	"math/bits"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// token is the hash of something that a message has: an n-gram, a sender or a type.
+type token uint64
+
+// firstWide is where the scripts of Chinese, Japanese and Korean begin. One or two of their
+// characters are a word. Most emoji lie beyond it too.
+const firstWide = 0x2e80
+
+// appendGrams appends the tokens of a folded text: each wide character, each pair that has one, and
+// each run of three others within a word. A token depends only on its own characters, so a text has
+// all the tokens of each of its substrings.
+func appendGrams(tokens []token, folded []byte) []token {
+	const runeBits = 21
+	var a, b uint64 // the two characters before; 0: none
+	for _, r := range string(folded) {
+		c := uint64(r)
+		if c <= ' ' {
+			a, b = 0, 0
+			continue
+		}
+		if c >= firstWide {
+			tokens = append(tokens, mix(c))
+		}
+		switch {
+		case b == 0:
+		case max(b, c) >= firstWide:
+			tokens = append(tokens, mix(b<<runeBits|c))
+		case a != 0 && a < firstWide:
+			tokens = append(tokens, mix((a<<runeBits|b)<<runeBits|c))
+		}
+		a, b = b, c
+	}
+	return tokens
+}
+
+func typeToken(t pb.MessageType) token { return mix(1<<63 | uint64(t)) }
+
+func senderToken(user wire.UserID) token { return hash(string(user)) }
+
+// hash is FNV-1a, mixed. It has no random seed, so that simulations repeat exactly.
+func hash(text string) token {
+	h := uint64(0xcbf29ce484222325)
+	for i := range len(text) {
+		h = (h ^ uint64(text[i])) * 0x100000001b3
+	}
+	return mix(h)
+}
+
+// mix is the finalizer of SplitMix64.
+func mix(x uint64) token {
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return token(x ^ x>>31)
+}
+
+// filter is a Bloom filter. A token sets three bits in each of a few words, so most tests read memory once.
+type filter []uint64
+
+// These give about 0.2 % of false positives for one token, which is all that a query of one character has.
+const bitsPerToken, wordsPerToken = 14, 3
+
+func newFilter(tokens []token) filter {
+	// Counting the distinct tokens by 16 of their bits also bounds a filter, at 112 KiB.
+	var seen [1 << 10]uint64
+	distinct := 0
+	for _, t := range tokens {
+		word, bit := &seen[t>>54], uint64(1)<<(t&63)
+		distinct += bits.OnesCount64(bit &^ *word)
+		*word |= bit
+	}
+	f := make(filter, distinct*bitsPerToken/64+1)
+	for _, t := range tokens {
+		for i := range wordsPerToken {
+			word, mask := f.locate(t, i)
+			f[word] |= mask
+		}
+	}
+	return f
+}
+
+// locate returns the i-th word of a token, and its bits there.
+func (f filter) locate(t token, i int) (word, mask uint64) {
+	t = mix(uint64(t) + uint64(i))
+	word, _ = bits.Mul64(uint64(t), uint64(len(f)))
+	return word, 1<<(t&63) | 1<<(t>>6&63) | 1<<(t>>12&63)
+}
+
+func (f filter) mayHave(t token) bool {
+	for i := range wordsPerToken {
+		if word, mask := f.locate(t, i); f[word]&mask != mask {
+			return false
+		}
+	}
+	return true
+}

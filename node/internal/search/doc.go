@@ -1,0 +1,12 @@
+// Package search finds messages, friends, groups and members by parts of their text.
+//
+// A [Client] runs on the caller's node, and merges what [Execute] finds at the shards' leaders.
+//
+// What always holds:
+//
+//   - The rows decide. Each result is read from the state, passes the access rules of history, and
+//     matches as it is now. The [Index] only says which blocks of messages need not be read.
+//   - The index is in memory, and searches build it. Sends, splits and backups do not know of it,
+//     and apply never folds text: Unicode's tables differ between builds.
+//   - A request does bounded work. If it stops early, its cursor says where, and nothing is skipped.
+package search

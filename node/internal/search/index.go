@@ -1,0 +1,160 @@
+package search
+
+import (
+	"container/list"
+	"math"
+	"sync"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// blockMessages is how many consecutive messages share a filter.
+	blockMessages = 32
+
+	// The memory beside the filters, in bytes.
+	blockOverhead, conversationOverhead = 192, 384
+)
+
+// blockStart returns the first message of the block that holds a message.
+func blockStart(seq wire.Seq) wire.Seq { return (seq-1)/blockMessages*blockMessages + 1 }
+
+type conversationKey struct {
+	app wire.AppID
+	id  wire.ConversationID
+}
+
+// block summarizes some messages of a conversation. It does not change once it is in an index.
+type block struct {
+	state.SeqRange        // less than blockMessages at the end of a conversation
+	oldest         int64  // no earlier message has a later timestamp
+	reloads        uint64 // of the state, before its rows were read; a snapshot voids all blocks
+	filter         filter
+
+	owner        *Index
+	conversation conversationKey
+}
+
+func (b *block) bytes() int64 { return int64(blockOverhead + 8*len(b.filter)) }
+
+// Cache bounds the memory of all indexes of a node. It evicts the least recently used blocks.
+type Cache struct {
+	limit int64
+
+	mu     sync.Mutex // also guards the indexes
+	bytes  int64
+	blocks list.List // of *block, most recently used first
+}
+
+// NewCache returns a cache of at most limit bytes.
+func NewCache(limit int64) *Cache { return &Cache{limit: limit} }
+
+// Bytes returns the memory in use.
+func (c *Cache) Bytes() int64 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.bytes
+}
+
+// remove drops a block, if e is not nil.
+func (c *Cache) remove(e *list.Element) {
+	if e == nil {
+		return
+	}
+	b := c.blocks.Remove(e).(*block)
+	c.bytes -= b.bytes()
+	siblings := b.owner.blocks[b.conversation]
+	if delete(siblings, b.From); len(siblings) == 0 {
+		delete(b.owner.blocks, b.conversation)
+		c.bytes -= conversationOverhead
+	}
+}
+
+// Index holds the blocks of one replica.
+type Index struct {
+	cache  *Cache
+	blocks map[conversationKey]map[wire.Seq]*list.Element
+
+	// A search may read a block, and add it only after an edit has invalidated it. To refuse that,
+	// these hold the Raft index of the last invalidation: by a hash of the block, and of all blocks.
+	blockChanged [256]uint64
+	allChanged   uint64
+}
+
+// NewIndex returns an empty index. The replica's state must call [Index.Invalidate].
+func NewIndex(cache *Cache) *Index {
+	return &Index{cache: cache, blocks: map[conversationKey]map[wire.Seq]*list.Element{}}
+}
+
+func (x *Index) changed(id wire.ConversationID, start wire.Seq) *uint64 {
+	return &x.blockChanged[(uint64(hash(string(id)))+uint64(start/blockMessages))%uint64(len(x.blockChanged))]
+}
+
+// Invalidate drops the blocks of messages that change. See [state.Options].
+func (x *Index) Invalidate(what state.Invalidation) {
+	x.cache.mu.Lock()
+	defer x.cache.mu.Unlock()
+	key := conversationKey{what.App, what.Conversation}
+	switch {
+	case what.Seq != 0:
+		*x.changed(key.id, blockStart(what.Seq)) = what.Index
+		x.cache.remove(x.blocks[key][blockStart(what.Seq)])
+	case what.Conversation != "":
+		x.drop(key) // it is destroyed, so a block that comes late is never used
+	default:
+		x.dropAll(what.Index)
+	}
+}
+
+// Close frees the index's memory.
+func (x *Index) Close() {
+	x.cache.mu.Lock()
+	defer x.cache.mu.Unlock()
+	x.dropAll(math.MaxUint64)
+}
+
+func (x *Index) dropAll(changed uint64) {
+	x.allChanged = changed
+	for key := range x.blocks {
+		x.drop(key)
+	}
+}
+
+func (x *Index) drop(key conversationKey) {
+	for _, e := range x.blocks[key] {
+		x.cache.remove(e)
+	}
+}
+
+// get returns the block that covers a message, or nil.
+func (x *Index) get(key conversationKey, seq wire.Seq, reloads uint64) *block {
+	x.cache.mu.Lock()
+	defer x.cache.mu.Unlock()
+	if e := x.blocks[key][blockStart(seq)]; e != nil {
+		if b := e.Value.(*block); b.Upto >= seq && b.reloads == reloads {
+			x.cache.blocks.MoveToFront(e)
+			return b
+		}
+	}
+	return nil
+}
+
+// put adds a block that was read at a Raft index, unless its messages may have changed since.
+func (x *Index) put(key conversationKey, b *block, applied uint64) {
+	c := x.cache
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if applied < max(x.allChanged, *x.changed(key.id, b.From)) {
+		return
+	}
+	if c.remove(x.blocks[key][b.From]); x.blocks[key] == nil {
+		x.blocks[key] = map[wire.Seq]*list.Element{}
+		c.bytes += conversationOverhead
+	}
+	b.owner, b.conversation = x, key
+	x.blocks[key][b.From] = c.blocks.PushFront(b)
+	for c.bytes += b.bytes(); c.bytes > c.limit; {
+		c.remove(c.blocks.Back())
+	}
+}

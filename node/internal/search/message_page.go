@@ -1,0 +1,52 @@
+package search
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// pageBytes bounds the results of a page, so that it fits into a frame.
+const pageBytes = wire.MaxPageBytes / 2
+
+// hit is a message that matches.
+type hit struct {
+	At      position
+	Message []byte // an encoded pb.Message
+}
+
+// page keeps the newest hits of several sources: of conversations at a shard, and of shards at the caller's node.
+type page struct {
+	Hits []hit    // newest first, and all newer than Next
+	Next position // the next page begins here, with this position; zero: there is none
+
+	limit, bytes int
+}
+
+// wants reports whether a hit at a position would enter the page.
+func (p *page) wants(at position) bool {
+	return at.newerThan(p.Next) && (len(p.Hits) < p.limit || at.newerThan(p.Hits[len(p.Hits)-1].At))
+}
+
+func (p *page) add(h hit) {
+	if !h.At.newerThan(p.Next) {
+		return
+	}
+	i := sort.Search(len(p.Hits), func(i int) bool { return h.At.newerThan(p.Hits[i].At) })
+	p.Hits, p.bytes = slices.Insert(p.Hits, i, h), p.bytes+len(h.Message)
+	for len(p.Hits) > p.limit || p.bytes > pageBytes && len(p.Hits) > 1 {
+		p.endAt(p.Hits[len(p.Hits)-1].At)
+	}
+}
+
+// endAt leaves a position and all older ones to the next page.
+func (p *page) endAt(at position) {
+	if at.newerThan(p.Next) {
+		p.Next = at
+	}
+	for last := len(p.Hits) - 1; last >= 0 && !p.Hits[last].At.newerThan(at); last-- {
+		p.bytes -= len(p.Hits[last].Message)
+		p.Hits = p.Hits[:last]
+	}
+}

@@ -1,0 +1,202 @@
+package search
+
+import (
+	"container/heap"
+	"fmt"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// The estimated processor time of each step. Work is counted and not timed, so that a query gets
+// equally far on a busy node.
+const (
+	filterWork  = 500 * time.Nanosecond
+	seekWork    = 10 * time.Microsecond
+	messageWork = 2 * time.Microsecond
+	byteWork    = 60 * time.Nanosecond
+
+	// conversationWork is granted for each conversation. A cursor lies inside a block of each of
+	// them, and hardly moves before all of those are read.
+	conversationWork = 200 * time.Microsecond
+)
+
+// messageQuery is what a shard needs of a search for messages.
+type messageQuery struct {
+	Query        string // as it was typed, since the node that builds the filters must also fold it
+	MatchAny     bool
+	Senders      []wire.UserID
+	Types        []pb.MessageType
+	Since, Until int64
+
+	Start position // the newest that may be returned
+	Limit int
+	Work  time.Duration
+}
+
+// remainder is the part of a conversation that has yet to be searched: from first to newest.Seq.
+type remainder struct {
+	*state.Searchable
+	first  wire.Seq
+	newest position // none of its messages is newer
+}
+
+func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
+	_, until := c.Last()
+	until = min(until, q.Until, q.Start.Millis)
+	if c.ID() > q.Start.Conversation {
+		until = min(until, q.Start.Millis-1)
+	}
+	r := c.Between(q.Since, until)
+	if c.ID() == q.Start.Conversation {
+		r.Upto = min(r.Upto, q.Start.Seq)
+	}
+	return &remainder{Searchable: c, first: r.From, newest: position{until, c.ID(), r.Upto}}
+}
+
+func (r *remainder) empty() bool { return r.newest.Seq < r.first }
+
+// remainders is a heap with the newest on top.
+type remainders []*remainder
+
+func (h *remainders) Len() int           { return len(*h) }
+func (h *remainders) Less(i, j int) bool { return (*h)[i].newest.newerThan((*h)[j].newest) }
+func (h *remainders) Swap(i, j int)      { (*h)[i], (*h)[j] = (*h)[j], (*h)[i] }
+func (h *remainders) Push(r any)         { *h = append(*h, r.(*remainder)) }
+
+func (h *remainders) Pop() any {
+	last := (*h)[len(*h)-1]
+	*h = (*h)[:len(*h)-1]
+	return last
+}
+
+// scan is one search at a shard.
+type scan struct {
+	source
+	query *messageQuery
+	terms *terms
+	page  page
+	work  time.Duration // that is left
+
+	termTokens   [][]token
+	senderTokens []token
+
+	content content // a buffer
+	tokens  []token // a buffer
+}
+
+// scanMessages searches the blocks of all conversations in one order, newest first. So wherever it
+// stops, one position says what is left.
+func scanMessages(from source, q *messageQuery, conversations []*state.Searchable) (page, error) {
+	var k protocol.Checker
+	s := &scan{source: from, query: q, terms: parseTerms(&k, q.Query, q.MatchAny), page: page{limit: max(q.Limit, 1)}, work: q.Work}
+	if k.Err != nil {
+		return page{}, k.Err
+	}
+	for _, term := range s.terms.folded {
+		s.termTokens = append(s.termTokens, appendGrams(nil, term))
+	}
+	for _, user := range q.Senders {
+		s.senderTokens = append(s.senderTokens, senderToken(user))
+	}
+	var left remainders
+	for _, c := range conversations {
+		if r := q.remainderOf(c); !r.empty() {
+			heap.Push(&left, r)
+			s.work += conversationWork
+		}
+	}
+	for len(left) > 0 && s.view.Failed() == nil {
+		r := left[0]
+		if s.work <= 0 || !s.page.wants(r.newest) {
+			s.page.endAt(r.newest)
+			break
+		}
+		if s.searchBlock(r); r.empty() {
+			heap.Pop(&left)
+		} else {
+			heap.Fix(&left, 0)
+		}
+	}
+	return s.page, nil
+}
+
+// searchBlock takes the newest block off a remainder.
+func (s *scan) searchBlock(r *remainder) {
+	s.work -= filterWork
+	key := conversationKey{s.app, r.ID()}
+	b := s.index.get(key, r.newest.Seq, s.reloads)
+	if b == nil {
+		start := blockStart(r.newest.Seq)
+		last, _ := r.Last()
+		b = &block{SeqRange: state.SeqRange{From: start, Upto: min(start+blockMessages-1, last)}, reloads: s.reloads}
+		b.oldest = s.read(r, b.SeqRange, true)
+		if b.filter = newFilter(s.tokens); s.view.Failed() == nil {
+			s.index.put(key, b, s.view.Record().Applied)
+		}
+	} else if s.mayMatch(b.filter) {
+		s.read(r, state.SeqRange{From: max(b.From, r.first), Upto: r.newest.Seq}, false)
+	}
+	r.newest.Millis, r.newest.Seq = min(r.newest.Millis, b.oldest), b.From-1
+}
+
+// read adds the matches in a range to the page, and returns the range's oldest timestamp. With
+// tokenize, it leaves the tokens of all its messages in s.tokens.
+func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest int64) {
+	s.work -= seekWork
+	s.tokens, oldest = s.tokens[:0], maxMillis
+	for _, m := range slices.Backward(r.Stored(seqs)) {
+		s.work -= messageWork + byteWork*time.Duration(len(m.Body))
+		if oldest = m.Timestamp; m.Deleted || m.Recalled {
+			continue
+		}
+		s.content.read(m)
+		text := s.terms.fold(s.content.texts...)
+		if tokenize {
+			s.tokens = append(appendGrams(s.tokens, text), senderToken(m.From))
+			for _, t := range s.content.types {
+				s.tokens = append(s.tokens, typeToken(t))
+			}
+		}
+		if r.first <= m.Seq && m.Seq <= r.newest.Seq && s.matches(m.From, s.content.types, text) && r.Shows(m) {
+			s.found(r, m)
+		}
+	}
+	return oldest
+}
+
+// mayMatch is false if matches is false for all messages in a filter.
+func (s *scan) mayMatch(f filter) bool {
+	return satisfied(s.termTokens, s.query.MatchAny, func(grams []token) bool { return satisfied(grams, false, f.mayHave) }) &&
+		satisfied(s.senderTokens, true, f.mayHave) &&
+		satisfied(s.query.Types, true, func(t pb.MessageType) bool { return f.mayHave(typeToken(t)) })
+}
+
+func (s *scan) matches(from wire.UserID, types []pb.MessageType, folded []byte) bool {
+	return s.terms.match(folded) &&
+		satisfied(s.query.Senders, true, func(user wire.UserID) bool { return user == from }) &&
+		satisfied(s.query.Types, true, func(t pb.MessageType) bool { return slices.Contains(types, t) })
+}
+
+func (s *scan) found(r *remainder, m *state.Message) {
+	at := position{m.Timestamp, r.ID(), m.Seq}
+	if !s.page.wants(at) {
+		s.page.endAt(at)
+		return
+	}
+	r.MarkOwn(m)
+	shown := protocol.Message(m)
+	shown.Conversation = string(r.ID())
+	encoded, err := proto.Marshal(shown)
+	if err != nil {
+		s.view.Fail(fmt.Errorf("encode message %s: %w", m.ID, err))
+		return
+	}
+	s.page.add(hit{At: at, Message: encoded})
+}

@@ -1,0 +1,104 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// roundWork is the processor time that the queries of one round share. Other searches get their
+// turn at a shard between two rounds.
+const roundWork = 100 * time.Millisecond
+
+// maxRounds bounds the processor time of a request whose shards work in parallel.
+const maxRounds = 12
+
+// Messages answers search_messages.
+func (c Client) Messages(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	r := req.GetSearchMessages()
+	q, err := parseMessageQuery(r)
+	if err != nil {
+		return nil, err
+	}
+	found, err := c.gather(ctx, r.GetConversation(), q, budget{steps: maxRounds})
+	if err != nil {
+		return nil, err
+	}
+	out := &pb.FoundMessages{Next: cursor{position: found.Next}.encode(messagesCursor)}
+	for _, h := range found.Hits {
+		m := &pb.Message{}
+		if err := proto.Unmarshal(h.Message, m); err != nil {
+			return nil, fmt.Errorf("decode a found message: %w", err)
+		}
+		out.Messages = append(out.Messages, m)
+	}
+	return &pb.Response{Result: &pb.Response_FoundMessages{FoundMessages: out}}, nil
+}
+
+func parseMessageQuery(r *pb.SearchMessages) (messageQuery, error) {
+	var k protocol.Checker
+	k.OptionalID("conversation", r.GetConversation())
+	q := messageQuery{
+		Query: r.GetQuery(), MatchAny: r.GetMatchAny(), Senders: protocol.IDs[wire.UserID](&k, "sender", r.GetSenders(), 0),
+		Types: slices.Compact(slices.Sorted(slices.Values(r.GetTypes()))), Since: r.GetSinceMillis(), Until: cmp.Or(r.GetUntilMillis(), maxMillis),
+		Start: cmp.Or(parseCursor(&k, messagesCursor, r.GetAfter()).position, position{Millis: maxMillis}), Limit: pageLimit(r.GetLimit()), Work: roundWork,
+	}
+	for _, t := range q.Types {
+		if k.Enum("message type", t) == 0 {
+			k.Fail(wire.CodeInvalid, "a message type is unspecified")
+		}
+	}
+	if len(parseTerms(&k, q.Query, q.MatchAny).folded)+len(q.Senders)+len(q.Types) == 0 {
+		k.Fail(wire.CodeInvalid, "nothing to search for: give a query, senders or types")
+	}
+	if q.Since < 0 || q.Until < q.Since {
+		k.Fail(wire.CodeInvalid, "since_millis and until_millis must be milliseconds since 1970, in that order")
+	}
+	return q, k.Err
+}
+
+// gather queries the shards in rounds. A shard drops out when all that it has left is too old for the page.
+func (c Client) gather(ctx context.Context, conversation string, q messageQuery, b budget) (*page, error) {
+	ids, err := c.conversations(ctx, conversation)
+	if err != nil {
+		return nil, err
+	}
+	found, open := &page{limit: q.Limit}, c.divide(part{ids, q.Start})
+	query := func(p *part) shardQuery {
+		own := q
+		own.Start, own.Work = p.next, q.Work/time.Duration(len(open))
+		return shardQuery{Conversations: p.ids, Strict: conversation != "", Messages: &own}
+	}
+	take := func(p *part, result *shardResult) {
+		p.next = result.Page.Next
+		for _, h := range result.Page.Hits {
+			found.add(h)
+		}
+	}
+	for len(open) > 0 && b.step() {
+		if err := c.queryEach(ctx, open, query, take); err != nil {
+			return nil, err
+		}
+		var wanted []part
+		for _, p := range open {
+			if found.wants(p.next) {
+				wanted = append(wanted, p)
+			} else {
+				found.endAt(p.next)
+			}
+		}
+		open = wanted
+	}
+	for _, p := range open {
+		found.endAt(p.next)
+	}
+	return found, nil
+}

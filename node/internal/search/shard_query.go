@@ -1,0 +1,79 @@
+package search
+
+import (
+	"encoding/json"
+	"errors"
+
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// shardQuery is about some conversations of one shard. It travels as JSON.
+type shardQuery struct {
+	Conversations []wire.ConversationID
+	// Strict fails the query for a conversation that the user may not read. Otherwise that one is
+	// left out: the user's list of memberships lags behind the conversations.
+	Strict bool
+	// Messages searches their messages. Without it, the query returns their names.
+	Messages *messageQuery
+}
+
+type shardResult struct {
+	Moved bool // the shard was split, and no longer has all of the conversations
+	Page  page
+	Names map[wire.ConversationID]string
+}
+
+// Execute answers an encoded query of a [Client] from a replica.
+func Execute(st *state.State, index *Index, app wire.AppID, user wire.UserID, encoded []byte) ([]byte, error) {
+	var q shardQuery
+	if err := json.Unmarshal(encoded, &q); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a search: %v", err)
+	}
+	reloads := st.Reloads()
+	view, err := st.View()
+	if err != nil {
+		return nil, err
+	}
+	result, err := q.answer(source{view: view, index: index, reloads: reloads, app: app}, user)
+	switch failure := view.Close(); {
+	case errors.Is(failure, kernel.ErrNotHere):
+		result = shardResult{Moved: true}
+	case failure != nil:
+		return nil, failure
+	case err != nil:
+		return nil, err
+	}
+	return json.Marshal(result)
+}
+
+// source is what a query reads.
+type source struct {
+	view    *kernel.View
+	index   *Index
+	reloads uint64
+	app     wire.AppID
+}
+
+func (q *shardQuery) answer(from source, user wire.UserID) (result shardResult, err error) {
+	var readable []*state.Searchable
+	for _, id := range q.Conversations {
+		c, refusal := state.OpenSearchable(from.view, state.Reader{App: from.app, Conversation: id, User: user})
+		if refusal == kernel.None {
+			readable = append(readable, c)
+		} else if q.Strict {
+			return result, protocol.Refused("", refusal, "")
+		}
+	}
+	if q.Messages != nil {
+		result.Page, err = scanMessages(from, q.Messages, readable)
+		return result, err
+	}
+	result.Names = make(map[wire.ConversationID]string, len(readable))
+	for _, c := range readable {
+		result.Names[c.ID()] = c.Name()
+	}
+	return result, nil
+}
