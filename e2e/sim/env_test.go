@@ -90,7 +90,7 @@ func (p *peers) Listen(context.Context) (transport.NodeListener, error) {
 // Dial implements mux.Dialer.
 func (p *peers) Dial(ctx context.Context, to wire.NodeID, _ string) (transport.Conn, error) {
 	w := p.l.m.w
-	for _, m := range w.nodes {
+	for _, m := range w.machines {
 		if m.id == to {
 			return w.links.dial(ctx, p.l.addr, m, "")
 		}
@@ -146,7 +146,7 @@ func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) 
 	o := client.Options{
 		App: theApp, Key: theKey,
 		Dialer: func(ctx context.Context, s client.Server, _ *tls.Config) (transport.Conn, error) {
-			for _, m := range w.nodes {
+			for _, m := range w.machines {
 				if s.Address == string(m.id)+":2" {
 					return w.links.dial(ctx, name, m, doorSuffix)
 				}
@@ -155,8 +155,8 @@ func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) 
 		},
 		Logger: w.logger.With("client", name),
 	}
-	for i := range w.nodes {
-		o.Servers = append(o.Servers, "ws://"+string(w.nodes[(at+i)%len(w.nodes)].id)+":2")
+	for i := range w.machines {
+		o.Servers = append(o.Servers, "ws://"+string(w.machines[(at+i)%len(w.machines)].id)+":2")
 	}
 	if change != nil {
 		change(&o)

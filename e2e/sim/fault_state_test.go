@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/wire"
 )
 
 const (
@@ -21,6 +23,7 @@ const (
 // believe, so that a confused cluster cannot excuse itself. Two states are equal if no fault began or ended between them.
 type faultState struct {
 	size     int
+	edges    int // so many of the machines, the last ones
 	machines [maxMachines]machineState
 	cut      [maxMachines][maxMachines]bool // from, to
 	delay    time.Duration                  // the longest, of any link or disk
@@ -29,6 +32,7 @@ type faultState struct {
 }
 
 type machineState struct {
+	id        wire.NodeID
 	life      *life // nil unless it serves
 	used      uint64
 	hung      bool
@@ -37,9 +41,10 @@ type machineState struct {
 }
 
 func (w *world) faultState() faultState {
-	f := faultState{size: len(w.nodes), jolts: w.jolts.Load()}
-	for i, m := range w.nodes {
+	f := faultState{size: len(w.machines), edges: len(w.edges), jolts: w.jolts.Load()}
+	for i, m := range w.machines {
 		s := &f.machines[i]
+		s.id = m.id
 		if m.running() != nil {
 			s.life = m.alive()
 		}
@@ -71,9 +76,9 @@ func (f *faultState) linked(a, b int) bool {
 	return a != b && f.machines[a].life != nil && f.machines[b].life != nil && !f.cut[a][b] && !f.cut[b][a]
 }
 
-// neighbours returns the nodes to which a machine has a direct link.
+// neighbours returns the storage nodes to which a machine has a direct link.
 func (f *faultState) neighbours(a int) (all []int) {
-	for b := range f.size {
+	for b := range f.size - f.edges {
 		if f.linked(a, b) {
 			all = append(all, b)
 		}
@@ -81,10 +86,10 @@ func (f *faultState) neighbours(a int) (all []int) {
 	return all
 }
 
-// reachesAll reports whether a machine reaches every node that has any link, directly or through one relay.
+// reachesAll reports whether a machine reaches every storage node that has any link, directly or through one relay.
 func (f *faultState) reachesAll(a int) bool {
 	relays := f.neighbours(a)
-	for b := range f.size {
+	for b := range f.size - f.edges {
 		if len(f.neighbours(b)) > 0 && !slices.ContainsFunc(relays, func(r int) bool { return r == b || f.linked(r, b) }) {
 			return false
 		}
@@ -93,7 +98,7 @@ func (f *faultState) reachesAll(a int) bool {
 }
 
 // allowsProgress reports whether clients can reach a connected majority of every Raft group, wherever
-// its replicas are. Each has at least three, so one node may be impaired.
+// its replicas are. Each has at least three, so one storage node may be impaired.
 func (f *faultState) allowsProgress() bool {
 	impaired := 0
 	for i, m := range f.machines[:f.size] {
@@ -101,7 +106,7 @@ func (f *faultState) allowsProgress() bool {
 		if !alone && !f.reachesAll(i) {
 			return false
 		}
-		if alone || m.hung || m.replaced || m.used > fullPercent {
+		if i < f.size-f.edges && (alone || m.hung || m.replaced || m.used > fullPercent) {
 			impaired++
 		}
 	}
@@ -130,17 +135,26 @@ func (f *faultState) String() string {
 		}
 	}
 	for i, m := range f.machines[:f.size] {
-		note(m.life == nil, "n%d down", i+1)
-		note(m.used > 0, "n%d's disk at %d%%", i+1, m.used)
-		note(m.hung, "n%d's disk hung", i+1)
-		note(m.noClients, "n%d cut off from clients", i+1)
+		note(m.life == nil, "%s down", m.id)
+		note(m.used > 0, "%s's disk at %d%%", m.id, m.used)
+		note(m.hung, "%s's disk hung", m.id)
+		note(m.noClients, "%s cut off from clients", m.id)
 		for j := range f.size {
-			note(f.cut[i][j], "n%d>n%d cut", i+1, j+1)
+			note(f.cut[i][j], "%s>%s cut", m.id, f.machines[j].id)
 		}
 	}
 	note(f.delay > 0, "delays of %v", f.delay)
 	note(f.lossy, "lost frames")
 	return strings.Join(faults, ", ")
+}
+
+func TestEdgesNeitherVoteNorRelay(t *testing.T) {
+	up := machineState{life: new(life)}
+	if f := (faultState{size: 5, edges: 2, machines: [maxMachines]machineState{up, up, {}, {}, up}}); !f.allowsProgress() {
+		t.Error("a dead edge counts against the quorum")
+	} else if f.cut[0][1] = true; f.allowsProgress() {
+		t.Error("an edge counts as a relay")
+	}
 }
 
 func TestAllowsProgress(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 )
 
 // Ask implements load.World.
-func (w *world) Ask(at int, r *http.Request) *load.Answer { return w.nodes[at].serve(theApp, r) }
+func (w *world) Ask(at int, r *http.Request) *load.Answer { return w.machines[at].serve(theApp, r) }
 
 // serve answers a request that has an app's master key.
 func (m *machine) serve(app wire.AppID, r *http.Request) *load.Answer {

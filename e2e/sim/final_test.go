@@ -29,18 +29,18 @@ func (w *world) heal() {
 	began := time.Now()
 	for time.Since(began) < servesWithin {
 		up := 0
-		for _, m := range w.nodes {
+		for _, m := range w.machines {
 			m.start() // a node whose disk had hung may only now end
 			if m.running() != nil {
 				up++
 			}
 		}
-		if up == len(w.nodes) {
+		if up == len(w.machines) {
 			return
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
-	for _, m := range w.nodes {
+	for _, m := range w.machines {
 		if m.running() == nil {
 			w.problem("A14: %s does not serve %v after all faults have ended", m.id, servesWithin)
 		}

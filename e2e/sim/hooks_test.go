@@ -37,7 +37,7 @@ func (w *world) countUp(ctx context.Context, seed uint64) {
 		d := newDice(seed, uint64(100+i))
 		writers.Go(func() {
 			for clock.Sleep(ctx, d.duration(100*time.Millisecond, 2*time.Second)) == nil {
-				w.Visit(ctx, d.n(len(w.nodes)), func(ctx context.Context, store data.Store) { w.engine.count(ctx, store, i) })
+				w.Visit(ctx, d.n(len(w.machines)), func(ctx context.Context, store data.Store) { w.engine.count(ctx, store, i) })
 			}
 		})
 	}

@@ -169,17 +169,19 @@ func (n *nemesis) cutsPower(of int) func(context.Context) {
 }
 
 func (n *nemesis) stops(ctx context.Context) {
-	n.again(ctx, time.Second, 6*time.Second, func() {
-		m := n.victim()
-		l := m.alive()
-		if l == nil {
-			return
-		}
-		pause := n.pauseBefore()
-		n.w.behind.Go(func() {
-			l.retire()
-			n.w.later(pause, m.start)
-		})
+	n.again(ctx, time.Second, 6*time.Second, func() { n.stop(n.victim()) })
+}
+
+// stop ends a life gracefully, and has the machine start again later.
+func (n *nemesis) stop(m *machine) {
+	l := m.alive()
+	if l == nil {
+		return
+	}
+	pause := n.pauseBefore()
+	n.w.behind.Go(func() {
+		l.retire()
+		n.w.later(pause, m.start)
 	})
 }
 
@@ -456,7 +458,7 @@ func (n *nemesis) dropsClients(ctx context.Context) {
 // mend ends all faults but machines that are off; those start too if up is set.
 func (w *world) mend(up bool) {
 	var ways []way
-	for i := range w.nodes {
+	for i := range w.machines {
 		for j := -1; j <= i; j++ {
 			ways = append(ways, way{i, j}, way{j, i})
 		}
@@ -464,7 +466,7 @@ func (w *world) mend(up bool) {
 	w.links.cut(ways, false)
 	w.links.slow(ways, 0)
 	w.links.spoil(frameFaults{})
-	for _, m := range w.nodes {
+	for _, m := range w.machines {
 		m.disk.unhang()
 		m.disk.slow.Store(0)
 		m.disk.full.Store(false)

@@ -12,6 +12,7 @@ import (
 // plan is what a seed draws before the run begins.
 type plan struct {
 	nodes, shards int
+	edges         int
 	trouble       time.Duration // how long the nemesis is at work
 	kinds         []kind        // the faults there are
 	replicas      shard.Options
@@ -81,6 +82,7 @@ func drawPlan(seed uint64) plan {
 		p.load.Chatting = 2 * time.Second
 	}
 	p.lasting = d.chance(50)
+	p.edges = pick(d, 0, 0, 0, 1, 2)
 	p.drawCapacity(seed)
 	return p
 }

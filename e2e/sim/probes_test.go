@@ -20,6 +20,7 @@ const (
 	probeTick = 100 * time.Millisecond
 	// probeConversations is how many conversations are probed. They are spread over the slots.
 	probeConversations = 4
+	probeText          = "the text of a probe"
 )
 
 // progressCount counts the probes that could have failed, because the faults stayed the same until their deadline.
@@ -62,7 +63,7 @@ func (w *world) startProbes(ctx context.Context, bound time.Duration) (stop func
 	p.tasks.Go(func() { p.watch(ctx) })
 	p.tasks.Go(func() {
 		p.withClient(ctx, w.nodes[0], "probe-sender", p.create)
-		for _, m := range w.nodes {
+		for _, m := range w.machines {
 			p.tasks.Go(func() { p.withClient(ctx, m, "probe-sender", p.send) })
 			p.tasks.Go(func() { p.withClient(ctx, m, "probe-listener", p.listen) })
 		}
@@ -124,12 +125,12 @@ func (p *prober) send(ctx context.Context, home *machine, c *client.Client) {
 		id := p.conversations[i]
 		where := fmt.Sprint("in slot ", wire.SlotOf(theApp, string(id)))
 		if !p.timed(ctx, fmt.Sprintf("a send by probe-sender %s %s", home.id, where), func() (err error) {
-			sent, err = c.Conversation(id).Send(ctx, client.Text("probe"))
+			sent, err = c.Conversation(id).Send(ctx, client.Text(probeText))
 			return err
 		}) {
 			return
 		}
-		for _, m := range p.w.nodes {
+		for _, m := range p.w.machines {
 			p.expect(fmt.Sprintf("a delivery to probe-listener %s %s", m.id, where), began, func() bool {
 				return p.heard[m.index][i].Load() >= uint64(sent.Offset)
 			})

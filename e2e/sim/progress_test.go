@@ -38,7 +38,7 @@ func isolatedNode(s *stage) {
 func (s *stage) progressDespite(cut []way) {
 	time.Sleep(10 * time.Second) // leaderships spread over the nodes again
 	var senders, listeners []*client.Client
-	for _, m := range s.nodes {
+	for _, m := range s.machines {
 		senders, listeners = append(senders, s.client(m, "ann")), append(listeners, s.client(m, "ben"))
 	}
 	var began time.Time
@@ -54,7 +54,7 @@ func (s *stage) progressDespite(cut []way) {
 	}
 	for _, id := range s.conversationPerShard(senders[0], "ben") {
 		last := s.say(senders[0], id, 1, 10) + wire.Offset(len(senders))
-		for i, m := range s.nodes {
+		for i, m := range s.machines {
 			heard, what := s.follow(listeners[i], id, 0, last), fmt.Sprint("a delivery to a client of ", m.id)
 			timed(what, func() { s.arrives(what, heard, last) })
 			timed(fmt.Sprint("a send by a client of ", m.id), func() { s.say(senders[i], id, 1, 10) })

@@ -59,6 +59,9 @@ var scenarios = map[string]scenario{
 	"full quorum":    {play: fullQuorum},
 	"filling disks":  {plan: func(p *plan) { p.nodes = 4 }, play: fillingDisks},
 	"readiness":      {plan: func(p *plan) { p.nodes, p.shards = 5, 5 }, play: readiness},
+	"edge links":     {plan: withEdges, play: edgeLinks},
+	"edge table":     {plan: withEdges, play: edgeTable},
+	"edge leaves":    {plan: withEdges, play: edgeLeaves},
 
 	"app deletion": {plan: func(p *plan) {
 		p.nodes, p.shards, p.operated = 4, 2, true
@@ -114,15 +117,14 @@ func play(t *testing.T, name string) {
 			sc.plan(&p)
 		}
 		s := &stage{world: newWorld(ctx, p, seed, rec, logger), t: t, dice: newDice(seed, 3)}
-		for _, m := range s.nodes {
-			m.start()
-		}
+		s.found()
 		s.awaitServing()
 		sc.play(s)
 		s.heal()
 		_ = clock.Sleep(ctx, 5*time.Second)
 		s.awaitAgreement()
 		s.readAll()
+		s.checkEdgeDisks()
 		cancel()
 		for _, c := range s.signed {
 			_ = c.Close()

@@ -132,9 +132,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	w := newWorld(ctx, p, seed, rec, logger)
-	for _, m := range w.nodes {
-		m.start()
-	}
+	w.found()
 	rec.Note("", "plan: %s", p)
 	var around sync.WaitGroup
 	around.Go(func() { w.sample(ctx) })
@@ -155,6 +153,7 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	w.mendFiles()
 	w.awaitAgreement() // that took time, in which nodes do things of their own
 	w.readAll()
+	w.checkEdgeDisks()
 	if !p.lasting { // last, since the planner may begin to move replicas off an isolated node
 		(&nemesis{w: w, dice: newDice(seed, 6)}).holdOneFault(ctx)
 	}
@@ -187,6 +186,7 @@ func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew 
 		o := &operator{w: w, dice: newDice(seed, 4)}
 		var working sync.WaitGroup
 		working.Go(func() { o.run(trouble) })
+		working.Go(func() { (&nemesis{w: w, dice: newDice(seed, 7)}).troubleEdges(trouble) })
 		around.Go(func() { saved.restore(ctx, w) })
 		n := &nemesis{w: w, dice: newDice(seed, 3)}
 		n.run(trouble)
@@ -224,7 +224,7 @@ const (
 // shutDown stops all nodes in order, and waits for everything that was started.
 func (w *world) shutDown() {
 	var all sync.WaitGroup
-	for _, m := range w.nodes {
+	for _, m := range w.machines {
 		if l := m.alive(); l != nil {
 			all.Go(l.retire)
 		}
@@ -289,7 +289,7 @@ func (p plan) String() string {
 	if p.restored {
 		kinds = append(kinds, "a restore")
 	}
-	return fmt.Sprintf("%d nodes, %d shards, %v of trouble (%s), snapshots each %d bytes, %d entries stay, %d commands an entry, messages take %v to %v, half a sync %v to %v, memory tables of %d",
-		p.nodes, p.shards, p.trouble.Round(time.Second), strings.Join(kinds, ", "), p.replicas.SnapshotBytes, p.replicas.TrailingEntries, p.replicas.PackCommands,
+	return fmt.Sprintf("%d nodes, %d edges, %d shards, %v of trouble (%s), snapshots each %d bytes, %d entries stay, %d commands an entry, messages take %v to %v, half a sync %v to %v, memory tables of %d",
+		p.nodes, p.edges, p.shards, p.trouble.Round(time.Second), strings.Join(kinds, ", "), p.replicas.SnapshotBytes, p.replicas.TrailingEntries, p.replicas.PackCommands,
 		p.near, p.far, p.syncNear, p.syncFar, p.stores.MemTableBytes)
 }

@@ -39,7 +39,7 @@ func calmPlan() plan {
 func (s *stage) awaitServing() {
 	for range 300 {
 		ready := true
-		for _, m := range s.nodes {
+		for _, m := range s.machines {
 			ready = ready && m.running() != nil
 		}
 		s.mu.Lock()

@@ -39,8 +39,10 @@ type world struct {
 	links  *links
 	ear    *ear // outside
 	engine engine
-	nodes  []*machine
 	behind sync.WaitGroup // restarts
+
+	machines     []*machine // the storage nodes, then the edges
+	nodes, edges []*machine // its two parts
 
 	clients atomic.Int64 // names given to clients
 	fine    bool         // every message is logged
@@ -68,6 +70,7 @@ type machine struct {
 	word  atomic.Bool  // its operator says so when it starts
 
 	replaced atomic.Bool // its disk was lost, and its replicas may not vote yet
+	joined   node.Config // what an edge was told when it joined
 
 	mu struct {
 		sync.Mutex
@@ -102,12 +105,16 @@ func newWorld(ctx context.Context, p plan, seed uint64, rec *history.Recorder, l
 	w.links = newLinks(w)
 	w.ear = &ear{told: map[wire.ConversationID]map[wire.Offset]int{}, last: map[wire.ConversationID]wire.Offset{}}
 	w.mu.leaders, w.mu.watched = map[wire.ShardID]int{}, map[wire.ShardID]int64{}
-	for i := range p.nodes {
+	for i := range p.nodes + p.edges {
 		m := &machine{w: w, index: i, id: wire.NodeID(fmt.Sprintf("n%d", i+1))}
+		if i >= p.nodes {
+			m.id = wire.NodeID(fmt.Sprintf("e%d", i+1-p.nodes))
+		}
 		m.mu.fs = vfs.NewCrashableMem()
 		m.disk.init(w)
-		w.nodes = append(w.nodes, m)
+		w.machines = append(w.machines, m)
 	}
+	w.nodes, w.edges = w.machines[:p.nodes:p.nodes], w.machines[p.nodes:]
 	return w
 }
 
@@ -169,6 +176,9 @@ func (l *life) run(ctx context.Context) {
 	defer close(l.ended)
 	w := l.m.w
 	cfg := w.config(l.m.id)
+	if l.m.isEdge() {
+		cfg.Role, cfg.Bootstrap = l.m.joined.Role, l.m.joined.Bootstrap
+	}
 	cfg.Start.DiskLost = l.m.word.Load()
 	l.err = node.Run(ctx, cfg, l.env(), func(up *node.Node) {
 		l.up.Store(up)
@@ -362,10 +372,14 @@ func (w *world) config(id wire.NodeID) node.Config {
 		}},
 	}
 	for _, m := range w.nodes {
-		id := string(m.id)
-		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, node.BootstrapNode{ID: m.id, Peer: id + ":1", Gossip: id + ":3", HTTP: id + ":2"})
+		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, m.addresses())
 	}
 	return cfg
+}
+
+func (m *machine) addresses() node.BootstrapNode {
+	id := string(m.id)
+	return node.BootstrapNode{ID: m.id, Peer: id + ":1", Gossip: id + ":3", HTTP: id + ":2"}
 }
 
 // leader returns the machine that led a shard last.
@@ -377,7 +391,7 @@ func (w *world) leader(id wire.ShardID) *machine {
 
 // Alive implements load.World.
 func (w *world) Alive(id wire.NodeID) bool {
-	for _, m := range w.nodes {
+	for _, m := range w.machines {
 		if m.id == id {
 			return m.alive() != nil
 		}
@@ -386,4 +400,4 @@ func (w *world) Alive(id wire.NodeID) bool {
 }
 
 // Nodes implements load.World.
-func (w *world) Nodes() int { return len(w.nodes) }
+func (w *world) Nodes() int { return len(w.machines) }
