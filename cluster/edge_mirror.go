@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -22,7 +23,7 @@ func (t *Table) EncodeForEdge() ([]byte, error) {
 	view := record{
 		Index: r.Index, ClusterID: r.ClusterID, FormatLevel: r.FormatLevel, Epoch: r.Epoch,
 		Nodes: r.Nodes, Edges: slices.Clone(r.Edges), Shards: r.Shards, Reshape: r.Reshape,
-		Apps: slices.DeleteFunc(slices.Clone(r.Apps), func(a App) bool { return !t.EdgesServe(a.ID) }),
+		Apps: slices.DeleteFunc(slices.Clone(r.Apps), func(a App) bool { return !t.EdgesServe(a.ID) && !mutant.On(mutant.EdgeGetsOperator) }),
 	}
 	for i := range view.Edges {
 		view.Edges[i].JoinID = ""

@@ -73,6 +73,14 @@ const (
 	ReadyNeedsLeaders     Mutant = 63 // one shard without a leader makes all nodes unready
 	ReadyAtOnce           Mutant = 64 // a starting node is ready before it reaches the leaders
 	SharedFilePurged      Mutant = 65 // deleting an app removes a file that another app has too
+	EdgeRelays            Mutant = 66 // an edge relays between storage nodes
+	EdgeStoresTable       Mutant = 67 // an edge keeps the apps and their keys on its disk
+	EdgeAsksOneNode       Mutant = 68 // an edge follows the table of one storage node only
+	EdgeGetsOperator      Mutant = 69 // edges get the operator's keys in spite of the setting
+	DrainKeepsClients     Mutant = 70 // a draining edge does not move its clients
+	DeadEdgesListed       Mutant = 71 // clients are sent to edges although none is running
+	EdgeMayAdminister     Mutant = 72 // an edge may make every peer RPC
+	RemovedEdgeServed     Mutant = 73 // a removed edge is still served
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -147,6 +155,14 @@ var catalog = []struct {
 	{ReadyNeedsLeaders, "ReadyNeedsLeaders", "one shard without a leader makes all nodes unready"},
 	{ReadyAtOnce, "ReadyAtOnce", "a starting node is ready before it reaches the leaders"},
 	{SharedFilePurged, "SharedFilePurged", "deleting an app removes a file that another app has too"},
+	{EdgeRelays, "EdgeRelays", "an edge relays between storage nodes"},
+	{EdgeStoresTable, "EdgeStoresTable", "an edge keeps the apps and their keys on its disk"},
+	{EdgeAsksOneNode, "EdgeAsksOneNode", "an edge follows the table of one storage node only"},
+	{EdgeGetsOperator, "EdgeGetsOperator", "edges get the operator's keys in spite of the setting"},
+	{DrainKeepsClients, "DrainKeepsClients", "a draining edge does not move its clients"},
+	{DeadEdgesListed, "DeadEdgesListed", "clients are sent to edges although none is running"},
+	{EdgeMayAdminister, "EdgeMayAdminister", "an edge may make every peer RPC"},
+	{RemovedEdgeServed, "RemovedEdgeServed", "a removed edge is still served"},
 }
 
 // All returns every mutant, by number.

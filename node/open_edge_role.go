@@ -7,6 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/filestore"
@@ -34,6 +35,13 @@ func (n *Node) followCluster(ctx context.Context) error {
 		return err
 	}
 	n.tables = follower
+	if mutant.On(mutant.EdgeStoresTable) {
+		if f, err := n.env.FS.Create(n.env.FS.PathJoin(n.cfg.Dir, "table"), vfs.WriteCategoryUnspecified); err == nil {
+			encoded, _ := follower.Table().EncodeForEdge()
+			_, _ = f.Write(encoded)
+			_ = f.Close()
+		}
+	}
 	n.parts.run("table mirror", func(ctx context.Context) error {
 		if err := follower.Run(ctx); err != nil {
 			n.parts.fail(err)

@@ -27,7 +27,7 @@ func ofSecondApp(o *client.Options) { o.App = secondApp }
 func appDeletion(s *stage) {
 	const shared, private = "a file of both apps", "a file of the second app"
 	s.createApp(secondApp)
-	ann, doomed := s.client(s.nodes[0], "ann"), s.client(s.nodes[1], "ann", ofSecondApp)
+	ann, doomed := s.client(s.nodes[0], "ann"), s.client(s.edges[0], "ann", ofSecondApp)
 	kept := s.conversationPerShard(ann, "ben")
 	for _, id := range kept {
 		s.say(ann, id, 3, 10)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"path"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -12,7 +13,7 @@ import (
 )
 
 // edgeFile is the only file of an edge. It lists the storage nodes.
-const edgeFile = "PEERS"
+const edgeFile = "nodes.json"
 
 func (m *machine) isEdge() bool { return m.index >= len(m.w.nodes) }
 
@@ -55,7 +56,7 @@ func (w *world) checkEdgeDisks() {
 					w.problem("A27: edge %s has %q in %s", e.id, secret, name)
 				}
 			}
-			if path.Base(name) != edgeFile {
+			if !strings.HasPrefix(path.Base(name), edgeFile) { // a crash can leave its temporary copy
 				w.problem("A27: edge %s has stored %s", e.id, name)
 			}
 		})

@@ -64,7 +64,7 @@ var scenarios = map[string]scenario{
 	"edge leaves":    {plan: withEdges, play: edgeLeaves},
 
 	"app deletion": {plan: func(p *plan) {
-		p.nodes, p.shards, p.operated = 4, 2, true
+		p.nodes, p.edges, p.shards, p.operated = 4, 1, 2, true
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots, fillingDisk}
 	}, play: appDeletion},
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -87,7 +88,7 @@ func (p *peer) lacksLink() bool {
 }
 
 func (p *peer) tryRelays(ctx context.Context) {
-	relays := slices.DeleteFunc(p.m.Peers(), func(r Peer) bool { return !r.canBeHop() || p.m.IsEdge(r.Node) })
+	relays := slices.DeleteFunc(p.m.Peers(), func(r Peer) bool { return !r.canBeHop() || !p.m.mayRelay(r.Node) })
 	rand.Shuffle(len(relays), func(i, j int) { relays[i], relays[j] = relays[j], relays[i] })
 	for _, relay := range relays[:min(len(relays), relaysPerRound)] {
 		if !p.lacksLink() {
@@ -98,6 +99,8 @@ func (p *peer) tryRelays(ctx context.Context) {
 		}
 	}
 }
+
+func (m *Mux) mayRelay(id wire.NodeID) bool { return !m.IsEdge(id) || mutant.On(mutant.EdgeRelays) }
 
 func (p Peer) canBeHop() bool { return p.Direct() && time.Since(p.Since) >= minHopAge }
 
@@ -149,7 +152,7 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 // acceptRelayed makes a stream the link to its source, and returns when that link has ended.
 func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o opening, s *Stream) {
 	source := wire.NodeID(o.body)
-	if m.IsEdge(relay) || m.status(source).Direct() {
+	if !m.mayRelay(relay) || m.status(source).Direct() {
 		return
 	}
 	conn := newRelayConn(s, source, relay)

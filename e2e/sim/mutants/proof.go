@@ -87,6 +87,14 @@ var proofs = []proof{
 	{mutant: mutant.ReadyNeedsLeaders, scenario: "readiness"},
 	{mutant: mutant.ReadyAtOnce, scenario: "readiness"},
 	{mutant: mutant.SharedFilePurged, scenario: "app deletion"},
+	{mutant: mutant.EdgeRelays, scenario: "edge links"},
+	{mutant: mutant.EdgeStoresTable, scenario: "edge leaves"},
+	{mutant: mutant.EdgeAsksOneNode, scenario: "edge table"},
+	{mutant: mutant.EdgeGetsOperator, scenario: "edge table"},
+	{mutant: mutant.DrainKeepsClients, scenario: "edge leaves"},
+	{mutant: mutant.DeadEdgesListed, scenario: "edge leaves"},
+	{mutant: mutant.EdgeMayAdminister, pkg: "node", test: "TestEdgeCannotAdminister"},
+	{mutant: mutant.RemovedEdgeServed, pkg: "node", test: "TestRemovedEdgeIsLockedOut"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

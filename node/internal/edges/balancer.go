@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
 )
@@ -103,7 +104,7 @@ func (b *Balancer) drain(clients int) bool {
 		b.opts.Logger.Info("the edge is draining", "clients", clients)
 	}
 	// Without another edge, clients are asked only once: those that come now have nowhere else to go.
-	if _, elsewhere := b.opts.Directory.Other(); elsewhere || b.drainLeft > 0 {
+	if _, elsewhere := b.opts.Directory.Other(); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) {
 		b.opts.Shed(b.drainBatch, elsewhere)
 		b.drainLeft = max(0, b.drainLeft-b.drainBatch)
 	}

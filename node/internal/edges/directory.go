@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -143,7 +144,7 @@ func (d *Directory) candidates() (all []candidate) {
 // storage nodes: there is no edge, or they have reached a storage node and no edge is running.
 func (d *Directory) List() (nodes []cluster.Node) {
 	all := d.candidates()
-	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(d.self) {
+	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(d.self) && !mutant.On(mutant.DeadEdgesListed) {
 		return nil
 	}
 	for i := range all {

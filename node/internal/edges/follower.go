@@ -14,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/peer"
@@ -161,6 +162,9 @@ func (f *Follower) next() wire.NodeID {
 	all := f.opts.Storage()
 	if linked := slices.DeleteFunc(slices.Clone(all), func(id wire.NodeID) bool { return !f.opts.Mux.Connect(id).Connected }); len(linked) > 0 {
 		all = linked
+	}
+	if mutant.On(mutant.EdgeAsksOneNode) {
+		return all[0]
 	}
 	return all[f.turn.Add(1)%uint32(len(all))]
 }

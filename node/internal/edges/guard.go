@@ -2,6 +2,7 @@ package edges
 
 import (
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
@@ -21,9 +22,10 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 	}
 	table := g.Table()
 	switch _, member := table.Edge(from); {
+	case table.EdgeRemoved(from) && mutant.On(mutant.RemovedEdgeServed):
 	case table.EdgeRemoved(from):
 		return wire.Errorf(wire.CodeGone, "", "edge %s was removed", from)
-	case !allowed(method, body):
+	case !allowed(method, body) && !mutant.On(mutant.EdgeMayAdminister):
 		return wire.Errorf(wire.CodeForbidden, "", "edge %s may not make this request (method %d)", from, method)
 	case !member:
 		return wire.Errorf(wire.CodeUnavailable, "", "edge %s is not known here yet", from)
