@@ -117,6 +117,9 @@ type namedConn struct {
 
 func (n *namedConn) Peer() wire.NodeID { return n.name }
 
+// PeerIsEdge stands in for the role in a certificate, which a node knows before its table lists the edge.
+func (n *namedConn) PeerIsEdge() bool { return strings.HasPrefix(string(n.name), "e") }
+
 // doorSuffix makes the address of a life's door of the life's.
 const doorSuffix = ":door"
 
