@@ -70,15 +70,16 @@ func (c *cluster) start(ctx context.Context, o options) error {
 		return err
 	}
 	for _, m := range c.all()[1:] {
-		args := []string{"cluster", "token"}
+		args, flags := []string{"cluster", "token"}, []string{"--name", m.name, "--host", m.host}
 		if slices.Contains(c.edges, m) {
 			args = append(args, "--role", "edge")
+			flags = append(flags, "--zone", m.name) // within a zone, edges would even out the sessions
 		}
 		token, err := c.admin(ctx, args...)
 		if err != nil {
 			return err
 		}
-		if err := m.serve(ctx, "--join", strings.TrimSpace(string(token)), "--name", m.name, "--host", m.host); err != nil {
+		if err := m.serve(ctx, append(flags, "--join", strings.TrimSpace(string(token)))...); err != nil {
 			return err
 		}
 	}

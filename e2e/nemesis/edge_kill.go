@@ -17,7 +17,7 @@ import (
 const (
 	// The sessions form groups of groupSize, in each of which one member sends every groupInterval.
 	groupSize     = 50
-	groupInterval = 2 * time.Second
+	groupInterval = 5 * time.Second
 )
 
 // group is the sessions that subscribe to one stream.
