@@ -32,6 +32,7 @@ export class Cluster {
     const web = path.join(this.dir, 'web');
     await writePages(web);
     const args = ['dev', '--nodes', '3', '--dir', this.dir, '--port', String(port), '--web', web, '--json'];
+    if (process.env.EDGES) args.push('--edges', '3');
     this.#dev = spawn(this.binary, args, {
       stdio: ['ignore', 'pipe', 'inherit'],
       env: this.#environment,
@@ -42,6 +43,7 @@ export class Cluster {
       late(readyWithin, 'quorate dev is not ready'),
     ]);
     ({ nodes: this.nodes, app: this.app } = JSON.parse(ready));
+    if (process.env.EDGES) this.nodes = this.nodes.filter((node) => node.role === 'edge');
     for (const [i, node] of this.nodes.entries()) {
       const order = [...this.nodes.slice(i), ...this.nodes.slice(0, i)].map((n) => place(n.http));
       const pair = readFileSync(path.join(node.dir, 'client.pem'));
