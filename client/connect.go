@@ -44,6 +44,14 @@ func (c *connector) over(s *session) {
 	c.failed++
 }
 
+// update adopts what a session has heard of other nodes since its welcome.
+func (c *connector) update(s *session) {
+	if list := s.nodes.Load(); list != nil {
+		c.directory.learn(s.server, list.GetNodes())
+	}
+	c.directory.recommend(s.server, s.target.Load())
+}
+
 // connect tries the servers in order, round after round, until one takes the
 // client, the context ends, or the client is refused for good. Those to avoid
 // come last. A server whose certificate is not trusted is passed over like one

@@ -52,7 +52,7 @@ func (c keeper) attend(ctx context.Context, s *session) (*session, error) {
 		case <-refresh:
 			c.running.Go(func() { c.keepRefreshing(refreshing) })
 		case after := <-s.moves:
-			c.conn.directory.recommend(s.server, s.target.Load())
+			c.conn.update(s)
 			if move == nil {
 				move = time.After(after)
 			}
@@ -76,6 +76,7 @@ func (c keeper) succeed(ctx context.Context, s *session) (*session, error) {
 	if loginEnded(cause) || final(cause) && wire.CodeOf(cause) != wire.CodeUnauthenticated { // of that, another token may be the cure
 		return nil, cause
 	}
+	c.conn.update(s)
 	next, err := c.conn.connect(ctx, s.server)
 	if ctx.Err() != nil {
 		if next != nil {

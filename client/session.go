@@ -22,6 +22,7 @@ type session struct {
 	began   time.Time
 
 	kick   chan struct{}               // wakes the writer; capacity 1, so that nobody waits to wake it
+	nodes  atomic.Pointer[pb.NodeList] // newer than those of the welcome; may be nil
 	target atomic.Pointer[pb.NodeInfo] // the node that a goaway has recommended; may be nil
 	moves  chan time.Duration          // the node asks to be left after this; capacity 1: the first one counts
 	ended  chan struct{}               // closed when the session is over
@@ -118,6 +119,8 @@ func (s *session) take(f *pb.ServerFrame) error {
 		s.link.mu.following.events(body.Events)
 	case *pb.ServerFrame_Ping:
 		s.link.pong(s, body.Ping.GetNonce())
+	case *pb.ServerFrame_Nodes:
+		s.nodes.Store(body.Nodes)
 	case *pb.ServerFrame_Goaway:
 		s.target.Store(body.Goaway.GetTo())
 		s.leave(time.Duration(body.Goaway.GetWaitMillis()) * time.Millisecond)

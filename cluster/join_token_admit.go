@@ -68,13 +68,13 @@ func (Join) kind() string { return "join" }
 func (c Join) apply(t *Table) Result {
 	ticket, ok := t.Ticket(c.Hash)
 	if !ok || ticket.Until < c.Now {
-		return refuse(RefusedNotFound, "the token has ended, or is not of this cluster: make another with \"quorate cluster token\"")
+		return refuse(RefusedNotFound, "the token has ended, or is not of this cluster: make another with \"quorate cluster token\", and for an edge add --role edge")
 	}
 	if ticket.Node != "" {
 		if c.isRetry(t, ticket.Node) {
 			return Result{}
 		}
-		return refuse(RefusedConflict, "node %s has used this token: make another with \"quorate cluster token\"", ticket.Node)
+		return refuse(RefusedConflict, "node %s has used this token: make another with \"quorate cluster token\", and for an edge add --role edge", ticket.Node)
 	}
 	var res Result
 	if ticket.Edge {
@@ -142,7 +142,7 @@ func (t *Table) checkNewcomer(n *Node) error {
 		return fmt.Errorf("there is an edge %s, or was: choose another name", n.ID)
 	}
 	if _, taken := t.Node(n.ID); taken {
-		return fmt.Errorf("there is a node %s, or was: choose another name, or say --disk-lost if this is that node", n.ID)
+		return fmt.Errorf("there is a node %s, or was: choose another name, or say --disk-lost if this is that storage node", n.ID)
 	}
 	if !slices.ContainsFunc(t.rec.Nodes, func(o Node) bool { return o.State != NodeRemoved && o.FormatMax <= n.FormatMax }) {
 		return errOldProgram

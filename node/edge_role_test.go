@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
@@ -160,6 +161,9 @@ func TestMissingEdgeBlocksNothing(t *testing.T) {
 		}
 		c.stop(e2)
 		time.Sleep(time.Second)
+		if s := n1.status.Cluster(t.Context()); !s.Healthy || !slices.Contains(s.Warnings, adminapi.NoEdgeWarning) {
+			t.Errorf("status without a running edge: %+v", s)
+		}
 		expect(t, "without a running edge", n1.host().ClientURLs()[0], "http://n1:2")
 	})
 }
@@ -226,4 +230,30 @@ func TestEdgeRefusesSecretsInItsConfiguration(t *testing.T) {
 			t.Errorf("%s: %v", key, err)
 		}
 	}
+}
+
+func TestClientFailsOverToAnEdgeThatJoinedLater(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		tom := c.dial("tom", c.addEdge(), nil)
+		defer c.shut(tom)
+		c.addEdge()
+		c.doors.Cut("client tom", "e1:2") // without a goaway
+		c.doors.Break("client tom", "e1:2")
+		time.Sleep(3 * time.Second)
+		if at := tom.Node(); at != "e2" {
+			t.Errorf("the client is at %q", at)
+		}
+	})
+}
+
+func TestJoinCanInsistOnTheEdgeRole(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		token := c.token()
+		r := joinRequest(token, "e1")
+		r.Role = RoleEdge
+		if _, err := c.nodes[0].node.redeemToken(t.Context(), r); !strings.Contains(fmt.Sprint(err), "for the other role") {
+			t.Errorf("with a storage node's token: %v", err)
+		}
+		c.newcomer(token)
+	})
 }

@@ -92,6 +92,7 @@ func (n *Node) startEdgeJobs(context.Context) error {
 		Accepting: func() bool { return n.serving.Load() && n.links.Isolated() == nil },
 		Shed:      func(clients int, force bool) { n.lean.Shed(clients - n.sessions.Shed(clients, force)) },
 	})
+	n.parts.run("edge lists", func(ctx context.Context) error { return n.edges.RunAdvertiser(ctx, n.sessions.Advertise) })
 	n.parts.run("client balancing", n.balancer.Run)
 	return nil
 }

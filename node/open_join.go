@@ -27,6 +27,7 @@ type JoinRequest struct {
 	Store  string        `json:"store"`
 	Level  uint32        `json:"level"`          // cluster.FormatLevel of its program
 	Lost   bool          `json:"lost,omitempty"` // see [cluster.Join]
+	Role   string        `json:"role,omitempty"` // the role that the token must be for; empty: any
 }
 
 // Welcome is the response to a [JoinRequest].
@@ -85,7 +86,7 @@ func (n *Node) serveJoin(ctx context.Context, request []byte) (w Welcome, err er
 // paths and listen addresses.
 func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) {
 	joiner := r.Node.node()
-	id, err := n.joins.Redeem(ctx, &join.Request{Secret: r.Secret, Node: joiner, Store: r.Store, Level: r.Level, Lost: r.Lost})
+	id, err := n.joins.Redeem(ctx, &join.Request{Secret: r.Secret, Node: joiner, Store: r.Store, Level: r.Level, Lost: r.Lost, OnlyEdge: r.Role == RoleEdge, OnlyStorage: r.Role == RoleStorage})
 	if err != nil {
 		return Config{}, err
 	}

@@ -28,7 +28,7 @@ func (n *Node) openHealth(context.Context) error {
 	if n.cfg.TLS.PlainClients {
 		scheme = "http"
 	}
-	n.status = health.NewCollector(n.cfg.Cluster, n.local, n.mux.Visit, func(address string) string { return BaseURL(scheme, address) })
+	n.status = health.NewCollector(n.cfg.Cluster, n.local, n.mux, func(address string) string { return BaseURL(scheme, address) })
 	return nil
 }
 

@@ -16,16 +16,24 @@ func (d *devCluster) startEdges(ctx context.Context) error {
 	if len(d.layout.edges) == 0 {
 		return nil
 	}
+	var members []devPlace
 	for i, p := range d.layout.edges {
 		if !exists(p.config) {
-			if err := d.joinEdge(ctx, whereabouts{Name: wire.NodeID(p.name), Port: d.cmd.Port + 10*(d.cmd.Nodes+i)}); err != nil {
+			refused, err := d.joinEdge(ctx, whereabouts{Name: wire.NodeID(p.name), Port: d.cmd.Port + 10*(d.cmd.Nodes+i)})
+			if refused {
+				d.e.say("edge %s is left out (%v); a higher --edges adds another", p.name, err)
+				continue
+			}
+			if err != nil {
 				return fmt.Errorf("add edge %s: %w", p.name, err)
 			}
 		}
 		if err := d.layout.prepareNode(p); err != nil {
 			return fmt.Errorf("prepare edge %s: %w", p.name, err)
 		}
+		members = append(members, p)
 	}
+	d.layout.edges = members
 	if err := d.start(d.layout.edges); err != nil {
 		return err
 	}
@@ -33,21 +41,22 @@ func (d *devCluster) startEdges(ctx context.Context) error {
 }
 
 // joinEdge only registers an edge. As for all its nodes, dev writes the configuration and the certificates itself.
-func (d *devCluster) joinEdge(ctx context.Context, at whereabouts) error {
+func (d *devCluster) joinEdge(ctx context.Context, at whereabouts) (refused bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, devReadyTimeout)
 	defer cancel()
 	var status node.Status
 	err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status)
 	if err != nil || slices.ContainsFunc(status.Edges, func(e node.ProcessStatus) bool { return e.ID == at.Name }) {
-		return err
+		return false, err
 	}
 	i := node.Invitation{Seconds: int64(devReadyTimeout.Seconds()), Role: node.RoleEdge}
 	if err := d.layout.profile().ask(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: i}, &i); err != nil {
-		return err
+		return false, err
 	}
 	token, err := node.ParseToken(i.Token)
-	if err == nil {
-		_, err = (&serveCmd{whereabouts: at}).askToJoin(ctx, d.e, &token, identity.New("", "", 0).Store)
+	if err != nil {
+		return false, err
 	}
-	return err
+	w, err := (&serveCmd{whereabouts: at}).askToJoin(ctx, d.e, &token, identity.New("", "", 0).Store)
+	return w.Refused, err
 }

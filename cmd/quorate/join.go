@@ -55,6 +55,9 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 	if w.Config.Role == node.RoleEdge {
 		return c.writeFiles(c.Dir, w.Config, map[string][]byte{caCertificate: w.Edge.CA, nodeCertificate: w.Edge.Node, clientCertificate: w.Edge.Client})
 	}
+	if c.Role == node.RoleEdge { // an older node has ignored the role
+		return fmt.Errorf("remove node %s again: %w", w.Config.Node, cluster.ErrOldNodes)
+	}
 	authority, err := transport.ParseKeyPair(w.Authority)
 	if err != nil {
 		return fmt.Errorf("read the cluster's CA: %w", err)
@@ -123,5 +126,5 @@ func (c *serveCmd) request(token *node.Token, store, local string) ([]byte, erro
 	if c.loopback() && !net.ParseIP(local).IsLoopback() {
 		return nil, misused("the cluster's nodes could not reach this node on loopback: add --host %s", local)
 	}
-	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.reached(), Store: store, Level: cluster.FormatLevel, Lost: c.DiskLost})
+	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.reached(), Store: store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role})
 }

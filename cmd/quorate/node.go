@@ -67,20 +67,20 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 type nodeDrainCmd struct {
 	wishing
 	Name        wire.NodeID `arg:"" help:"The node's name."`
-	Cancel      bool        `help:"Cancel the drain, so that the node gets replicas again."`
+	Cancel      bool        `help:"Cancel the drain, so that the node is used again."`
 	FewerCopies bool        `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
 }
 
 // Help is what --help adds.
 func (nodeDrainCmd) Help() string {
-	return "The node stays in the cluster, and its clients are asked to reconnect elsewhere. A restart does not need a drain.\n\nExample: quorate node drain n4"
+	return "The node stays in the cluster, and its clients are asked to reconnect elsewhere; those of an edge move gradually. A restart does not need a drain.\n\nExample: quorate node drain n4"
 }
 
 // Run drains.
 func (c *nodeDrainCmd) Run(ctx context.Context, e *env) error {
 	done := "node %s is drained"
 	if c.Cancel {
-		done = "node %s accepts replicas again"
+		done = "node %s is no longer draining"
 	}
 	return c.grant(ctx, e, cluster.Wish{Do: cluster.Drain, Node: c.Name, Cancel: c.Cancel, Fewer: c.FewerCopies}, fmt.Sprintf(done, c.Name))
 }

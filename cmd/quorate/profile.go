@@ -124,8 +124,21 @@ func (c connection) resolve() (profile, *tls.Config, error) {
 	if err != nil {
 		return profile{}, nil, err
 	}
-	conf, err := p.tls()
+	conf, err := p.withDevTrust().tls()
 	return p, conf, err
+}
+
+// withDevTrust adds the CA of "quorate dev" to the system's for servers on loopback. They may be its
+// edges or nodes that have joined it, which its profile does not list.
+func (p profile) withDevTrust() profile {
+	remote := func(server string) bool {
+		u, err := url.Parse(server)
+		return err != nil || !whereabouts{Host: u.Hostname()}.loopback()
+	}
+	if stored, err := loadProfile(); err == nil && p.CA == "" && stored.isDev() && !slices.ContainsFunc(p.Servers, remote) {
+		p.CA, p.SystemCAs = stored.CA, new(true)
+	}
+	return p
 }
 
 // profile fills in from the environment and the profile what is not given.

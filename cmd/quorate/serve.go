@@ -27,6 +27,7 @@ type serveCmd struct {
 	Found      bool          `name:"bootstrap" aliases:"found" help:"Bootstrap a new cluster with only a majority of its initial nodes. The others must never have had data."`
 
 	Join        string `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. Ignored once DIR holds a node."`
+	Role        string `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge."`
 	whereabouts `group:"Joining"`
 }
 

@@ -217,6 +217,11 @@ func (s *Session) SignOut(req *pb.Request) {
 // Goaway asks the client to move to another node after the given time.
 func (s *Session) Goaway(wait time.Duration) { s.GoawayTo(wait, nil) }
 
+// Advertise replaces the nodes that the client has learned from its welcome.
+func (s *Session) Advertise(nodes []*pb.NodeInfo) {
+	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Nodes{Nodes: &pb.NodeList{Nodes: nodes}}}))
+}
+
 // GoawayTo is Goaway with the node to try first, which may be nil.
 func (s *Session) GoawayTo(wait time.Duration, to *pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Goaway{Goaway: &pb.Goaway{WaitMillis: uint32(wait.Milliseconds()), To: to}}}))

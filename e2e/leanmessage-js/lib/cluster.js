@@ -43,7 +43,8 @@ export class Cluster {
       late(readyWithin, 'quorate dev is not ready'),
     ]);
     ({ nodes: this.nodes, app: this.app } = JSON.parse(ready));
-    if (process.env.EDGES) this.nodes = this.nodes.filter((node) => node.role === 'edge');
+    // An edge has no admin API, so each is paired with a storage node.
+    if (process.env.EDGES) this.nodes = this.nodes.slice(3).map((edge, i) => ({ ...edge, admin: this.nodes[i].http }));
     for (const [i, node] of this.nodes.entries()) {
       const order = [...this.nodes.slice(i), ...this.nodes.slice(0, i)].map((n) => place(n.http));
       const pair = readFileSync(path.join(node.dir, 'client.pem'));
@@ -194,7 +195,7 @@ async function freePorts() {
   });
   for (;;) {
     const base = 10_000 + 50 * Math.floor(Math.random() * 140);
-    const all = Array.from({ length: 30 }, (_, i) => free(base + i));
+    const all = Array.from({ length: 60 }, (_, i) => free(base + i));
     if ((await Promise.all(all)).every(Boolean)) return base;
   }
 }

@@ -176,8 +176,7 @@ export class World {
 
   /** Asks for something that only the app's own servers do, in Quorate's own API. */
   async manage(method, path, { body, node = 0 } = {}) {
-    const home = killing ? `http://${nodes[node].front}` : nodes[node].http;
-    const call = () => fetch(home + path, {
+    const call = () => fetch(adminURL(nodes[node]) + path, {
       method, headers: { 'X-Quorate-App': app.id, Authorization: `Bearer ${app.master_key}` }, body: JSON.stringify(body),
     });
     const answer = await askAgain(call, `${method} ${path}`); // to ask twice changes nothing more
@@ -242,6 +241,10 @@ export async function until(what, holds, within = patience) {
   }
 }
 
+function adminURL(node) {
+  return node.admin ?? (killing ? `http://${node.front}` : node.http);
+}
+
 /** Changes settings of the app, for what runs from then on: waits until every node goes by them. */
 export async function configure(settings) {
   const call = async (home, options) => {
@@ -252,10 +255,10 @@ export async function configure(settings) {
     if (!answer.ok) throw new Error(`settings: ${answer.status} ${await answer.text()}`);
     return answer.json();
   };
-  const change = () => call(killing ? `http://${nodes[0].front}` : nodes[0].http, { method: 'PATCH', body: JSON.stringify({ settings }) });
+  const change = () => call(adminURL(nodes[0]), { method: 'PATCH', body: JSON.stringify({ settings }) });
   await (killing ? insist(change, patience) : change());
   const follows = async (node) => {
-    const { settings: held } = await call(node.http).catch(() => ({ settings: {} }));
+    const { settings: held } = await call(node.admin ?? node.http).catch(() => ({ settings: {} }));
     return Object.entries(settings).every(([name, value]) => held[name] === (name.endsWith('.secret') ? '(set)' : value));
   };
   await Promise.all(nodes.map((node) => until(`${node.name} goes by the new settings`, () => follows(node))));

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,7 +37,7 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if request.Seconds < 1 || request.Seconds > int64(maxJoinTokenTTL/time.Second) {
-		httpjson.Error(rw, http.StatusBadRequest, errors.New("a join token must be valid for at least a second and at most a week"))
+		httpjson.Error(rw, http.StatusBadRequest, errors.New("a join token must be valid for at least a second and at most a week (\"seconds\")"))
 		return
 	}
 	if err := adminapi.CheckRole(request.Role); err != nil {
@@ -64,5 +65,5 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	token.Authority = ca.Fingerprint()
-	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: request.Role})
+	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: cmp.Or(request.Role, adminapi.RoleStorage)})
 }

@@ -2,6 +2,7 @@ package adminapi
 
 import (
 	"fmt"
+	"slices"
 )
 
 // The roles of a node.
@@ -16,4 +17,12 @@ func CheckRole(role string) error {
 		return fmt.Errorf("role is %q, expected %s or %s", role, RoleStorage, RoleEdge)
 	}
 	return nil
+}
+
+// NoEdgeWarning describes [Status.EdgesRefuseClients].
+const NoEdgeWarning = "every edge is down or draining, so clients must reach the storage nodes"
+
+// EdgesRefuseClients reports whether there are edges, and none of them takes new clients.
+func (s *Status) EdgesRefuseClients() bool {
+	return len(s.Edges) > 0 && !slices.ContainsFunc(s.Edges, func(e ProcessStatus) bool { return e.State == "up" })
 }

@@ -102,7 +102,7 @@ func (b bundle) credentials(opts *Options) (*transport.Credentials, error) {
 		return nil, setup.Errorf("tls.node: the certificate in %s is for node %q of cluster %q, not for %q of %q",
 			opts.Files.Node, id.Node, id.Cluster, opts.Node, opts.Cluster)
 	case id.IsEdge() != opts.Edge:
-		return nil, setup.Errorf("tls.node: the certificate in %s has the roles %v, which do not match the key role: to change a node's role, remove it and join again", opts.Files.Node, id.Roles)
+		return nil, setup.Errorf("tls.node: the certificate in %s has the roles %v, but the configuration has another role: to change a node's role, remove it and join again", opts.Files.Node, id.Roles)
 	case err != nil:
 		err = setup.Errorf("tls.ca: %s is not the CA that signed %s: %w", opts.Files.CA, opts.Files.Node, err)
 	}

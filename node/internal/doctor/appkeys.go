@@ -7,7 +7,6 @@ import (
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/wire"
 )
 
 // keyFindings warns of apps in which the keys inside LeanCloud's SDKs are enough to sign in as any user.
@@ -39,12 +38,4 @@ func keyFindings(apps []cluster.App) (found []adminapi.Finding) {
 func servesSDKs(s *door.Settings) bool {
 	return s.Allow.Enabled || s.REST.Open || s.REST.Upstream != "" || s.Files.Domains != "" ||
 		s.Users.Search || s.Users.Webhook != "" || s.Users.ThirdParty != door.ThirdPartyOff
-}
-
-// checkOperatorKey warns if edges know the key that administers the cluster.
-func (e *examination) checkOperatorKey(table *cluster.Table) {
-	if len(table.Edges()) > 0 && table.EdgesServe(wire.AppID(table.Setting(cluster.SettingOperator))) {
-		e.warn("keys", "", "the edges serve the operator app, so they have its master key in memory",
-			`keep your users in another app, run "quorate cluster set `+cluster.SettingEdgesOperator+`=off", and then replace that key`)
-	}
 }

@@ -39,7 +39,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
 	e.found = append(e.found, openFindings(d.table().Apps())...)
-	e.checkOperatorKey(d.table())
+	e.checkEdges(d.table())
 	policy, _ := cluster.PolicyOf(d.table())
 	e.replicas = policy.Replicas
 	ctx, cancel = context.WithTimeout(ctx, peer.StatusTimeout)

@@ -18,7 +18,7 @@ const (
 	// reportTTL is how long an edge counts as running after a report.
 	reportTTL = 3 * reportInterval
 	// forgetAfter is how long clients are still told of a silent edge. It may be restarting, and
-	// they learn of edges only when they sign in.
+	// released clients learn of edges only when they sign in.
 	forgetAfter = 10 * time.Minute
 )
 

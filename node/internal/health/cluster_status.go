@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -16,14 +17,14 @@ import (
 type Collector struct {
 	cluster string
 	local   *Local
-	visit   peer.Transport
+	visit   peer.Transport // also reaches nodes that have not been admitted yet
+	linked  func(wire.NodeID) bool
 	baseURL func(address string) string
 }
 
-// NewCollector returns a collector. visit must also reach nodes that have not been
-// admitted yet. baseURL adds the scheme to a node's HTTP address.
-func NewCollector(clusterName string, local *Local, visit peer.Transport, baseURL func(address string) string) *Collector {
-	return &Collector{cluster: clusterName, local: local, visit: visit, baseURL: baseURL}
+// NewCollector returns a collector. baseURL adds the scheme to a node's HTTP address.
+func NewCollector(clusterName string, local *Local, peers *mux.Mux, baseURL func(address string) string) *Collector {
+	return &Collector{cluster: clusterName, local: local, visit: peers.Visit, linked: peers.Linked, baseURL: baseURL}
 }
 
 // Node returns the status of one node.

@@ -20,7 +20,10 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 	_ = tasks.All(table.Edges(), func(i int, e cluster.Edge) error {
 		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 		defer cancel()
-		said := c.Node(ctx, e.ID)
+		said := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID)}
+		if c.linked(e.ID) { // an edge connects by itself, and a firewall may drop a dial to it
+			said = c.Node(ctx, e.ID)
+		}
 		all[i] = adminapi.ProcessStatus{
 			ID: e.ID, HTTP: e.Addresses.HTTP, QUIC: e.Addresses.QUIC, Up: said.Up, Error: said.Error,
 			Sessions: said.Sessions, UptimeMS: said.UptimeMS, Certificates: said.Certificates, LinkFaults: said.LinkFaults,
@@ -43,6 +46,9 @@ func warnOfEdges(s *adminapi.Status, now time.Time) {
 				warn(s, "%s", warning)
 			}
 		}
+	}
+	if s.EdgesRefuseClients() {
+		warn(s, "%s", adminapi.NoEdgeWarning)
 	}
 	s.Warnings = append(s.Warnings, s.CutEdgeLinks()...)
 }

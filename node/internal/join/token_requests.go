@@ -60,6 +60,8 @@ type Request struct {
 	Store  string       // the id of its store
 	Level  uint32       // cluster.FormatLevel of its program
 	Lost   bool         // see [cluster.Join]
+
+	OnlyEdge, OnlyStorage bool // a token for the other role is refused, and stays valid
 }
 
 // Redeem uses up a token, adds the node to the cluster and returns its id.
@@ -72,6 +74,9 @@ func (s *Service) Redeem(ctx context.Context, r *Request) (wire.NodeID, error) {
 	// A dry run first, so that unauthenticated callers cannot write to the log.
 	if err := cluster.Try(s.meta.Table(), c).Err(); err != nil {
 		return "", err
+	}
+	if ticket, _ := s.meta.Table().Ticket(c.Hash); r.OnlyEdge && !ticket.Edge || r.OnlyStorage && ticket.Edge {
+		return "", cluster.Result{Refusal: cluster.RefusedInvalid, Text: `the token is for the other role: make one with "quorate cluster join-token --role ROLE"`}.Err()
 	}
 	if r.Lost && cluster.Knows(s.meta.Table(), r.Level+1) { // for a new node, the command itself checks this
 		return "", cluster.Result{Refusal: cluster.RefusedInvalid, Text: "this program is older than the cluster's: upgrade it"}.Err()

@@ -51,6 +51,14 @@ func (m *Manager) Shed(n int, force bool) int {
 	return len(fresh)
 }
 
+// Advertise tells all native clients of the edges, so that they know where to go if this one fails.
+func (m *Manager) Advertise(edges []cluster.Node) {
+	nodes := m.serving(edges)
+	for _, s := range m.registry.native() {
+		s.Advertise(nodes)
+	}
+}
+
 // otherEdge returns where a client of this edge should go, or nil. A client of a storage node has
 // chosen that kind, and keeps its own order.
 func (m *Manager) otherEdge() *pb.NodeInfo {

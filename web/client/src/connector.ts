@@ -75,10 +75,7 @@ export class Connector {
         Date.now() - lost.began >= lastingMillis ? 0 : this.#failures + 1;
     let hintMillis = retryAfter(await lost?.session.ended.promise);
     for (;;) {
-      for (const server of this.#servers.order(
-        lost?.session.server,
-        lost?.session.recommended,
-      )) {
+      for (const server of this.#after(lost?.session)) {
         if (this.#failures > 0 || hintMillis > 0)
           await sleep(hintMillis + backoff(this.#failures), this.closed);
         try {
@@ -95,10 +92,7 @@ export class Connector {
 
   /** Tries each other node once. */
   async elsewhere(old: Stay): Promise<Stay | undefined> {
-    for (const server of this.#servers.order(
-      old.session.server,
-      old.session.recommended,
-    )) {
+    for (const server of this.#after(old.session)) {
       if (server === old.session.server) continue;
       const next = await this.#attempt(server).catch(() => undefined);
       // With a tag the new session has ended the old one, wherever it is.
@@ -113,6 +107,12 @@ export class Connector {
   refreshed(appToken: string | undefined, sessionToken: string): void {
     this.#refreshedWith = appToken;
     this.#token = sessionToken;
+  }
+
+  /** Returns the servers to try after a session, with what it has heard of other nodes. */
+  #after(session?: Session): string[] {
+    if (session?.nodes) this.#servers.learn(session.server, session.nodes);
+    return this.#servers.order(session?.server, session?.recommended);
   }
 
   async #attempt(server: string): Promise<Stay> {

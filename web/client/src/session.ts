@@ -37,6 +37,8 @@ export interface Listener {
 export class Session {
   /** The node that a goaway has named. */
   recommended?: NodeInfo;
+  /** The nodes that have replaced those of the welcome. */
+  nodes?: NodeInfo[];
   /** Settles when the node has let the client in, or not. */
   readonly welcomed = new Deferred<Welcome>();
   /** Resolves with the reason when the session is over. */
@@ -158,6 +160,9 @@ export class Session {
         return this.write(
           frame({ case: "pong", value: { nonce: body.value.nonce } }),
         );
+      case "nodes":
+        this.nodes = body.value.nodes;
+        return;
       case "goaway":
         this.recommended = body.value.to;
         return this.leave(body.value.waitMillis);

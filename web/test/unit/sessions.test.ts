@@ -119,6 +119,13 @@ test("after a goaway the old node serves until another has taken the client", as
   expect(client.node).toBe("ws://b/");
 });
 
+test("a node list replaces that of the welcome", async () => {
+  const { node, dialled } = await signedIn({ servers: ["ws://a"] });
+  await node.say({ case: "nodes", value: { nodes: [{ http: "http://edge" }] } });
+  await node.die(1006);
+  expect((await dialled()).url).toBe("ws://edge/");
+});
+
 test("a goaway can name a node that the client did not know", async () => {
   const { node, dialled } = await signedIn();
   await node.say({ case: "goaway", value: { to: { http: "http://edge" } } });

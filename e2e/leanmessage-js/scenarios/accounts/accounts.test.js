@@ -34,7 +34,7 @@ after(() => server.close());
 /** The program, for the world's app. */
 function quorate({ app, nodes }, ...args) {
   const binary = process.env.QUORATE_BIN ?? path.join(import.meta.dirname, '../../../../bin/quorate');
-  const env = { ...process.env, QUORATE_SERVER: nodes.map((node) => node.http).join(','), QUORATE_APP: app.id, QUORATE_MASTER_KEY: app.master_key };
+  const env = { ...process.env, QUORATE_SERVER: nodes.map((node) => node.admin ?? node.http).join(','), QUORATE_APP: app.id, QUORATE_MASTER_KEY: app.master_key };
   return promisify(execFile)(binary, args, { env });
 }
 
