@@ -54,6 +54,7 @@ func Dial(ctx context.Context, opts Options) (*Client, error) {
 		defer cancel()
 	}
 	l := newLink(opts)
+	l.web = newWebClient(&opts)
 	c := &Client{link: l, marks: newMarks(l), credentials: &credentials{opts: opts}}
 	dialer := opts.Dialer
 	if dialer == nil {

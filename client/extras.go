@@ -30,13 +30,14 @@ type Element struct {
 	Custom                    *Custom
 }
 
-// Media is a file that lies elsewhere.
+// Media is a file: one from [Conversation.Upload], or one at a URL of the app's.
 type Media struct {
 	URL, Name     string
 	Format        string // as "png"
 	Size          uint64 // bytes
 	Width, Height uint32
 	Seconds       float64
+	FileID        string // of an upload, for [Conversation.FileLinks] and [Conversation.Download]
 }
 
 // Location is a place on the earth, in degrees.
@@ -153,7 +154,7 @@ func (e Element) encode() *pb.Element {
 }
 
 func (m *Media) encode() *pb.Media {
-	return &pb.Media{Url: m.URL, Name: m.Name, Format: m.Format, Size: m.Size, Width: m.Width, Height: m.Height, Seconds: m.Seconds}
+	return &pb.Media{Url: m.URL, Name: m.Name, Format: m.Format, Size: m.Size, Width: m.Width, Height: m.Height, Seconds: m.Seconds, FileId: m.FileID}
 }
 
 func elementOf(p *pb.Element) Element {
@@ -171,5 +172,5 @@ func mediaOf(p *pb.Media) *Media {
 	if p == nil {
 		return nil
 	}
-	return &Media{p.GetUrl(), p.GetName(), p.GetFormat(), p.GetSize(), p.GetWidth(), p.GetHeight(), p.GetSeconds()}
+	return &Media{p.GetUrl(), p.GetName(), p.GetFormat(), p.GetSize(), p.GetWidth(), p.GetHeight(), p.GetSeconds(), p.GetFileId()}
 }

@@ -23,11 +23,15 @@ func (c keeper) run(ctx context.Context, s *session) {
 		s, err = c.attend(ctx, s)
 	}
 	c.link.end(err)
+	if c.link.opts.HTTP == nil {
+		c.link.web.client.CloseIdleConnections()
+	}
 }
 
 // attend looks after one session. It returns the one after it, or why there is
 // none.
 func (c keeper) attend(ctx context.Context, s *session) (*session, error) {
+	c.link.web.follow(s)
 	c.link.begin(s)
 	c.running.Go(s.read)
 	c.running.Go(s.write)

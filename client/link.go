@@ -28,6 +28,7 @@ const maxLanes = 8192
 //	           +─ lost ──+   +─ refused for now: held by its lane, or alone,
 //	           +─────────────── for a pause
 type link struct {
+	web      *webClient
 	opts     Options
 	instance [16]byte
 	seen     *seen

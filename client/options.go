@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net/http"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -48,6 +49,9 @@ type Options struct {
 	// TLS is how to check the servers of quic and wss. Default: the machine's
 	// certificate authorities.
 	TLS *tls.Config
+
+	// HTTP uploads and downloads files. Default: a client that checks servers as TLS says.
+	HTTP *http.Client
 
 	// Device names this device among the user's. Default: the one that the token
 	// names, or none.

@@ -4,6 +4,8 @@ package e2e
 
 import (
 	"encoding/json"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -63,6 +65,18 @@ func TestCommands(t *testing.T) {
 	if out := c.Run(nil, "app", "stats"); !strings.HasPrefix(out, "DAY         ACTIVE USERS\n") || strings.Count(out, "  0\n") > 30 {
 		t.Errorf("nobody was active:\n%s", out)
 	}
+
+	path, content := filepath.Join(t.TempDir(), "茶 1.bin"), strings.Repeat("\x00\xff\r\n\x1b", 300_000)
+	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	file := line("message", "send", "--as", "tom", club, "--file", path, "--json")["files"].([]any)[0].(string)
+	c.Run(nil, "message", "download", "--as", "jerry", club, file, path+".copy")
+	if got, err := os.ReadFile(path + ".copy"); string(got) != content {
+		t.Errorf("the download has %d other bytes: %v", len(got), err)
+	}
+	refused("file exists", "message", "download", club, file, path)
+	refused("--file", "message", "send", "--as", "tom", club)
 
 	old := line("app", "key", "list", "--json")
 	made := line("app", "key", "new", "--use", "--json")

@@ -41,7 +41,7 @@ func (s *stage) call(app AppInfo, user, op, body string, headers ...string) (out
 }
 
 // accessRows are the requests that came with format level 8. G is a public group, M a message
-// of its member ann. Ann blocks one user, and the group bans another.
+// of its member ann, and F a file that ann has sent. Ann blocks one user, and the group bans another.
 var accessRows = [][2]string{
 	{"get_conversations", `{"conversations":["G"]}`},
 	{"set_policy", `{"conversation":"G","policy":{"join":"JOIN_ANYONE"}}`},
@@ -69,6 +69,9 @@ var accessRows = [][2]string{
 	{"search_friends", `{"query":"ann"}`},
 	{"search_groups", `{"query":"x"}`},
 	{"search_members", `{"conversation":"G","query":"ann"}`},
+	{"begin_upload", `{"conversation":"G","name":"a.txt"}`},
+	{"finish_upload", `{"conversation":"G","file_id":"F"}`},
+	{"get_file_links", `{"conversation":"G","file_ids":["F"]}`},
 	{"list_chats", `{"conversations":["G"]}`},
 	{"set_chats", `{"conversations":["G"],"pinned":true}`},
 	{"set_notify", `{"conversations":["G"],"notify":"NOTIFY_QUIET"}`},
@@ -113,11 +116,17 @@ func TestChatAccess(t *testing.T) {
 				s.all(owner.Conversation(id).Group().Ban(s.ctx, 0, "", "banned"))
 				s.call(AppInfo{}, "applicant", "request_join", fmt.Sprintf(`{"conversation":%q}`, id))
 				sent := ann.send(id, client.Draft{Elements: []client.Element{{Text: "SECRET"}}, Traits: client.AskReceipts | client.Extensible})
+				request := row[1]
+				if strings.Contains(request, `"F"`) {
+					file := s.emptyUpload("ann", string(id), "SECRET")
+					ann.send(id, draftOf(client.Element{File: &client.Media{FileID: file}}))
+					request = strings.ReplaceAll(request, "F", file)
+				}
 				app := AppInfo{}
 				if who == "other" {
 					app, who = other, "owner"
 				}
-				outcome, answer := s.call(app, who, row[0], strings.NewReplacer(`"G"`, fmt.Sprintf("%q", id), `"M"`, fmt.Sprintf("%q", sent.ID)).Replace(row[1]))
+				outcome, answer := s.call(app, who, row[0], strings.NewReplacer(`"G"`, fmt.Sprintf("%q", id), `"M"`, fmt.Sprintf("%q", sent.ID)).Replace(request))
 				if strings.Contains(answer, "SECRET") || strings.Contains(answer, `"audience"`) {
 					outcome = "reads"
 				}

@@ -21,20 +21,22 @@ import (
 
 // referenceFields name something that exists, so a marker in them would be refused or ignored.
 var referenceFields = []string{
-	"conversation", "conversations", "ids", "user", "users", "members", "managers", "owner", "mentions", "targets", "reply_to", "add", "remove",
+	"conversation", "conversations", "ids", "user", "users", "members", "managers", "owner", "mentions", "targets", "reply_to", "add", "remove", "file_id",
 }
 
 // unmarkedFields cannot hold a marker, and why. Any other text field that refuses one fails the test.
 var unmarkedFields = map[string]string{
-	"send_message.quote":     "it is part of another message; see copyMessages",
-	"set_member.title":       "it names a role of the policy",
-	"set_device.id":          "only its hash is stored",
-	"remove_device.id":       "it names a device",
-	"set_device.service":     "it is one of a few words",
-	"set_device.quiet_hours": "it is a time",
-	"set_device.time_zone":   "it is a time zone",
-	"set_device.p256dh":      "it is a key, stored with the token",
-	"set_device.auth":        "it is a key, stored with the token",
+	"send_message.quote":        "it is part of another message; see copyMessages",
+	"begin_upload.key":          "only its hash is stored",
+	"begin_upload.content_type": "it is a media type, stored with the name",
+	"set_member.title":          "it names a role of the policy",
+	"set_device.id":             "only its hash is stored",
+	"remove_device.id":          "it names a device",
+	"set_device.service":        "it is one of a few words",
+	"set_device.quiet_hours":    "it is a time",
+	"set_device.time_zone":      "it is a time zone",
+	"set_device.p256dh":         "it is a key, stored with the token",
+	"set_device.auth":           "it is a key, stored with the token",
 }
 
 // markerRequests replace entries of sampleRequests, for the fields that begin with the key.

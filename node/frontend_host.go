@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/filestore"
@@ -33,6 +34,7 @@ type frontendHost struct {
 	table        func() *cluster.Table
 	interceptors *interceptors.Registry
 	files        *filestore.Stores // filled in when the file stores open
+	thumbnails   *thumbnail.Service
 }
 
 type presenceClient = presence.Client
@@ -51,7 +53,7 @@ var (
 
 // host is valid after openEdge.
 func (n *Node) host() frontendHost {
-	return frontendHost{n.apps, n.shardClient, n.sessions, n.presence, n.limiter, n.cfg.Node, n.table, n.interceptors, &n.files}
+	return frontendHost{n.apps, n.shardClient, n.sessions, n.presence, n.limiter, n.cfg.Node, n.table, n.interceptors, &n.files, n.thumbnails}
 }
 
 // ObjectsOf returns a node's store of all apps' objects, for a program that embeds the node.
@@ -65,6 +67,9 @@ func (h frontendHost) Place() string { return h.Incarnation() }
 
 // Files implements [leanrest.Host].
 func (h frontendHost) Files() files.Store { return *h.files }
+
+// Thumbnails returns the service that all frontends share.
+func (h frontendHost) Thumbnails() *thumbnail.Service { return h.thumbnails }
 
 // ClassHooks implements [leanrest.HookHost].
 func (h frontendHost) ClassHooks(app wire.AppID) *hooks.Classes {

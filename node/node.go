@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/backups"
@@ -79,6 +80,7 @@ type Node struct {
 	dispatcher  *operations.Dispatcher
 	limiter     *limits.Limiter
 	files       filestore.Stores
+	thumbnails  *thumbnail.Service
 	gossip      atomic.Pointer[cluster.Gossip] // nil while there is none
 	lean        *leanmessage.Door
 	doors       ClientDoors

@@ -51,7 +51,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
-		Overloaded: n.router.Overloaded,
+		Overloaded: n.router.Overloaded, Files: n.newAttachments(),
 	}
 	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)

@@ -30,6 +30,8 @@ func (n *Node) openFiles(context.Context) error {
 	n.parts.run("file repair", stores.Steward.Run)
 	n.parts.run("pending file copies", stores.Steward.Pay)
 	n.parts.run("file checksums", stores.Steward.Check)
+	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Wall: n.env.Wall, Logger: n.env.Logger}
+	n.parts.run("orphaned files", orphans.Run)
 	n.parts.run("unfinished uploads", func(ctx context.Context) error {
 		files.Uploads{Store: stores, Objects: n.host().Objects()}.Run(ctx, objects, n.env.Wall, n.env.Logger)
 		return nil

@@ -64,6 +64,7 @@ func (n *Node) web() WebHandlers {
 // routes returns all HTTP routes outside LeanCloud's REST API.
 func (n *Node) routes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
 	routes := slices.Concat(n.adminRoutes(operator, servers), n.serverAPIRoutes(), []admin.Route{
+		n.attachmentRoute(),
 		{Pattern: "/v1/route", Access: admin.Anyone, Handle: httpfront.AllowAnyOrigin(http.HandlerFunc(n.lean.Discover)).ServeHTTP},
 	})
 	if n.env.Web != nil {

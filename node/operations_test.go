@@ -15,7 +15,7 @@ import (
 )
 
 // sampleRequests has a valid request for each operation. C is a conversation of the caller cal and
-// the user ann, M a message of cal's in it, and T cal's access token.
+// the user ann, M a message of cal's in it, F an upload of cal's, and T cal's access token.
 // TestRules checks the operation's row with it.
 var sampleRequests = map[string]string{
 	"create_conversation":  `{"id":"C-new","members":["ann"]}`,
@@ -59,6 +59,9 @@ var sampleRequests = map[string]string{
 	"send_receipts":        `{"conversation":"C","ids":["M"]}`,
 	"get_receipts":         `{"conversation":"C","ids":["M"]}`,
 	"list_readers":         `{"conversation":"C","id":"M"}`,
+	"begin_upload":         `{"conversation":"C","name":"a.txt"}`,
+	"finish_upload":        `{"conversation":"C","file_id":"F"}`,
+	"get_file_links":       `{"conversation":"C","file_ids":["F"]}`,
 	"subscribe":            `{"positions":[{"log":{"conversation":"C"}}]}`,
 	"unsubscribe":          `{"logs":[{"conversation":"C"}]}`,
 	"read_log":             `{"log":{"conversation":"C"}}`,

@@ -145,6 +145,7 @@ func (all *ruleScenes) scene(c *callerState) *ruleScene {
 	} else if c.setup == "live room" {
 		s.noteMessage(s.must(ruleStep{"cal", "send_message", `{"conversation":"C","body":"aGk="}`}))
 	}
+	s.names["F"] = s.emptyUpload(s.names["cal"], s.names["C"], "a.txt")
 	s.hello = rawHello(s.t, s.names["cal"])
 	s.names["T"] = s.hello.GetToken()
 	for _, step := range c.steps {

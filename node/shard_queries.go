@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/presence"
@@ -40,6 +41,9 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		},
 		peer.QueryJSON: func(ctx context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
 			return shardclient.ServeJSON(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Hooks}, q)
+		},
+		peer.QueryFiles: func(_ context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
+			return attachments.Answer(r.State, q)
 		},
 		peer.QueryPresence: func(_ context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
 			return presence.Answer(r, q.App, q.Request)

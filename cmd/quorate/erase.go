@@ -59,7 +59,7 @@ type userEraseCmd struct {
 
 // Help is what --help adds.
 func (userEraseCmd) Help() string {
-	return "Erases the user's messages, memberships, read marks, devices and reports, and the account with the same id. The app must delete its files and the objects of its own classes itself." + eraseHelp +
+	return "Erases the user's messages, uploads, memberships, read marks, devices and reports, and the account with the same id. The app must delete the objects of its own classes itself." + eraseHelp +
 		"\n\nExample: quorate user erase jerry --yes"
 }
 

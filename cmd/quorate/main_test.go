@@ -48,7 +48,7 @@ func TestDashInFront(t *testing.T) {
 
 func TestCompletion(t *testing.T) {
 	for words, want := range map[string]string{
-		"message ":                    "list search send tail",
+		"message ":                    "download list search send tail",
 		"message se":                  "search send",
 		"mess":                        "message",
 		"app key w":                   "withdraw",

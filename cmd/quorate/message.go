@@ -5,11 +5,14 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
 	"unicode/utf8"
+
+	"github.com/alecthomas/kong"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/textfile"
@@ -21,17 +24,30 @@ type messageCmd struct {
 	List   messageListCmd   `cmd:"" help:"List a conversation's messages, oldest first."`
 	Tail   messageTailCmd   `cmd:"" help:"Follow a conversation live."`
 	Search messageSearchCmd `cmd:"" help:"Search messages, newest first."`
+
+	Download messageDownloadCmd `cmd:"" help:"Download the file of a message."`
 }
 
 type messageSendCmd struct {
 	connection
 	As           string        `required:"" help:"The sender." placeholder:"USER"`
 	Conversation string        `arg:"" help:"The conversation's id."`
-	Text         string        `arg:"" help:"The text. %d is replaced with the message's number, and - reads the text from standard input."`
+	Text         string        `arg:"" optional:"" help:"The text, which is optional with --file. %d is replaced with the message's number, and - reads the text from standard input."`
+	File         *string       `help:"Upload this file, and send it as an image, audio, video or file, according to its extension." placeholder:"PATH"`
 	Count        int           `help:"Number of messages to send." default:"1"`
 	InFlight     int           `help:"Maximum number of unacknowledged messages." default:"64"`
-	Timeout      time.Duration `help:"Timeout for one message, including retries." default:"60s"`
+	Timeout      time.Duration `help:"Timeout for one message or one part of a file, including retries." default:"60s"`
 	JSON         bool          `name:"json" help:"Print JSON."`
+
+	hasText bool // it may be empty
+}
+
+// AfterApply is called by the parser.
+//
+//nolint:unparam // the parser needs this signature
+func (c *messageSendCmd) AfterApply(parsed *kong.Context) error {
+	c.hasText = slices.ContainsFunc(parsed.Path, func(p *kong.Path) bool { return p.Positional != nil && p.Positional.Name == "text" })
+	return nil
 }
 
 // Help is what --help adds.
@@ -40,6 +56,7 @@ func (messageSendCmd) Help() string {
 
 Examples:
   quorate message send --as tom 6565a1b20000c3d4e5f60718 'Number %d' --count 1000
+  quorate message send --as tom 6565a1b20000c3d4e5f60718 --file cat.jpg 'Look!'
   quorate message send --as tom 6565a1b20000c3d4e5f60718 -- '- a text that begins with "-" goes after "--"'
   git log -1 | quorate message send --as tom 6565a1b20000c3d4e5f60718 -`
 }
@@ -49,6 +66,9 @@ func (c *messageSendCmd) Run(ctx context.Context, e *env) error {
 	if c.Count < 1 || c.InFlight < 1 {
 		return misused("--count and --in-flight must be at least 1")
 	}
+	if !c.hasText && c.File == nil {
+		return misused(`expected "<text>" or --file`)
+	}
 	verbatim := c.Text == "-" && c.Count == 1
 	if c.Text == "-" {
 		text, err := readText(e.stdin)
@@ -56,6 +76,9 @@ func (c *messageSendCmd) Run(ctx context.Context, e *env) error {
 			return err
 		}
 		c.Text = text
+	}
+	if c.File != nil {
+		return c.sendFile(ctx, e, c.Text)
 	}
 	q, err := (&asking{c.connection, c.Timeout}).dial(ctx, e, &c.As)
 	if err != nil {
@@ -89,7 +112,8 @@ type sending struct {
 	e      *env
 	places chan struct{} // one for each message without an answer
 
-	verbatim bool // what another program wrote has no number in it
+	verbatim bool     // what another program wrote has no number in it
+	files    []string // the ids of the message's uploads
 
 	mu       sync.Mutex
 	acked    int
@@ -154,7 +178,7 @@ func (s *sending) done(conv wire.ConversationID, text string, sent client.Sent, 
 	if s.cmd.JSON {
 		err = s.e.printJSON(messageJSON{
 			Conversation: string(conv), Seq: uint64(sent.Seq), ID: string(sent.ID), From: s.cmd.As,
-			Timestamp: sent.Time.UnixMilli(), Text: text, Offset: uint64(sent.Offset),
+			Timestamp: sent.Time.UnixMilli(), Text: text, Offset: uint64(sent.Offset), Files: s.files,
 		})
 	} else {
 		_, err = fmt.Fprintf(s.e.stdout, "%s %d\n", sent.ID, sent.Seq)

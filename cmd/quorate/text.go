@@ -133,13 +133,14 @@ type messageJSON struct {
 	Recalled     bool            `json:"recalled,omitempty"`
 	Typed        json.RawMessage `json:"typed,omitempty"` // the same, of an SDK of LeanMessage: its text is _lctext
 	Bytes        []byte          `json:"bytes,omitempty"` // of a message that is no text
+	Files        []string        `json:"files,omitempty"` // the ids of its uploads
 }
 
 func jsonOf(m *client.Message) messageJSON {
 	out := messageJSON{
 		Conversation: string(m.Conversation), Seq: uint64(m.Seq), ID: string(m.ID), From: string(m.From),
 		Timestamp: m.Time.UnixMilli(), Offset: uint64(m.Offset), ContentType: m.ContentType,
-		Edited: !m.Edited.IsZero(), Recalled: m.Recalled,
+		Edited: !m.Edited.IsZero(), Recalled: m.Recalled, Files: fileIDs(m.Elements),
 	}
 	out.Text, out.Typed, out.Bytes = wire.ForPrograms(m.ContentType, m.Body)
 	return out
@@ -150,6 +151,9 @@ func (e *env) printMessage(m client.Message, asJSON bool) error {
 		return e.printJSON(jsonOf(&m))
 	}
 	text := indented(shownText(&m))
+	if ids := fileIDs(m.Elements); len(ids) > 0 {
+		text += " (file " + oneLine(strings.Join(ids, ", ")) + ")"
+	}
 	if !m.Edited.IsZero() && !m.Recalled {
 		text += " (edited)"
 	}

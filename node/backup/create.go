@@ -15,7 +15,6 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -166,14 +165,10 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 	return err
 }
 
-// noteFile notes the file that a row names, if it is on the nodes' disks.
+// noteFile notes the files that a row names, if they are on the nodes' disks.
 func (c *creation) noteFile(key, value []byte) {
-	at, d := document.InRow(key, value, files.Class)
-	if d == nil {
-		return
-	}
-	for _, column := range d.Columns {
-		if content, ok := files.ContentOf(column.Value); ok && column.Name == files.ColumnContent && content.Bucket == "" {
+	for at, content := range files.InRow(key, value) {
+		if content.Bucket == "" {
 			c.m.Files = append(c.m.Files, File{App: at.App, ID: at.ID, Sum: Chunk(content.Sum), Size: content.Size})
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -181,7 +182,7 @@ func (r *restoration) settings(ctx context.Context) error {
 
 func (r *restoration) files(ctx context.Context) error {
 	for _, f := range r.m.Files {
-		if f.Lost || r.Conversation != "" || !slices.Contains(r.done.Apps, f.App) {
+		if f.Lost || !r.needs(f) || !slices.Contains(r.done.Apps, f.App) {
 			continue
 		}
 		if err := r.to.Store(ctx, f, func(w io.Writer) error { return r.writeFile(ctx, w, f.Parts) }); err != nil {
@@ -192,6 +193,11 @@ func (r *restoration) files(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// needs reports whether the restored rows may name a file. The nodes collect those that none does.
+func (r *restoration) needs(f File) bool {
+	return r.Conversation == "" || files.Place{App: f.App, ID: f.ID}.Slot() == wire.SlotOf(f.App, string(r.Conversation))
 }
 
 func (r *restoration) writeFile(ctx context.Context, w io.Writer, parts []Chunk) error {

@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 )
 
 // FileSettings are about pictures, voice messages and other files.
@@ -14,6 +15,9 @@ type FileSettings struct {
 	Domains  string // names under which files were before they were brought in, separated by spaces
 
 	Uploads, Bytes RateLimit
+
+	LinkTTL      time.Duration // of the links to the files of messages
+	PermanentURL string        // what their permanent links begin with; empty: they have none
 }
 
 // settingDomains is in the settings of few apps.
@@ -29,10 +33,14 @@ func IsFileDomain(texts map[string]string, name string) bool {
 const filesPrefix = "files."
 
 func (s *Settings) files() []setting {
-	size := number("", &s.Files.MaxBytes, limits{100 << 20, 1, 5 << 30}, "Maximum size of a file in bytes. Larger uploads get status 413.")
+	size := number("", &s.Files.MaxBytes, limits{100 << 20, 1, 5 << 30}, "Maximum size of a file in bytes. Larger uploads are refused.")
 	size.Name = filesPrefix + "size"
+	ttl := duration("", &s.Files.LinkTTL, bounds{"1h", time.Minute, 7 * 24 * time.Hour}, "How long the links of begin_upload and get_file_links work.")
+	ttl.Name = filesPrefix + "links.ttl"
+	permanent := base(filesPrefix+"links.permanent", &s.Files.PermanentURL, "https://chat.example.com",
+		"The nodes' public URL, to give files of the native protocol a link that LeanCloud's SDKs can show. Anyone who has it can read the file until its message is gone.")
 	return slices.Concat(
-		[]setting{size, domains(&s.Files.Domains), base(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
+		[]setting{size, ttl, permanent, domains(&s.Files.Domains), base(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
 			"Base URL of new files, such as a CDN or a separate domain. none: the address that the client used.")},
 		s.Files.Uploads.settings(filesPrefix+"rate.uploads", 600, 10_000, "new files"),
 		s.Files.Bytes.settings(filesPrefix+"rate.bytes", 1<<30, 4<<30, "uploaded bytes"),

@@ -56,11 +56,14 @@ func full[T any](v *T) *T {
 
 // chatCommands has one full example of each command that format level 8 has brought or changed.
 func chatCommands() []kernel.Command {
+	send, edit := full(&SendMessage{}), full(&EditMessage{})
+	send.Files, edit.Files = nil, nil // as before level 12
 	return []kernel.Command{
 		full(&SetPolicy{}), full(&Apply{}), full(&Decide{}), full(&SetMember{}), full(&React{}), full(&Pin{}), full(&Extend{}), full(&Acknowledge{}),
 		full(&Hide{}), full(&Clear{}), full(&Notify{}), full(&Enlist{}), full(&OpenPair{}), full(&Relate{}), full(&OpenChats{}), full(&SetChats{}),
 		full(&ChangeLabel{}), full(&ReadRequests{}), full(&SetProfile{}), full(&SetStatus{}), full(&MovePresence{}), full(&SetFriend{}),
-		full(&CreateConversation{}), full(&SendMessage{}), full(&EditMessage{}), full(&BlockMembers{}),
+		full(&CreateConversation{}), send, edit, full(&BlockMembers{}),
+		full(&BeginUpload{}), full(&AddFilePart{}), full(&FinishUpload{}), full(&DropFile{}), full(&SendMessage{}), full(&EditMessage{}),
 	}
 }
 
@@ -68,7 +71,7 @@ func chatRows() []formed {
 	return []formed{
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&desk{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
-		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}),
+		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),
 	}
 }
 

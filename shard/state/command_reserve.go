@@ -12,7 +12,7 @@ import (
 //nolint:gochecknoglobals // a lookup table
 var reserveKinds = map[kernel.Kind]bool{
 	// Deletions, which are a way out of a full disk.
-	kindDestroyConversation: true, kindDeleteMessage: true, kindRecallMessage: true, kindHide: true, kindClear: true,
+	kindDestroyConversation: true, kindDeleteMessage: true, kindRecallMessage: true, kindHide: true, kindClear: true, kindDropFile: true,
 	kindTrim: true, kindRetain: true, kindEndIdle: true, kindErase: true, kindDeleteApp: true, document.KindDelete: true, document.KindRenounce: true,
 
 	// What it takes to sign in and read. A sign-out revokes the token that the device's sign-in has recorded.

@@ -77,6 +77,12 @@ const (
 	kindSetStatus    kernel.Kind = 95
 	kindMovePresence kernel.Kind = 96
 	kindSetFriend    kernel.Kind = 97
+
+	// Of files.
+	kindBeginUpload  kernel.Kind = 101
+	kindAddFilePart  kernel.Kind = 102
+	kindFinishUpload kernel.Kind = 103
+	kindDropFile     kernel.Kind = 104
 )
 
 // commandSpec declares one kind of command.
@@ -159,6 +165,12 @@ var commandTable = [...]commandSpec{
 	kindSetStatus:    {"SetStatus", 8, empty[SetStatus]},
 	kindMovePresence: {"MovePresence", 8, empty[MovePresence]},
 	kindSetFriend:    {"SetFriend", 8, empty[SetFriend]},
+
+	// Files.
+	kindBeginUpload:  {"BeginUpload", 12, empty[BeginUpload]},
+	kindAddFilePart:  {"AddFilePart", 12, empty[AddFilePart]},
+	kindFinishUpload: {"FinishUpload", 12, empty[FinishUpload]},
+	kindDropFile:     {"DropFile", 12, empty[DropFile]},
 
 	// The kernel applies these itself.
 	kernel.KindScrub:         {"kernel.Scrub", 1, empty[kernel.Scrub]},

@@ -36,6 +36,7 @@ const (
 	tableOfficer      byte = 0x2a // | user |                 the member has a higher rank or a title
 	tableNotes        byte = 0x2b // -                        version of the last note to users
 	tableBond         byte = 0x2c // -                        of a pair: friendship, requests and blocks
+	tableFile         byte = 0x2d // | file id |              an uploaded file: file.go
 	tableRank         byte = 0x2e // | role, 1 | user |       owners and managers: member_rank_index.go
 	tableLastSent     byte = 0x2f // | user |                 when the user last sent a message under slow mode
 	tableDay          byte = 0x20 // | n, 1 | app, n | day since 1970, 4 | conversation |  first sequence of the day

@@ -18,6 +18,9 @@ type EditMessage struct {
 	From         wire.UserID // of the app: who it says is the sender; empty: it does not say
 
 	More EditMore
+
+	// Files are the ids of the uploads that Body names. They need format level 12.
+	Files []string
 }
 
 // EditMore is what only some edits have.
@@ -43,8 +46,8 @@ func (c *EditMessage) Append(b []byte) []byte {
 	b = bin.AppendString(b, c.ContentType)
 	b = kernel.AppendIDs(b, c.Mentions)
 	b = bin.AppendBool(b, c.MentionAll)
-	if c.More != (EditMore{}) {
-		return appendForm(bin.AppendString(b, c.From), &c.More)
+	if c.More != (EditMore{}) || len(c.Files) > 0 {
+		return appendFileIDs(appendForm(bin.AppendString(b, c.From), &c.More), c.Files)
 	}
 	return appendFrom(b, c.From)
 }
@@ -60,6 +63,7 @@ func (c *EditMessage) Decode(in *bin.Reader) {
 	if in.Len() > 0 {
 		readForm(in, &c.More)
 	}
+	c.Files = readFileIDs(in)
 }
 
 // appendFrom appends the sender that the app names, if it does: else the command
@@ -93,6 +97,10 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := c.check(t, conv, m); r.Refusal != kernel.None {
 		return r
 	}
+	if r := conv.checkFiles(t, c.Files, m.Seq); r.Refusal != kernel.None {
+		return r
+	}
+	conv.attachFiles(t, c.Files, m.Seq)
 	c.More.apply(m, h.Actor)
 	if m.Counted {
 		unmention(t, conv.scope, m)

@@ -27,6 +27,9 @@ type SendMessage struct {
 	Push []byte // as [Message] has it
 
 	More *SendMore
+
+	// Files are the ids of the uploads that Body names. They need format level 12.
+	Files []string
 }
 
 // SendMore is what only some sends have.
@@ -55,7 +58,11 @@ func (c *SendMessage) Append(b []byte) []byte {
 	b = kernel.AppendIDs(b, c.Mentions)
 	b = bin.AppendBool(b, c.MentionAll)
 	b = kernel.AppendIDs(b, c.Targets)
-	pushes := len(c.Push) > 0 || c.More != nil
+	more := c.More
+	if more == nil && len(c.Files) > 0 {
+		more = new(SendMore)
+	}
+	pushes := len(c.Push) > 0 || more != nil
 	if c.Receipt || c.ID != "" || pushes {
 		b = bin.AppendBool(b, c.Receipt) // else as before there were receipts
 	}
@@ -65,8 +72,8 @@ func (c *SendMessage) Append(b []byte) []byte {
 	if pushes {
 		b = bin.AppendString(b, c.Push) // else as before there were push data
 	}
-	if c.More != nil {
-		b = appendForm(b, c.More)
+	if more != nil {
+		b = appendFileIDs(appendForm(b, more), c.Files)
 	}
 	return b
 }
@@ -101,6 +108,7 @@ func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 		readForm(&rest, c.More)
 		*in = rest
 	}
+	c.Files = readFileIDs(in)
 }
 
 func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -136,6 +144,9 @@ func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
+	if r := conv.checkFiles(t, c.Files, 0); r.Refusal != kernel.None {
+		return r
+	}
 	if r := conv.passSlowMode(t, h.Actor); r.Refusal != kernel.None {
 		return r
 	}
@@ -147,6 +158,7 @@ func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	m.Mentions, m.MentionAll, m.Receipt = distinct(c.Mentions), c.MentionAll, c.Receipt
 	m.ID, m.Imported, m.Push, m.More = c.ID, c.ID != "", c.Push, more
 	conv.send(t, m)
+	conv.attachFiles(t, c.Files, m.Seq)
 	result.MessageID, result.Seq, result.Offset, result.Timestamp = m.ID, m.Seq, m.Offset, m.Timestamp
 	return result
 }

@@ -181,6 +181,12 @@ var rowTable = [256]rowKind{
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about a user, not about a message"),
 	},
+	tableFile: {
+		name: "File", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{owns: fileIsUsers},
+		conversation: rule{keepUntilErased, "it is unreadable at once, and the leader drops it after removing its content"},
+		retention:    kept("it is unreadable without its message, and the leader drops it after removing its content"),
+	},
 	tableBond: {
 		name: "Bond", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: bondHasUser},

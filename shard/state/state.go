@@ -20,6 +20,7 @@ type State struct {
 
 	Groups Groups
 	Asides Asides
+	Files  Files
 	Chats  Chats
 	People People
 }
@@ -41,6 +42,6 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	q := newQueries(core.Source, past)
 	return &State{
 		Core: core, Queries: q, Documents: document.NewQueries(core.Source), Outlets: outlet.NewQueries(core.Source),
-		Groups: Groups{q.source}, Asides: Asides{q.source}, Chats: Chats{q.source}, People: People{q.source},
+		Groups: Groups{q.source}, Asides: Asides{q.source}, Files: Files{q.source}, Chats: Chats{q.source}, People: People{q.source},
 	}, nil
 }

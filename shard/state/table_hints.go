@@ -27,6 +27,7 @@ func tableHints() *kernel.TableHints {
 		tableOfficer:    {Filter: kernel.FilterSubject},
 		tableNotes:      cached,
 		tableBond:       cached,
+		tableFile:       listed,
 
 		tableUser:            cached,
 		tableMembership:      {Recent: true, Filter: kernel.FilterKey},

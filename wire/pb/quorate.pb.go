@@ -1061,6 +1061,7 @@ type ServerFrame struct {
 	//	*ServerFrame_Pong
 	//	*ServerFrame_Goaway
 	//	*ServerFrame_Closing
+	//	*ServerFrame_Nodes
 	Body          isServerFrame_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1166,6 +1167,15 @@ func (x *ServerFrame) GetClosing() *Error {
 	return nil
 }
 
+func (x *ServerFrame) GetNodes() *NodeList {
+	if x != nil {
+		if x, ok := x.Body.(*ServerFrame_Nodes); ok {
+			return x.Nodes
+		}
+	}
+	return nil
+}
+
 type isServerFrame_Body interface {
 	isServerFrame_Body()
 }
@@ -1198,6 +1208,10 @@ type ServerFrame_Closing struct {
 	Closing *Error `protobuf:"bytes,7,opt,name=closing,proto3,oneof"` // the last frame: why the node closes the connection
 }
 
+type ServerFrame_Nodes struct {
+	Nodes *NodeList `protobuf:"bytes,8,opt,name=nodes,proto3,oneof"`
+}
+
 func (*ServerFrame_Welcome) isServerFrame_Body() {}
 
 func (*ServerFrame_Response) isServerFrame_Body() {}
@@ -1212,6 +1226,53 @@ func (*ServerFrame_Goaway) isServerFrame_Body() {}
 
 func (*ServerFrame_Closing) isServerFrame_Body() {}
 
+func (*ServerFrame_Nodes) isServerFrame_Body() {}
+
+// NodeList replaces the nodes of the welcome. An edge node sends it when there is a new one.
+type NodeList struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Nodes         []*NodeInfo            `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeList) Reset() {
+	*x = NodeList{}
+	mi := &file_wire_quorate_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeList) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeList) ProtoMessage() {}
+
+func (x *NodeList) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeList.ProtoReflect.Descriptor instead.
+func (*NodeList) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *NodeList) GetNodes() []*NodeInfo {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
 type Ping struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Nonce         uint64                 `protobuf:"varint,1,opt,name=nonce,proto3" json:"nonce,omitempty"`
@@ -1221,7 +1282,7 @@ type Ping struct {
 
 func (x *Ping) Reset() {
 	*x = Ping{}
-	mi := &file_wire_quorate_proto_msgTypes[2]
+	mi := &file_wire_quorate_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1233,7 +1294,7 @@ func (x *Ping) String() string {
 func (*Ping) ProtoMessage() {}
 
 func (x *Ping) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[2]
+	mi := &file_wire_quorate_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1246,7 +1307,7 @@ func (x *Ping) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ping.ProtoReflect.Descriptor instead.
 func (*Ping) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{2}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Ping) GetNonce() uint64 {
@@ -1265,7 +1326,7 @@ type Pong struct {
 
 func (x *Pong) Reset() {
 	*x = Pong{}
-	mi := &file_wire_quorate_proto_msgTypes[3]
+	mi := &file_wire_quorate_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1277,7 +1338,7 @@ func (x *Pong) String() string {
 func (*Pong) ProtoMessage() {}
 
 func (x *Pong) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[3]
+	mi := &file_wire_quorate_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1290,7 +1351,7 @@ func (x *Pong) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pong.ProtoReflect.Descriptor instead.
 func (*Pong) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{3}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Pong) GetNonce() uint64 {
@@ -1312,7 +1373,7 @@ type Goaway struct {
 
 func (x *Goaway) Reset() {
 	*x = Goaway{}
-	mi := &file_wire_quorate_proto_msgTypes[4]
+	mi := &file_wire_quorate_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1324,7 +1385,7 @@ func (x *Goaway) String() string {
 func (*Goaway) ProtoMessage() {}
 
 func (x *Goaway) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[4]
+	mi := &file_wire_quorate_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1337,7 +1398,7 @@ func (x *Goaway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Goaway.ProtoReflect.Descriptor instead.
 func (*Goaway) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{4}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Goaway) GetWaitMillis() uint32 {
@@ -1367,7 +1428,7 @@ type Error struct {
 
 func (x *Error) Reset() {
 	*x = Error{}
-	mi := &file_wire_quorate_proto_msgTypes[5]
+	mi := &file_wire_quorate_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1379,7 +1440,7 @@ func (x *Error) String() string {
 func (*Error) ProtoMessage() {}
 
 func (x *Error) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[5]
+	mi := &file_wire_quorate_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1392,7 +1453,7 @@ func (x *Error) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Error.ProtoReflect.Descriptor instead.
 func (*Error) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{5}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Error) GetCode() uint32 {
@@ -1451,7 +1512,7 @@ type Hello struct {
 
 func (x *Hello) Reset() {
 	*x = Hello{}
-	mi := &file_wire_quorate_proto_msgTypes[6]
+	mi := &file_wire_quorate_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1463,7 +1524,7 @@ func (x *Hello) String() string {
 func (*Hello) ProtoMessage() {}
 
 func (x *Hello) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[6]
+	mi := &file_wire_quorate_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1476,7 +1537,7 @@ func (x *Hello) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hello.ProtoReflect.Descriptor instead.
 func (*Hello) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{6}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Hello) GetVersion() uint32 {
@@ -1576,7 +1637,7 @@ type Will struct {
 
 func (x *Will) Reset() {
 	*x = Will{}
-	mi := &file_wire_quorate_proto_msgTypes[7]
+	mi := &file_wire_quorate_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1588,7 +1649,7 @@ func (x *Will) String() string {
 func (*Will) ProtoMessage() {}
 
 func (x *Will) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[7]
+	mi := &file_wire_quorate_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1601,7 +1662,7 @@ func (x *Will) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Will.ProtoReflect.Descriptor instead.
 func (*Will) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{7}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Will) GetConversation() string {
@@ -1647,7 +1708,7 @@ type Welcome struct {
 
 func (x *Welcome) Reset() {
 	*x = Welcome{}
-	mi := &file_wire_quorate_proto_msgTypes[8]
+	mi := &file_wire_quorate_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1659,7 +1720,7 @@ func (x *Welcome) String() string {
 func (*Welcome) ProtoMessage() {}
 
 func (x *Welcome) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[8]
+	mi := &file_wire_quorate_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1672,7 +1733,7 @@ func (x *Welcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Welcome.ProtoReflect.Descriptor instead.
 func (*Welcome) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{8}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Welcome) GetSession() string {
@@ -1784,7 +1845,7 @@ type NodeInfo struct {
 
 func (x *NodeInfo) Reset() {
 	*x = NodeInfo{}
-	mi := &file_wire_quorate_proto_msgTypes[9]
+	mi := &file_wire_quorate_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1796,7 +1857,7 @@ func (x *NodeInfo) String() string {
 func (*NodeInfo) ProtoMessage() {}
 
 func (x *NodeInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[9]
+	mi := &file_wire_quorate_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1809,7 +1870,7 @@ func (x *NodeInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeInfo.ProtoReflect.Descriptor instead.
 func (*NodeInfo) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{9}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *NodeInfo) GetName() string {
@@ -1921,6 +1982,9 @@ type Request struct {
 	//	*Request_SignOut
 	//	*Request_RefreshToken
 	//	*Request_SetForeground
+	//	*Request_BeginUpload
+	//	*Request_FinishUpload
+	//	*Request_GetFileLinks
 	Op            isRequest_Op `protobuf_oneof:"op"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1928,7 +1992,7 @@ type Request struct {
 
 func (x *Request) Reset() {
 	*x = Request{}
-	mi := &file_wire_quorate_proto_msgTypes[10]
+	mi := &file_wire_quorate_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1940,7 +2004,7 @@ func (x *Request) String() string {
 func (*Request) ProtoMessage() {}
 
 func (x *Request) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[10]
+	mi := &file_wire_quorate_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1953,7 +2017,7 @@ func (x *Request) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Request.ProtoReflect.Descriptor instead.
 func (*Request) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{10}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Request) GetId() uint64 {
@@ -2668,6 +2732,33 @@ func (x *Request) GetSetForeground() *SetForeground {
 	return nil
 }
 
+func (x *Request) GetBeginUpload() *BeginUpload {
+	if x != nil {
+		if x, ok := x.Op.(*Request_BeginUpload); ok {
+			return x.BeginUpload
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetFinishUpload() *FinishUpload {
+	if x != nil {
+		if x, ok := x.Op.(*Request_FinishUpload); ok {
+			return x.FinishUpload
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetFileLinks() *GetFileLinks {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetFileLinks); ok {
+			return x.GetFileLinks
+		}
+	}
+	return nil
+}
+
 type isRequest_Op interface {
 	isRequest_Op()
 }
@@ -2982,6 +3073,19 @@ type Request_SetForeground struct {
 	SetForeground *SetForeground `protobuf:"bytes,81,opt,name=set_foreground,json=setForeground,proto3,oneof"`
 }
 
+type Request_BeginUpload struct {
+	// Files.
+	BeginUpload *BeginUpload `protobuf:"bytes,82,opt,name=begin_upload,json=beginUpload,proto3,oneof"`
+}
+
+type Request_FinishUpload struct {
+	FinishUpload *FinishUpload `protobuf:"bytes,83,opt,name=finish_upload,json=finishUpload,proto3,oneof"`
+}
+
+type Request_GetFileLinks struct {
+	GetFileLinks *GetFileLinks `protobuf:"bytes,84,opt,name=get_file_links,json=getFileLinks,proto3,oneof"`
+}
+
 func (*Request_CreateConversation) isRequest_Op() {}
 
 func (*Request_GetConversation) isRequest_Op() {}
@@ -3134,6 +3238,12 @@ func (*Request_RefreshToken) isRequest_Op() {}
 
 func (*Request_SetForeground) isRequest_Op() {}
 
+func (*Request_BeginUpload) isRequest_Op() {}
+
+func (*Request_FinishUpload) isRequest_Op() {}
+
+func (*Request_GetFileLinks) isRequest_Op() {}
+
 // Response answers the request with that id.
 type Response struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3166,6 +3276,9 @@ type Response struct {
 	//	*Response_FoundMembers
 	//	*Response_Devices
 	//	*Response_Refreshed
+	//	*Response_Upload
+	//	*Response_Uploaded
+	//	*Response_FileLinks
 	Result        isResponse_Result `protobuf_oneof:"result"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3173,7 +3286,7 @@ type Response struct {
 
 func (x *Response) Reset() {
 	*x = Response{}
-	mi := &file_wire_quorate_proto_msgTypes[11]
+	mi := &file_wire_quorate_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3185,7 +3298,7 @@ func (x *Response) String() string {
 func (*Response) ProtoMessage() {}
 
 func (x *Response) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[11]
+	mi := &file_wire_quorate_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3198,7 +3311,7 @@ func (x *Response) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Response.ProtoReflect.Descriptor instead.
 func (*Response) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{11}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Response) GetId() uint64 {
@@ -3449,6 +3562,33 @@ func (x *Response) GetRefreshed() *Refreshed {
 	return nil
 }
 
+func (x *Response) GetUpload() *Upload {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Upload); ok {
+			return x.Upload
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetUploaded() *Element {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Uploaded); ok {
+			return x.Uploaded
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetFileLinks() *FileLinks {
+	if x != nil {
+		if x, ok := x.Result.(*Response_FileLinks); ok {
+			return x.FileLinks
+		}
+	}
+	return nil
+}
+
 type isResponse_Result interface {
 	isResponse_Result()
 }
@@ -3557,6 +3697,18 @@ type Response_Refreshed struct {
 	Refreshed *Refreshed `protobuf:"bytes,31,opt,name=refreshed,proto3,oneof"`
 }
 
+type Response_Upload struct {
+	Upload *Upload `protobuf:"bytes,32,opt,name=upload,proto3,oneof"`
+}
+
+type Response_Uploaded struct {
+	Uploaded *Element `protobuf:"bytes,33,opt,name=uploaded,proto3,oneof"`
+}
+
+type Response_FileLinks struct {
+	FileLinks *FileLinks `protobuf:"bytes,34,opt,name=file_links,json=fileLinks,proto3,oneof"`
+}
+
 func (*Response_Error) isResponse_Result() {}
 
 func (*Response_Done) isResponse_Result() {}
@@ -3609,6 +3761,12 @@ func (*Response_Devices) isResponse_Result() {}
 
 func (*Response_Refreshed) isResponse_Result() {}
 
+func (*Response_Upload) isResponse_Result() {}
+
+func (*Response_Uploaded) isResponse_Result() {}
+
+func (*Response_FileLinks) isResponse_Result() {}
+
 type Done struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Offset        uint64                 `protobuf:"varint,1,opt,name=offset,proto3" json:"offset,omitempty"` // of the entry the command made in the conversation or user log; 0: none
@@ -3619,7 +3777,7 @@ type Done struct {
 
 func (x *Done) Reset() {
 	*x = Done{}
-	mi := &file_wire_quorate_proto_msgTypes[12]
+	mi := &file_wire_quorate_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3631,7 +3789,7 @@ func (x *Done) String() string {
 func (*Done) ProtoMessage() {}
 
 func (x *Done) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[12]
+	mi := &file_wire_quorate_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3644,7 +3802,7 @@ func (x *Done) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Done.ProtoReflect.Descriptor instead.
 func (*Done) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{12}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Done) GetOffset() uint64 {
@@ -3672,7 +3830,7 @@ type Skipped struct {
 
 func (x *Skipped) Reset() {
 	*x = Skipped{}
-	mi := &file_wire_quorate_proto_msgTypes[13]
+	mi := &file_wire_quorate_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3684,7 +3842,7 @@ func (x *Skipped) String() string {
 func (*Skipped) ProtoMessage() {}
 
 func (x *Skipped) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[13]
+	mi := &file_wire_quorate_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3697,7 +3855,7 @@ func (x *Skipped) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skipped.ProtoReflect.Descriptor instead.
 func (*Skipped) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{13}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Skipped) GetSubject() string {
@@ -3734,7 +3892,7 @@ type CreateConversation struct {
 
 func (x *CreateConversation) Reset() {
 	*x = CreateConversation{}
-	mi := &file_wire_quorate_proto_msgTypes[14]
+	mi := &file_wire_quorate_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3746,7 +3904,7 @@ func (x *CreateConversation) String() string {
 func (*CreateConversation) ProtoMessage() {}
 
 func (x *CreateConversation) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[14]
+	mi := &file_wire_quorate_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3759,7 +3917,7 @@ func (x *CreateConversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateConversation.ProtoReflect.Descriptor instead.
 func (*CreateConversation) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{14}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *CreateConversation) GetKind() Kind {
@@ -3856,7 +4014,7 @@ type GetConversation struct {
 
 func (x *GetConversation) Reset() {
 	*x = GetConversation{}
-	mi := &file_wire_quorate_proto_msgTypes[15]
+	mi := &file_wire_quorate_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3868,7 +4026,7 @@ func (x *GetConversation) String() string {
 func (*GetConversation) ProtoMessage() {}
 
 func (x *GetConversation) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[15]
+	mi := &file_wire_quorate_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3881,7 +4039,7 @@ func (x *GetConversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetConversation.ProtoReflect.Descriptor instead.
 func (*GetConversation) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{15}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *GetConversation) GetConversation() string {
@@ -3926,7 +4084,7 @@ type Conversation struct {
 
 func (x *Conversation) Reset() {
 	*x = Conversation{}
-	mi := &file_wire_quorate_proto_msgTypes[16]
+	mi := &file_wire_quorate_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3938,7 +4096,7 @@ func (x *Conversation) String() string {
 func (*Conversation) ProtoMessage() {}
 
 func (x *Conversation) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[16]
+	mi := &file_wire_quorate_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3951,7 +4109,7 @@ func (x *Conversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conversation.ProtoReflect.Descriptor instead.
 func (*Conversation) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{16}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Conversation) GetId() string {
@@ -4105,7 +4263,7 @@ type ListConversations struct {
 
 func (x *ListConversations) Reset() {
 	*x = ListConversations{}
-	mi := &file_wire_quorate_proto_msgTypes[17]
+	mi := &file_wire_quorate_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4117,7 +4275,7 @@ func (x *ListConversations) String() string {
 func (*ListConversations) ProtoMessage() {}
 
 func (x *ListConversations) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[17]
+	mi := &file_wire_quorate_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4130,7 +4288,7 @@ func (x *ListConversations) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListConversations.ProtoReflect.Descriptor instead.
 func (*ListConversations) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{17}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListConversations) GetAfter() string {
@@ -4157,7 +4315,7 @@ type ConversationPage struct {
 
 func (x *ConversationPage) Reset() {
 	*x = ConversationPage{}
-	mi := &file_wire_quorate_proto_msgTypes[18]
+	mi := &file_wire_quorate_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4169,7 +4327,7 @@ func (x *ConversationPage) String() string {
 func (*ConversationPage) ProtoMessage() {}
 
 func (x *ConversationPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[18]
+	mi := &file_wire_quorate_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4182,7 +4340,7 @@ func (x *ConversationPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationPage.ProtoReflect.Descriptor instead.
 func (*ConversationPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{18}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ConversationPage) GetMemberships() []*Membership {
@@ -4210,7 +4368,7 @@ type Membership struct {
 
 func (x *Membership) Reset() {
 	*x = Membership{}
-	mi := &file_wire_quorate_proto_msgTypes[19]
+	mi := &file_wire_quorate_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4222,7 +4380,7 @@ func (x *Membership) String() string {
 func (*Membership) ProtoMessage() {}
 
 func (x *Membership) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[19]
+	mi := &file_wire_quorate_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4235,7 +4393,7 @@ func (x *Membership) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Membership.ProtoReflect.Descriptor instead.
 func (*Membership) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{19}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Membership) GetConversation() string {
@@ -4272,7 +4430,7 @@ type UpdateConversation struct {
 
 func (x *UpdateConversation) Reset() {
 	*x = UpdateConversation{}
-	mi := &file_wire_quorate_proto_msgTypes[20]
+	mi := &file_wire_quorate_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4284,7 +4442,7 @@ func (x *UpdateConversation) String() string {
 func (*UpdateConversation) ProtoMessage() {}
 
 func (x *UpdateConversation) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[20]
+	mi := &file_wire_quorate_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4297,7 +4455,7 @@ func (x *UpdateConversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateConversation.ProtoReflect.Descriptor instead.
 func (*UpdateConversation) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{20}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *UpdateConversation) GetConversation() string {
@@ -4344,7 +4502,7 @@ type DestroyConversation struct {
 
 func (x *DestroyConversation) Reset() {
 	*x = DestroyConversation{}
-	mi := &file_wire_quorate_proto_msgTypes[21]
+	mi := &file_wire_quorate_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4356,7 +4514,7 @@ func (x *DestroyConversation) String() string {
 func (*DestroyConversation) ProtoMessage() {}
 
 func (x *DestroyConversation) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[21]
+	mi := &file_wire_quorate_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4369,7 +4527,7 @@ func (x *DestroyConversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DestroyConversation.ProtoReflect.Descriptor instead.
 func (*DestroyConversation) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{21}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *DestroyConversation) GetConversation() string {
@@ -4390,7 +4548,7 @@ type AddMembers struct {
 
 func (x *AddMembers) Reset() {
 	*x = AddMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[22]
+	mi := &file_wire_quorate_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4402,7 +4560,7 @@ func (x *AddMembers) String() string {
 func (*AddMembers) ProtoMessage() {}
 
 func (x *AddMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[22]
+	mi := &file_wire_quorate_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4415,7 +4573,7 @@ func (x *AddMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMembers.ProtoReflect.Descriptor instead.
 func (*AddMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{22}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AddMembers) GetConversation() string {
@@ -4442,7 +4600,7 @@ type RemoveMembers struct {
 
 func (x *RemoveMembers) Reset() {
 	*x = RemoveMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[23]
+	mi := &file_wire_quorate_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4454,7 +4612,7 @@ func (x *RemoveMembers) String() string {
 func (*RemoveMembers) ProtoMessage() {}
 
 func (x *RemoveMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[23]
+	mi := &file_wire_quorate_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4467,7 +4625,7 @@ func (x *RemoveMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMembers.ProtoReflect.Descriptor instead.
 func (*RemoveMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{23}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RemoveMembers) GetConversation() string {
@@ -4496,7 +4654,7 @@ type ListMembers struct {
 
 func (x *ListMembers) Reset() {
 	*x = ListMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[24]
+	mi := &file_wire_quorate_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4508,7 +4666,7 @@ func (x *ListMembers) String() string {
 func (*ListMembers) ProtoMessage() {}
 
 func (x *ListMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[24]
+	mi := &file_wire_quorate_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4521,7 +4679,7 @@ func (x *ListMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMembers.ProtoReflect.Descriptor instead.
 func (*ListMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{24}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ListMembers) GetConversation() string {
@@ -4562,7 +4720,7 @@ type MemberPage struct {
 
 func (x *MemberPage) Reset() {
 	*x = MemberPage{}
-	mi := &file_wire_quorate_proto_msgTypes[25]
+	mi := &file_wire_quorate_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4574,7 +4732,7 @@ func (x *MemberPage) String() string {
 func (*MemberPage) ProtoMessage() {}
 
 func (x *MemberPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[25]
+	mi := &file_wire_quorate_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4587,7 +4745,7 @@ func (x *MemberPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MemberPage.ProtoReflect.Descriptor instead.
 func (*MemberPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{25}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *MemberPage) GetMembers() []*Member {
@@ -4620,7 +4778,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_wire_quorate_proto_msgTypes[26]
+	mi := &file_wire_quorate_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4632,7 +4790,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[26]
+	mi := &file_wire_quorate_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4645,7 +4803,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{26}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Member) GetUser() string {
@@ -4715,7 +4873,7 @@ type SetRole struct {
 
 func (x *SetRole) Reset() {
 	*x = SetRole{}
-	mi := &file_wire_quorate_proto_msgTypes[27]
+	mi := &file_wire_quorate_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4727,7 +4885,7 @@ func (x *SetRole) String() string {
 func (*SetRole) ProtoMessage() {}
 
 func (x *SetRole) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[27]
+	mi := &file_wire_quorate_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4740,7 +4898,7 @@ func (x *SetRole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRole.ProtoReflect.Descriptor instead.
 func (*SetRole) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{27}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *SetRole) GetConversation() string {
@@ -4776,7 +4934,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_wire_quorate_proto_msgTypes[28]
+	mi := &file_wire_quorate_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4788,7 +4946,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[28]
+	mi := &file_wire_quorate_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4801,7 +4959,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{28}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Mute) GetConversation() string {
@@ -4842,7 +5000,7 @@ type BlockConversation struct {
 
 func (x *BlockConversation) Reset() {
 	*x = BlockConversation{}
-	mi := &file_wire_quorate_proto_msgTypes[29]
+	mi := &file_wire_quorate_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4854,7 +5012,7 @@ func (x *BlockConversation) String() string {
 func (*BlockConversation) ProtoMessage() {}
 
 func (x *BlockConversation) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[29]
+	mi := &file_wire_quorate_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4867,7 +5025,7 @@ func (x *BlockConversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockConversation.ProtoReflect.Descriptor instead.
 func (*BlockConversation) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{29}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *BlockConversation) GetConversation() string {
@@ -4894,7 +5052,7 @@ type SetQuiet struct {
 
 func (x *SetQuiet) Reset() {
 	*x = SetQuiet{}
-	mi := &file_wire_quorate_proto_msgTypes[30]
+	mi := &file_wire_quorate_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4906,7 +5064,7 @@ func (x *SetQuiet) String() string {
 func (*SetQuiet) ProtoMessage() {}
 
 func (x *SetQuiet) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[30]
+	mi := &file_wire_quorate_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4919,7 +5077,7 @@ func (x *SetQuiet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetQuiet.ProtoReflect.Descriptor instead.
 func (*SetQuiet) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{30}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *SetQuiet) GetConversation() string {
@@ -4956,7 +5114,7 @@ type SetDevice struct {
 
 func (x *SetDevice) Reset() {
 	*x = SetDevice{}
-	mi := &file_wire_quorate_proto_msgTypes[31]
+	mi := &file_wire_quorate_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4968,7 +5126,7 @@ func (x *SetDevice) String() string {
 func (*SetDevice) ProtoMessage() {}
 
 func (x *SetDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[31]
+	mi := &file_wire_quorate_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4981,7 +5139,7 @@ func (x *SetDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetDevice.ProtoReflect.Descriptor instead.
 func (*SetDevice) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{31}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *SetDevice) GetId() string {
@@ -5063,7 +5221,7 @@ type RemoveDevice struct {
 
 func (x *RemoveDevice) Reset() {
 	*x = RemoveDevice{}
-	mi := &file_wire_quorate_proto_msgTypes[32]
+	mi := &file_wire_quorate_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5075,7 +5233,7 @@ func (x *RemoveDevice) String() string {
 func (*RemoveDevice) ProtoMessage() {}
 
 func (x *RemoveDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[32]
+	mi := &file_wire_quorate_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5088,7 +5246,7 @@ func (x *RemoveDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDevice.ProtoReflect.Descriptor instead.
 func (*RemoveDevice) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{32}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *RemoveDevice) GetId() string {
@@ -5128,7 +5286,7 @@ type SendMessage struct {
 
 func (x *SendMessage) Reset() {
 	*x = SendMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[33]
+	mi := &file_wire_quorate_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5140,7 +5298,7 @@ func (x *SendMessage) String() string {
 func (*SendMessage) ProtoMessage() {}
 
 func (x *SendMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[33]
+	mi := &file_wire_quorate_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5153,7 +5311,7 @@ func (x *SendMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessage.ProtoReflect.Descriptor instead.
 func (*SendMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{33}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *SendMessage) GetConversation() string {
@@ -5311,7 +5469,7 @@ type PushOptions struct {
 
 func (x *PushOptions) Reset() {
 	*x = PushOptions{}
-	mi := &file_wire_quorate_proto_msgTypes[34]
+	mi := &file_wire_quorate_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5323,7 +5481,7 @@ func (x *PushOptions) String() string {
 func (*PushOptions) ProtoMessage() {}
 
 func (x *PushOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[34]
+	mi := &file_wire_quorate_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5336,7 +5494,7 @@ func (x *PushOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushOptions.ProtoReflect.Descriptor instead.
 func (*PushOptions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{34}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PushOptions) GetDisabled() bool {
@@ -5386,7 +5544,7 @@ type Sent struct {
 
 func (x *Sent) Reset() {
 	*x = Sent{}
-	mi := &file_wire_quorate_proto_msgTypes[35]
+	mi := &file_wire_quorate_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5398,7 +5556,7 @@ func (x *Sent) String() string {
 func (*Sent) ProtoMessage() {}
 
 func (x *Sent) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[35]
+	mi := &file_wire_quorate_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5411,7 +5569,7 @@ func (x *Sent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sent.ProtoReflect.Descriptor instead.
 func (*Sent) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{35}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Sent) GetId() string {
@@ -5459,7 +5617,7 @@ type EditMessage struct {
 
 func (x *EditMessage) Reset() {
 	*x = EditMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[36]
+	mi := &file_wire_quorate_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5471,7 +5629,7 @@ func (x *EditMessage) String() string {
 func (*EditMessage) ProtoMessage() {}
 
 func (x *EditMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[36]
+	mi := &file_wire_quorate_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5484,7 +5642,7 @@ func (x *EditMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EditMessage.ProtoReflect.Descriptor instead.
 func (*EditMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{36}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *EditMessage) GetConversation() string {
@@ -5560,7 +5718,7 @@ type RecallMessage struct {
 
 func (x *RecallMessage) Reset() {
 	*x = RecallMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[37]
+	mi := &file_wire_quorate_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5572,7 +5730,7 @@ func (x *RecallMessage) String() string {
 func (*RecallMessage) ProtoMessage() {}
 
 func (x *RecallMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[37]
+	mi := &file_wire_quorate_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5585,7 +5743,7 @@ func (x *RecallMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecallMessage.ProtoReflect.Descriptor instead.
 func (*RecallMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{37}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *RecallMessage) GetConversation() string {
@@ -5619,7 +5777,7 @@ type History struct {
 
 func (x *History) Reset() {
 	*x = History{}
-	mi := &file_wire_quorate_proto_msgTypes[38]
+	mi := &file_wire_quorate_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5631,7 +5789,7 @@ func (x *History) String() string {
 func (*History) ProtoMessage() {}
 
 func (x *History) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[38]
+	mi := &file_wire_quorate_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5644,7 +5802,7 @@ func (x *History) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use History.ProtoReflect.Descriptor instead.
 func (*History) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{38}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *History) GetConversation() string {
@@ -5716,7 +5874,7 @@ type MessagePage struct {
 
 func (x *MessagePage) Reset() {
 	*x = MessagePage{}
-	mi := &file_wire_quorate_proto_msgTypes[39]
+	mi := &file_wire_quorate_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5728,7 +5886,7 @@ func (x *MessagePage) String() string {
 func (*MessagePage) ProtoMessage() {}
 
 func (x *MessagePage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[39]
+	mi := &file_wire_quorate_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5741,7 +5899,7 @@ func (x *MessagePage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagePage.ProtoReflect.Descriptor instead.
 func (*MessagePage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{39}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *MessagePage) GetMessages() []*Message {
@@ -5815,7 +5973,7 @@ type Message struct {
 
 func (x *Message) Reset() {
 	*x = Message{}
-	mi := &file_wire_quorate_proto_msgTypes[40]
+	mi := &file_wire_quorate_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5827,7 +5985,7 @@ func (x *Message) String() string {
 func (*Message) ProtoMessage() {}
 
 func (x *Message) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[40]
+	mi := &file_wire_quorate_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5840,7 +5998,7 @@ func (x *Message) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Message.ProtoReflect.Descriptor instead.
 func (*Message) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{40}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Message) GetId() string {
@@ -6049,7 +6207,7 @@ type LogRef struct {
 
 func (x *LogRef) Reset() {
 	*x = LogRef{}
-	mi := &file_wire_quorate_proto_msgTypes[41]
+	mi := &file_wire_quorate_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6061,7 +6219,7 @@ func (x *LogRef) String() string {
 func (*LogRef) ProtoMessage() {}
 
 func (x *LogRef) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[41]
+	mi := &file_wire_quorate_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6074,7 +6232,7 @@ func (x *LogRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogRef.ProtoReflect.Descriptor instead.
 func (*LogRef) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{41}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *LogRef) GetConversation() string {
@@ -6097,7 +6255,7 @@ type ReadLog struct {
 
 func (x *ReadLog) Reset() {
 	*x = ReadLog{}
-	mi := &file_wire_quorate_proto_msgTypes[42]
+	mi := &file_wire_quorate_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6109,7 +6267,7 @@ func (x *ReadLog) String() string {
 func (*ReadLog) ProtoMessage() {}
 
 func (x *ReadLog) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[42]
+	mi := &file_wire_quorate_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6122,7 +6280,7 @@ func (x *ReadLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLog.ProtoReflect.Descriptor instead.
 func (*ReadLog) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{42}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *ReadLog) GetLog() *LogRef {
@@ -6171,7 +6329,7 @@ type LogBatch struct {
 
 func (x *LogBatch) Reset() {
 	*x = LogBatch{}
-	mi := &file_wire_quorate_proto_msgTypes[43]
+	mi := &file_wire_quorate_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6183,7 +6341,7 @@ func (x *LogBatch) String() string {
 func (*LogBatch) ProtoMessage() {}
 
 func (x *LogBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[43]
+	mi := &file_wire_quorate_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6196,7 +6354,7 @@ func (x *LogBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogBatch.ProtoReflect.Descriptor instead.
 func (*LogBatch) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{43}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *LogBatch) GetLog() *LogRef {
@@ -6294,7 +6452,7 @@ type LogEntry struct {
 
 func (x *LogEntry) Reset() {
 	*x = LogEntry{}
-	mi := &file_wire_quorate_proto_msgTypes[44]
+	mi := &file_wire_quorate_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6306,7 +6464,7 @@ func (x *LogEntry) String() string {
 func (*LogEntry) ProtoMessage() {}
 
 func (x *LogEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[44]
+	mi := &file_wire_quorate_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6319,7 +6477,7 @@ func (x *LogEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogEntry.ProtoReflect.Descriptor instead.
 func (*LogEntry) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{44}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *LogEntry) GetOffset() uint64 {
@@ -6845,7 +7003,7 @@ type Trimmed struct {
 
 func (x *Trimmed) Reset() {
 	*x = Trimmed{}
-	mi := &file_wire_quorate_proto_msgTypes[45]
+	mi := &file_wire_quorate_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6857,7 +7015,7 @@ func (x *Trimmed) String() string {
 func (*Trimmed) ProtoMessage() {}
 
 func (x *Trimmed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[45]
+	mi := &file_wire_quorate_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6870,7 +7028,7 @@ func (x *Trimmed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Trimmed.ProtoReflect.Descriptor instead.
 func (*Trimmed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{45}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Trimmed) GetUptoSeq() uint64 {
@@ -6892,7 +7050,7 @@ type Rewritten struct {
 
 func (x *Rewritten) Reset() {
 	*x = Rewritten{}
-	mi := &file_wire_quorate_proto_msgTypes[46]
+	mi := &file_wire_quorate_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6904,7 +7062,7 @@ func (x *Rewritten) String() string {
 func (*Rewritten) ProtoMessage() {}
 
 func (x *Rewritten) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[46]
+	mi := &file_wire_quorate_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6917,7 +7075,7 @@ func (x *Rewritten) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rewritten.ProtoReflect.Descriptor instead.
 func (*Rewritten) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{46}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Rewritten) GetFromSeq() uint64 {
@@ -6943,7 +7101,7 @@ type MembersChanged struct {
 
 func (x *MembersChanged) Reset() {
 	*x = MembersChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[47]
+	mi := &file_wire_quorate_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6955,7 +7113,7 @@ func (x *MembersChanged) String() string {
 func (*MembersChanged) ProtoMessage() {}
 
 func (x *MembersChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[47]
+	mi := &file_wire_quorate_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6968,7 +7126,7 @@ func (x *MembersChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersChanged.ProtoReflect.Descriptor instead.
 func (*MembersChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{47}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *MembersChanged) GetUsers() []string {
@@ -6988,7 +7146,7 @@ type RoleChanged struct {
 
 func (x *RoleChanged) Reset() {
 	*x = RoleChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[48]
+	mi := &file_wire_quorate_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7000,7 +7158,7 @@ func (x *RoleChanged) String() string {
 func (*RoleChanged) ProtoMessage() {}
 
 func (x *RoleChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[48]
+	mi := &file_wire_quorate_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7013,7 +7171,7 @@ func (x *RoleChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleChanged.ProtoReflect.Descriptor instead.
 func (*RoleChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{48}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *RoleChanged) GetUser() string {
@@ -7040,7 +7198,7 @@ type MutesChanged struct {
 
 func (x *MutesChanged) Reset() {
 	*x = MutesChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[49]
+	mi := &file_wire_quorate_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7052,7 +7210,7 @@ func (x *MutesChanged) String() string {
 func (*MutesChanged) ProtoMessage() {}
 
 func (x *MutesChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[49]
+	mi := &file_wire_quorate_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7065,7 +7223,7 @@ func (x *MutesChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MutesChanged.ProtoReflect.Descriptor instead.
 func (*MutesChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{49}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *MutesChanged) GetUsers() []string {
@@ -7091,7 +7249,7 @@ type Destroyed struct {
 
 func (x *Destroyed) Reset() {
 	*x = Destroyed{}
-	mi := &file_wire_quorate_proto_msgTypes[50]
+	mi := &file_wire_quorate_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7103,7 +7261,7 @@ func (x *Destroyed) String() string {
 func (*Destroyed) ProtoMessage() {}
 
 func (x *Destroyed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[50]
+	mi := &file_wire_quorate_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7116,7 +7274,7 @@ func (x *Destroyed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Destroyed.ProtoReflect.Descriptor instead.
 func (*Destroyed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{50}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Destroyed) GetExpired() bool {
@@ -7137,7 +7295,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_wire_quorate_proto_msgTypes[51]
+	mi := &file_wire_quorate_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7149,7 +7307,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[51]
+	mi := &file_wire_quorate_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7162,7 +7320,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{51}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Joined) GetConversation() string {
@@ -7198,7 +7356,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_wire_quorate_proto_msgTypes[52]
+	mi := &file_wire_quorate_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7210,7 +7368,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[52]
+	mi := &file_wire_quorate_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7223,7 +7381,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{52}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Left) GetConversation() string {
@@ -7265,7 +7423,7 @@ type TagTaken struct {
 
 func (x *TagTaken) Reset() {
 	*x = TagTaken{}
-	mi := &file_wire_quorate_proto_msgTypes[53]
+	mi := &file_wire_quorate_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7277,7 +7435,7 @@ func (x *TagTaken) String() string {
 func (*TagTaken) ProtoMessage() {}
 
 func (x *TagTaken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[53]
+	mi := &file_wire_quorate_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7290,7 +7448,7 @@ func (x *TagTaken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TagTaken.ProtoReflect.Descriptor instead.
 func (*TagTaken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{53}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *TagTaken) GetTag() string {
@@ -7326,7 +7484,7 @@ type Kicked struct {
 
 func (x *Kicked) Reset() {
 	*x = Kicked{}
-	mi := &file_wire_quorate_proto_msgTypes[54]
+	mi := &file_wire_quorate_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7338,7 +7496,7 @@ func (x *Kicked) String() string {
 func (*Kicked) ProtoMessage() {}
 
 func (x *Kicked) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[54]
+	mi := &file_wire_quorate_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7351,7 +7509,7 @@ func (x *Kicked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kicked.ProtoReflect.Descriptor instead.
 func (*Kicked) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{54}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Kicked) GetDevice() string {
@@ -7392,7 +7550,7 @@ type Blocked struct {
 
 func (x *Blocked) Reset() {
 	*x = Blocked{}
-	mi := &file_wire_quorate_proto_msgTypes[55]
+	mi := &file_wire_quorate_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7404,7 +7562,7 @@ func (x *Blocked) String() string {
 func (*Blocked) ProtoMessage() {}
 
 func (x *Blocked) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[55]
+	mi := &file_wire_quorate_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7417,7 +7575,7 @@ func (x *Blocked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Blocked.ProtoReflect.Descriptor instead.
 func (*Blocked) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{55}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Blocked) GetConversation() string {
@@ -7449,7 +7607,7 @@ type Events struct {
 
 func (x *Events) Reset() {
 	*x = Events{}
-	mi := &file_wire_quorate_proto_msgTypes[56]
+	mi := &file_wire_quorate_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7461,7 +7619,7 @@ func (x *Events) String() string {
 func (*Events) ProtoMessage() {}
 
 func (x *Events) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[56]
+	mi := &file_wire_quorate_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7474,7 +7632,7 @@ func (x *Events) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Events.ProtoReflect.Descriptor instead.
 func (*Events) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{56}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Events) GetLogs() []*LogBatch {
@@ -7531,7 +7689,7 @@ type CursorMoved struct {
 
 func (x *CursorMoved) Reset() {
 	*x = CursorMoved{}
-	mi := &file_wire_quorate_proto_msgTypes[57]
+	mi := &file_wire_quorate_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7543,7 +7701,7 @@ func (x *CursorMoved) String() string {
 func (*CursorMoved) ProtoMessage() {}
 
 func (x *CursorMoved) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[57]
+	mi := &file_wire_quorate_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7556,7 +7714,7 @@ func (x *CursorMoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CursorMoved.ProtoReflect.Descriptor instead.
 func (*CursorMoved) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{57}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *CursorMoved) GetConversation() string {
@@ -7600,7 +7758,7 @@ type MoveCursor struct {
 
 func (x *MoveCursor) Reset() {
 	*x = MoveCursor{}
-	mi := &file_wire_quorate_proto_msgTypes[58]
+	mi := &file_wire_quorate_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7612,7 +7770,7 @@ func (x *MoveCursor) String() string {
 func (*MoveCursor) ProtoMessage() {}
 
 func (x *MoveCursor) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[58]
+	mi := &file_wire_quorate_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7625,7 +7783,7 @@ func (x *MoveCursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveCursor.ProtoReflect.Descriptor instead.
 func (*MoveCursor) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{58}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *MoveCursor) GetConversation() string {
@@ -7668,7 +7826,7 @@ type GetCursors struct {
 
 func (x *GetCursors) Reset() {
 	*x = GetCursors{}
-	mi := &file_wire_quorate_proto_msgTypes[59]
+	mi := &file_wire_quorate_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7680,7 +7838,7 @@ func (x *GetCursors) String() string {
 func (*GetCursors) ProtoMessage() {}
 
 func (x *GetCursors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[59]
+	mi := &file_wire_quorate_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7693,7 +7851,7 @@ func (x *GetCursors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCursors.ProtoReflect.Descriptor instead.
 func (*GetCursors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{59}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *GetCursors) GetConversation() string {
@@ -7720,7 +7878,7 @@ type Cursors struct {
 
 func (x *Cursors) Reset() {
 	*x = Cursors{}
-	mi := &file_wire_quorate_proto_msgTypes[60]
+	mi := &file_wire_quorate_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7732,7 +7890,7 @@ func (x *Cursors) String() string {
 func (*Cursors) ProtoMessage() {}
 
 func (x *Cursors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[60]
+	mi := &file_wire_quorate_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7745,7 +7903,7 @@ func (x *Cursors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursors.ProtoReflect.Descriptor instead.
 func (*Cursors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{60}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Cursors) GetCursors() []*Cursor {
@@ -7774,7 +7932,7 @@ type Cursor struct {
 
 func (x *Cursor) Reset() {
 	*x = Cursor{}
-	mi := &file_wire_quorate_proto_msgTypes[61]
+	mi := &file_wire_quorate_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7786,7 +7944,7 @@ func (x *Cursor) String() string {
 func (*Cursor) ProtoMessage() {}
 
 func (x *Cursor) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[61]
+	mi := &file_wire_quorate_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7799,7 +7957,7 @@ func (x *Cursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursor.ProtoReflect.Descriptor instead.
 func (*Cursor) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{61}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Cursor) GetUser() string {
@@ -7839,7 +7997,7 @@ type GetUnread struct {
 
 func (x *GetUnread) Reset() {
 	*x = GetUnread{}
-	mi := &file_wire_quorate_proto_msgTypes[62]
+	mi := &file_wire_quorate_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7851,7 +8009,7 @@ func (x *GetUnread) String() string {
 func (*GetUnread) ProtoMessage() {}
 
 func (x *GetUnread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[62]
+	mi := &file_wire_quorate_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7864,7 +8022,7 @@ func (x *GetUnread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetUnread.ProtoReflect.Descriptor instead.
 func (*GetUnread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{62}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *GetUnread) GetConversations() []string {
@@ -7883,7 +8041,7 @@ type Unreads struct {
 
 func (x *Unreads) Reset() {
 	*x = Unreads{}
-	mi := &file_wire_quorate_proto_msgTypes[63]
+	mi := &file_wire_quorate_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7895,7 +8053,7 @@ func (x *Unreads) String() string {
 func (*Unreads) ProtoMessage() {}
 
 func (x *Unreads) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[63]
+	mi := &file_wire_quorate_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7908,7 +8066,7 @@ func (x *Unreads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unreads.ProtoReflect.Descriptor instead.
 func (*Unreads) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{63}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Unreads) GetUnreads() []*Unread {
@@ -7933,7 +8091,7 @@ type Unread struct {
 
 func (x *Unread) Reset() {
 	*x = Unread{}
-	mi := &file_wire_quorate_proto_msgTypes[64]
+	mi := &file_wire_quorate_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7945,7 +8103,7 @@ func (x *Unread) String() string {
 func (*Unread) ProtoMessage() {}
 
 func (x *Unread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[64]
+	mi := &file_wire_quorate_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7958,7 +8116,7 @@ func (x *Unread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unread.ProtoReflect.Descriptor instead.
 func (*Unread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{64}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Unread) GetConversation() string {
@@ -8021,7 +8179,7 @@ type Subscribe struct {
 
 func (x *Subscribe) Reset() {
 	*x = Subscribe{}
-	mi := &file_wire_quorate_proto_msgTypes[65]
+	mi := &file_wire_quorate_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8033,7 +8191,7 @@ func (x *Subscribe) String() string {
 func (*Subscribe) ProtoMessage() {}
 
 func (x *Subscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[65]
+	mi := &file_wire_quorate_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8046,7 +8204,7 @@ func (x *Subscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribe.ProtoReflect.Descriptor instead.
 func (*Subscribe) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{65}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Subscribe) GetPositions() []*Position {
@@ -8067,7 +8225,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_wire_quorate_proto_msgTypes[66]
+	mi := &file_wire_quorate_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8079,7 +8237,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[66]
+	mi := &file_wire_quorate_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8092,7 +8250,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{66}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Position) GetLog() *LogRef {
@@ -8125,7 +8283,7 @@ type Subscribed struct {
 
 func (x *Subscribed) Reset() {
 	*x = Subscribed{}
-	mi := &file_wire_quorate_proto_msgTypes[67]
+	mi := &file_wire_quorate_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8137,7 +8295,7 @@ func (x *Subscribed) String() string {
 func (*Subscribed) ProtoMessage() {}
 
 func (x *Subscribed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[67]
+	mi := &file_wire_quorate_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8150,7 +8308,7 @@ func (x *Subscribed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribed.ProtoReflect.Descriptor instead.
 func (*Subscribed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{67}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Subscribed) GetLogs() []*SubscribedLog {
@@ -8173,7 +8331,7 @@ type SubscribedLog struct {
 
 func (x *SubscribedLog) Reset() {
 	*x = SubscribedLog{}
-	mi := &file_wire_quorate_proto_msgTypes[68]
+	mi := &file_wire_quorate_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8185,7 +8343,7 @@ func (x *SubscribedLog) String() string {
 func (*SubscribedLog) ProtoMessage() {}
 
 func (x *SubscribedLog) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[68]
+	mi := &file_wire_quorate_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8198,7 +8356,7 @@ func (x *SubscribedLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribedLog.ProtoReflect.Descriptor instead.
 func (*SubscribedLog) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{68}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *SubscribedLog) GetLog() *LogRef {
@@ -8245,7 +8403,7 @@ type Unsubscribe struct {
 
 func (x *Unsubscribe) Reset() {
 	*x = Unsubscribe{}
-	mi := &file_wire_quorate_proto_msgTypes[69]
+	mi := &file_wire_quorate_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8257,7 +8415,7 @@ func (x *Unsubscribe) String() string {
 func (*Unsubscribe) ProtoMessage() {}
 
 func (x *Unsubscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[69]
+	mi := &file_wire_quorate_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8270,7 +8428,7 @@ func (x *Unsubscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unsubscribe.ProtoReflect.Descriptor instead.
 func (*Unsubscribe) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{69}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Unsubscribe) GetLogs() []*LogRef {
@@ -8290,7 +8448,7 @@ type EnterRoom struct {
 
 func (x *EnterRoom) Reset() {
 	*x = EnterRoom{}
-	mi := &file_wire_quorate_proto_msgTypes[70]
+	mi := &file_wire_quorate_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8302,7 +8460,7 @@ func (x *EnterRoom) String() string {
 func (*EnterRoom) ProtoMessage() {}
 
 func (x *EnterRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[70]
+	mi := &file_wire_quorate_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8315,7 +8473,7 @@ func (x *EnterRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnterRoom.ProtoReflect.Descriptor instead.
 func (*EnterRoom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{70}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *EnterRoom) GetConversation() string {
@@ -8334,7 +8492,7 @@ type LeaveRoom struct {
 
 func (x *LeaveRoom) Reset() {
 	*x = LeaveRoom{}
-	mi := &file_wire_quorate_proto_msgTypes[71]
+	mi := &file_wire_quorate_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8346,7 +8504,7 @@ func (x *LeaveRoom) String() string {
 func (*LeaveRoom) ProtoMessage() {}
 
 func (x *LeaveRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[71]
+	mi := &file_wire_quorate_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8359,7 +8517,7 @@ func (x *LeaveRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoom.ProtoReflect.Descriptor instead.
 func (*LeaveRoom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{71}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *LeaveRoom) GetConversation() string {
@@ -8378,7 +8536,7 @@ type CloseSession struct {
 
 func (x *CloseSession) Reset() {
 	*x = CloseSession{}
-	mi := &file_wire_quorate_proto_msgTypes[72]
+	mi := &file_wire_quorate_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8390,7 +8548,7 @@ func (x *CloseSession) String() string {
 func (*CloseSession) ProtoMessage() {}
 
 func (x *CloseSession) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[72]
+	mi := &file_wire_quorate_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8403,7 +8561,7 @@ func (x *CloseSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseSession.ProtoReflect.Descriptor instead.
 func (*CloseSession) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{72}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{73}
 }
 
 type Permissions struct {
@@ -8415,7 +8573,7 @@ type Permissions struct {
 
 func (x *Permissions) Reset() {
 	*x = Permissions{}
-	mi := &file_wire_quorate_proto_msgTypes[73]
+	mi := &file_wire_quorate_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8427,7 +8585,7 @@ func (x *Permissions) String() string {
 func (*Permissions) ProtoMessage() {}
 
 func (x *Permissions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[73]
+	mi := &file_wire_quorate_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8440,7 +8598,7 @@ func (x *Permissions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Permissions.ProtoReflect.Descriptor instead.
 func (*Permissions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{73}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Permissions) GetPermissions() []Permission {
@@ -8488,7 +8646,7 @@ type Policy struct {
 
 func (x *Policy) Reset() {
 	*x = Policy{}
-	mi := &file_wire_quorate_proto_msgTypes[74]
+	mi := &file_wire_quorate_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8500,7 +8658,7 @@ func (x *Policy) String() string {
 func (*Policy) ProtoMessage() {}
 
 func (x *Policy) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[74]
+	mi := &file_wire_quorate_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8513,7 +8671,7 @@ func (x *Policy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Policy.ProtoReflect.Descriptor instead.
 func (*Policy) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{74}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Policy) GetPreset() Preset {
@@ -8729,7 +8887,7 @@ type GetConversations struct {
 
 func (x *GetConversations) Reset() {
 	*x = GetConversations{}
-	mi := &file_wire_quorate_proto_msgTypes[75]
+	mi := &file_wire_quorate_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8741,7 +8899,7 @@ func (x *GetConversations) String() string {
 func (*GetConversations) ProtoMessage() {}
 
 func (x *GetConversations) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[75]
+	mi := &file_wire_quorate_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8754,7 +8912,7 @@ func (x *GetConversations) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetConversations.ProtoReflect.Descriptor instead.
 func (*GetConversations) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{75}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *GetConversations) GetConversations() []string {
@@ -8774,7 +8932,7 @@ type ConversationList struct {
 
 func (x *ConversationList) Reset() {
 	*x = ConversationList{}
-	mi := &file_wire_quorate_proto_msgTypes[76]
+	mi := &file_wire_quorate_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8786,7 +8944,7 @@ func (x *ConversationList) String() string {
 func (*ConversationList) ProtoMessage() {}
 
 func (x *ConversationList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[76]
+	mi := &file_wire_quorate_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8799,7 +8957,7 @@ func (x *ConversationList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationList.ProtoReflect.Descriptor instead.
 func (*ConversationList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{76}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ConversationList) GetConversations() []*Conversation {
@@ -8827,7 +8985,7 @@ type SetPolicy struct {
 
 func (x *SetPolicy) Reset() {
 	*x = SetPolicy{}
-	mi := &file_wire_quorate_proto_msgTypes[77]
+	mi := &file_wire_quorate_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8839,7 +8997,7 @@ func (x *SetPolicy) String() string {
 func (*SetPolicy) ProtoMessage() {}
 
 func (x *SetPolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[77]
+	mi := &file_wire_quorate_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8852,7 +9010,7 @@ func (x *SetPolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPolicy.ProtoReflect.Descriptor instead.
 func (*SetPolicy) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{77}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SetPolicy) GetConversation() string {
@@ -8880,7 +9038,7 @@ type RequestJoin struct {
 
 func (x *RequestJoin) Reset() {
 	*x = RequestJoin{}
-	mi := &file_wire_quorate_proto_msgTypes[78]
+	mi := &file_wire_quorate_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8892,7 +9050,7 @@ func (x *RequestJoin) String() string {
 func (*RequestJoin) ProtoMessage() {}
 
 func (x *RequestJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[78]
+	mi := &file_wire_quorate_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8905,7 +9063,7 @@ func (x *RequestJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestJoin.ProtoReflect.Descriptor instead.
 func (*RequestJoin) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{78}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *RequestJoin) GetConversation() string {
@@ -8933,7 +9091,7 @@ type Asked struct {
 
 func (x *Asked) Reset() {
 	*x = Asked{}
-	mi := &file_wire_quorate_proto_msgTypes[79]
+	mi := &file_wire_quorate_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8945,7 +9103,7 @@ func (x *Asked) String() string {
 func (*Asked) ProtoMessage() {}
 
 func (x *Asked) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[79]
+	mi := &file_wire_quorate_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8958,7 +9116,7 @@ func (x *Asked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Asked.ProtoReflect.Descriptor instead.
 func (*Asked) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{79}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Asked) GetPending() bool {
@@ -8988,7 +9146,7 @@ type DecideJoin struct {
 
 func (x *DecideJoin) Reset() {
 	*x = DecideJoin{}
-	mi := &file_wire_quorate_proto_msgTypes[80]
+	mi := &file_wire_quorate_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9000,7 +9158,7 @@ func (x *DecideJoin) String() string {
 func (*DecideJoin) ProtoMessage() {}
 
 func (x *DecideJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[80]
+	mi := &file_wire_quorate_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9013,7 +9171,7 @@ func (x *DecideJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideJoin.ProtoReflect.Descriptor instead.
 func (*DecideJoin) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{80}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *DecideJoin) GetConversation() string {
@@ -9057,7 +9215,7 @@ type ListJoinRequests struct {
 
 func (x *ListJoinRequests) Reset() {
 	*x = ListJoinRequests{}
-	mi := &file_wire_quorate_proto_msgTypes[81]
+	mi := &file_wire_quorate_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9069,7 +9227,7 @@ func (x *ListJoinRequests) String() string {
 func (*ListJoinRequests) ProtoMessage() {}
 
 func (x *ListJoinRequests) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[81]
+	mi := &file_wire_quorate_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9082,7 +9240,7 @@ func (x *ListJoinRequests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJoinRequests.ProtoReflect.Descriptor instead.
 func (*ListJoinRequests) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{81}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ListJoinRequests) GetConversation() string {
@@ -9123,7 +9281,7 @@ type JoinRequestPage struct {
 
 func (x *JoinRequestPage) Reset() {
 	*x = JoinRequestPage{}
-	mi := &file_wire_quorate_proto_msgTypes[82]
+	mi := &file_wire_quorate_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9135,7 +9293,7 @@ func (x *JoinRequestPage) String() string {
 func (*JoinRequestPage) ProtoMessage() {}
 
 func (x *JoinRequestPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[82]
+	mi := &file_wire_quorate_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9148,7 +9306,7 @@ func (x *JoinRequestPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequestPage.ProtoReflect.Descriptor instead.
 func (*JoinRequestPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{82}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *JoinRequestPage) GetRequests() []*JoinRequest {
@@ -9182,7 +9340,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[83]
+	mi := &file_wire_quorate_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9194,7 +9352,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[83]
+	mi := &file_wire_quorate_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9207,7 +9365,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{83}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *JoinRequest) GetConversation() string {
@@ -9284,7 +9442,7 @@ type MarkRequestsRead struct {
 
 func (x *MarkRequestsRead) Reset() {
 	*x = MarkRequestsRead{}
-	mi := &file_wire_quorate_proto_msgTypes[84]
+	mi := &file_wire_quorate_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9296,7 +9454,7 @@ func (x *MarkRequestsRead) String() string {
 func (*MarkRequestsRead) ProtoMessage() {}
 
 func (x *MarkRequestsRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[84]
+	mi := &file_wire_quorate_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9309,7 +9467,7 @@ func (x *MarkRequestsRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkRequestsRead.ProtoReflect.Descriptor instead.
 func (*MarkRequestsRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{84}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *MarkRequestsRead) GetJoin() bool {
@@ -9340,7 +9498,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_wire_quorate_proto_msgTypes[85]
+	mi := &file_wire_quorate_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9352,7 +9510,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[85]
+	mi := &file_wire_quorate_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9365,7 +9523,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{85}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Ban) GetConversation() string {
@@ -9413,7 +9571,7 @@ type BansChanged struct {
 
 func (x *BansChanged) Reset() {
 	*x = BansChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[86]
+	mi := &file_wire_quorate_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9425,7 +9583,7 @@ func (x *BansChanged) String() string {
 func (*BansChanged) ProtoMessage() {}
 
 func (x *BansChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[86]
+	mi := &file_wire_quorate_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9438,7 +9596,7 @@ func (x *BansChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BansChanged.ProtoReflect.Descriptor instead.
 func (*BansChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{86}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *BansChanged) GetUsers() []string {
@@ -9467,7 +9625,7 @@ type ListBans struct {
 
 func (x *ListBans) Reset() {
 	*x = ListBans{}
-	mi := &file_wire_quorate_proto_msgTypes[87]
+	mi := &file_wire_quorate_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9479,7 +9637,7 @@ func (x *ListBans) String() string {
 func (*ListBans) ProtoMessage() {}
 
 func (x *ListBans) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[87]
+	mi := &file_wire_quorate_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9492,7 +9650,7 @@ func (x *ListBans) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBans.ProtoReflect.Descriptor instead.
 func (*ListBans) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{87}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ListBans) GetConversation() string {
@@ -9526,7 +9684,7 @@ type BanPage struct {
 
 func (x *BanPage) Reset() {
 	*x = BanPage{}
-	mi := &file_wire_quorate_proto_msgTypes[88]
+	mi := &file_wire_quorate_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9538,7 +9696,7 @@ func (x *BanPage) String() string {
 func (*BanPage) ProtoMessage() {}
 
 func (x *BanPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[88]
+	mi := &file_wire_quorate_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9551,7 +9709,7 @@ func (x *BanPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanPage.ProtoReflect.Descriptor instead.
 func (*BanPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{88}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *BanPage) GetBans() []*Banned {
@@ -9581,7 +9739,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_wire_quorate_proto_msgTypes[89]
+	mi := &file_wire_quorate_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9593,7 +9751,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[89]
+	mi := &file_wire_quorate_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9606,7 +9764,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{89}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Banned) GetUser() string {
@@ -9659,7 +9817,7 @@ type SetMember struct {
 
 func (x *SetMember) Reset() {
 	*x = SetMember{}
-	mi := &file_wire_quorate_proto_msgTypes[90]
+	mi := &file_wire_quorate_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9671,7 +9829,7 @@ func (x *SetMember) String() string {
 func (*SetMember) ProtoMessage() {}
 
 func (x *SetMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[90]
+	mi := &file_wire_quorate_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9684,7 +9842,7 @@ func (x *SetMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMember.ProtoReflect.Descriptor instead.
 func (*SetMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{90}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *SetMember) GetConversation() string {
@@ -9740,7 +9898,7 @@ type GetMembers struct {
 
 func (x *GetMembers) Reset() {
 	*x = GetMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[91]
+	mi := &file_wire_quorate_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9752,7 +9910,7 @@ func (x *GetMembers) String() string {
 func (*GetMembers) ProtoMessage() {}
 
 func (x *GetMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[91]
+	mi := &file_wire_quorate_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9765,7 +9923,7 @@ func (x *GetMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMembers.ProtoReflect.Descriptor instead.
 func (*GetMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{91}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *GetMembers) GetConversation() string {
@@ -9802,7 +9960,7 @@ type Element struct {
 
 func (x *Element) Reset() {
 	*x = Element{}
-	mi := &file_wire_quorate_proto_msgTypes[92]
+	mi := &file_wire_quorate_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9814,7 +9972,7 @@ func (x *Element) String() string {
 func (*Element) ProtoMessage() {}
 
 func (x *Element) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[92]
+	mi := &file_wire_quorate_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9827,7 +9985,7 @@ func (x *Element) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Element.ProtoReflect.Descriptor instead.
 func (*Element) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{92}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Element) GetWhat() isElement_What {
@@ -9955,13 +10113,14 @@ type Media struct {
 	Width         uint32                 `protobuf:"varint,5,opt,name=width,proto3" json:"width,omitempty"`
 	Height        uint32                 `protobuf:"varint,6,opt,name=height,proto3" json:"height,omitempty"`
 	Seconds       float64                `protobuf:"fixed64,7,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	FileId        string                 `protobuf:"bytes,8,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"` // of an uploaded file; GetFileLinks returns its URLs
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Media) Reset() {
 	*x = Media{}
-	mi := &file_wire_quorate_proto_msgTypes[93]
+	mi := &file_wire_quorate_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9973,7 +10132,7 @@ func (x *Media) String() string {
 func (*Media) ProtoMessage() {}
 
 func (x *Media) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[93]
+	mi := &file_wire_quorate_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9986,7 +10145,7 @@ func (x *Media) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Media.ProtoReflect.Descriptor instead.
 func (*Media) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{93}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Media) GetUrl() string {
@@ -10038,6 +10197,486 @@ func (x *Media) GetSeconds() float64 {
 	return 0
 }
 
+func (x *Media) GetFileId() string {
+	if x != nil {
+		return x.FileId
+	}
+	return ""
+}
+
+// BeginUpload starts or resumes the upload of a file for one message. Repeating it is harmless.
+type BeginUpload struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`                                    // the caller's name for this upload, at most 64 bytes; the same key resumes it
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`                                  // at most 255 bytes, without a directory
+	Size          uint64                 `protobuf:"varint,4,opt,name=size,proto3" json:"size,omitempty"`                                 // bytes
+	ContentType   string                 `protobuf:"bytes,5,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"` // empty: guessed from the name
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BeginUpload) Reset() {
+	*x = BeginUpload{}
+	mi := &file_wire_quorate_proto_msgTypes[95]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BeginUpload) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BeginUpload) ProtoMessage() {}
+
+func (x *BeginUpload) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[95]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BeginUpload.ProtoReflect.Descriptor instead.
+func (*BeginUpload) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{95}
+}
+
+func (x *BeginUpload) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *BeginUpload) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *BeginUpload) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *BeginUpload) GetSize() uint64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *BeginUpload) GetContentType() string {
+	if x != nil {
+		return x.ContentType
+	}
+	return ""
+}
+
+// Upload says where the content goes: PUT one or more whole parts to URL?offset=RECEIVED.
+type Upload struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	FileId        string                 `protobuf:"bytes,1,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`
+	Url           string                 `protobuf:"bytes,2,opt,name=url,proto3" json:"url,omitempty"`                                           // a path on any node's HTTP port; it expires like a FileLink
+	Received      uint64                 `protobuf:"varint,3,opt,name=received,proto3" json:"received,omitempty"`                                // bytes that are stored
+	PartSize      uint64                 `protobuf:"varint,4,opt,name=part_size,json=partSize,proto3" json:"part_size,omitempty"`                // of each part but the last
+	ExpiresMillis int64                  `protobuf:"varint,5,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"` // the file is deleted unless it is sent by then
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Upload) Reset() {
+	*x = Upload{}
+	mi := &file_wire_quorate_proto_msgTypes[96]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Upload) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Upload) ProtoMessage() {}
+
+func (x *Upload) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[96]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Upload.ProtoReflect.Descriptor instead.
+func (*Upload) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{96}
+}
+
+func (x *Upload) GetFileId() string {
+	if x != nil {
+		return x.FileId
+	}
+	return ""
+}
+
+func (x *Upload) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *Upload) GetReceived() uint64 {
+	if x != nil {
+		return x.Received
+	}
+	return 0
+}
+
+func (x *Upload) GetPartSize() uint64 {
+	if x != nil {
+		return x.PartSize
+	}
+	return 0
+}
+
+func (x *Upload) GetExpiresMillis() int64 {
+	if x != nil {
+		return x.ExpiresMillis
+	}
+	return 0
+}
+
+// FinishUpload measures a complete file and makes its thumbnails. It returns the element to send.
+type FinishUpload struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	FileId        string                 `protobuf:"bytes,2,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FinishUpload) Reset() {
+	*x = FinishUpload{}
+	mi := &file_wire_quorate_proto_msgTypes[97]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FinishUpload) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FinishUpload) ProtoMessage() {}
+
+func (x *FinishUpload) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[97]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FinishUpload.ProtoReflect.Descriptor instead.
+func (*FinishUpload) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{97}
+}
+
+func (x *FinishUpload) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *FinishUpload) GetFileId() string {
+	if x != nil {
+		return x.FileId
+	}
+	return ""
+}
+
+// GetFileLinks returns download links for up to 100 files whose messages the caller can read.
+type GetFileLinks struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	FileIds       []string               `protobuf:"bytes,2,rep,name=file_ids,json=fileIds,proto3" json:"file_ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetFileLinks) Reset() {
+	*x = GetFileLinks{}
+	mi := &file_wire_quorate_proto_msgTypes[98]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetFileLinks) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetFileLinks) ProtoMessage() {}
+
+func (x *GetFileLinks) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[98]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetFileLinks.ProtoReflect.Descriptor instead.
+func (*GetFileLinks) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{98}
+}
+
+func (x *GetFileLinks) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *GetFileLinks) GetFileIds() []string {
+	if x != nil {
+		return x.FileIds
+	}
+	return nil
+}
+
+type FileLinks struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Links         []*FileLink            `protobuf:"bytes,1,rep,name=links,proto3" json:"links,omitempty"`
+	Skipped       []*Skipped             `protobuf:"bytes,2,rep,name=skipped,proto3" json:"skipped,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FileLinks) Reset() {
+	*x = FileLinks{}
+	mi := &file_wire_quorate_proto_msgTypes[99]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FileLinks) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FileLinks) ProtoMessage() {}
+
+func (x *FileLinks) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[99]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FileLinks.ProtoReflect.Descriptor instead.
+func (*FileLinks) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{99}
+}
+
+func (x *FileLinks) GetLinks() []*FileLink {
+	if x != nil {
+		return x.Links
+	}
+	return nil
+}
+
+func (x *FileLinks) GetSkipped() []*Skipped {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+// FileLink works until it expires, or the user who requested it can no longer read the message.
+type FileLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	FileId        string                 `protobuf:"bytes,1,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	ExpiresMillis int64                  `protobuf:"varint,3,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"`
+	Original      *FileVariant           `protobuf:"bytes,4,opt,name=original,proto3" json:"original,omitempty"`
+	Thumbnail     *FileVariant           `protobuf:"bytes,5,opt,name=thumbnail,proto3" json:"thumbnail,omitempty"` // of an image: the shorter side has at most 198 pixels
+	Large         *FileVariant           `protobuf:"bytes,6,opt,name=large,proto3" json:"large,omitempty"`         // of an image: at most 720 pixels
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FileLink) Reset() {
+	*x = FileLink{}
+	mi := &file_wire_quorate_proto_msgTypes[100]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FileLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FileLink) ProtoMessage() {}
+
+func (x *FileLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[100]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FileLink.ProtoReflect.Descriptor instead.
+func (*FileLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{100}
+}
+
+func (x *FileLink) GetFileId() string {
+	if x != nil {
+		return x.FileId
+	}
+	return ""
+}
+
+func (x *FileLink) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *FileLink) GetExpiresMillis() int64 {
+	if x != nil {
+		return x.ExpiresMillis
+	}
+	return 0
+}
+
+func (x *FileLink) GetOriginal() *FileVariant {
+	if x != nil {
+		return x.Original
+	}
+	return nil
+}
+
+func (x *FileLink) GetThumbnail() *FileVariant {
+	if x != nil {
+		return x.Thumbnail
+	}
+	return nil
+}
+
+func (x *FileLink) GetLarge() *FileVariant {
+	if x != nil {
+		return x.Large
+	}
+	return nil
+}
+
+type FileVariant struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"` // a path on any node's HTTP port
+	ContentType   string                 `protobuf:"bytes,2,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`
+	Size          uint64                 `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
+	Width         uint32                 `protobuf:"varint,4,opt,name=width,proto3" json:"width,omitempty"`
+	Height        uint32                 `protobuf:"varint,5,opt,name=height,proto3" json:"height,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FileVariant) Reset() {
+	*x = FileVariant{}
+	mi := &file_wire_quorate_proto_msgTypes[101]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FileVariant) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FileVariant) ProtoMessage() {}
+
+func (x *FileVariant) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[101]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FileVariant.ProtoReflect.Descriptor instead.
+func (*FileVariant) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{101}
+}
+
+func (x *FileVariant) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *FileVariant) GetContentType() string {
+	if x != nil {
+		return x.ContentType
+	}
+	return ""
+}
+
+func (x *FileVariant) GetSize() uint64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *FileVariant) GetWidth() uint32 {
+	if x != nil {
+		return x.Width
+	}
+	return 0
+}
+
+func (x *FileVariant) GetHeight() uint32 {
+	if x != nil {
+		return x.Height
+	}
+	return 0
+}
+
 type Location struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Latitude      float64                `protobuf:"fixed64,1,opt,name=latitude,proto3" json:"latitude,omitempty"`
@@ -10048,7 +10687,7 @@ type Location struct {
 
 func (x *Location) Reset() {
 	*x = Location{}
-	mi := &file_wire_quorate_proto_msgTypes[94]
+	mi := &file_wire_quorate_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10060,7 +10699,7 @@ func (x *Location) String() string {
 func (*Location) ProtoMessage() {}
 
 func (x *Location) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[94]
+	mi := &file_wire_quorate_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10073,7 +10712,7 @@ func (x *Location) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Location.ProtoReflect.Descriptor instead.
 func (*Location) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{94}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Location) GetLatitude() float64 {
@@ -10101,7 +10740,7 @@ type Custom struct {
 
 func (x *Custom) Reset() {
 	*x = Custom{}
-	mi := &file_wire_quorate_proto_msgTypes[95]
+	mi := &file_wire_quorate_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10113,7 +10752,7 @@ func (x *Custom) String() string {
 func (*Custom) ProtoMessage() {}
 
 func (x *Custom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[95]
+	mi := &file_wire_quorate_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10126,7 +10765,7 @@ func (x *Custom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Custom.ProtoReflect.Descriptor instead.
 func (*Custom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{95}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Custom) GetType() string {
@@ -10154,7 +10793,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_wire_quorate_proto_msgTypes[96]
+	mi := &file_wire_quorate_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10166,7 +10805,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[96]
+	mi := &file_wire_quorate_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10179,7 +10818,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{96}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Reply) GetId() string {
@@ -10216,7 +10855,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_wire_quorate_proto_msgTypes[97]
+	mi := &file_wire_quorate_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10228,7 +10867,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[97]
+	mi := &file_wire_quorate_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10241,7 +10880,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{97}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Sender) GetName() string {
@@ -10284,7 +10923,7 @@ type GetMessages struct {
 
 func (x *GetMessages) Reset() {
 	*x = GetMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[98]
+	mi := &file_wire_quorate_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10296,7 +10935,7 @@ func (x *GetMessages) String() string {
 func (*GetMessages) ProtoMessage() {}
 
 func (x *GetMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[98]
+	mi := &file_wire_quorate_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10309,7 +10948,7 @@ func (x *GetMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMessages.ProtoReflect.Descriptor instead.
 func (*GetMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{98}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *GetMessages) GetConversation() string {
@@ -10339,7 +10978,7 @@ type React struct {
 
 func (x *React) Reset() {
 	*x = React{}
-	mi := &file_wire_quorate_proto_msgTypes[99]
+	mi := &file_wire_quorate_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10351,7 +10990,7 @@ func (x *React) String() string {
 func (*React) ProtoMessage() {}
 
 func (x *React) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[99]
+	mi := &file_wire_quorate_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10364,7 +11003,7 @@ func (x *React) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use React.ProtoReflect.Descriptor instead.
 func (*React) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{99}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *React) GetConversation() string {
@@ -10406,7 +11045,7 @@ type Reaction struct {
 
 func (x *Reaction) Reset() {
 	*x = Reaction{}
-	mi := &file_wire_quorate_proto_msgTypes[100]
+	mi := &file_wire_quorate_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10418,7 +11057,7 @@ func (x *Reaction) String() string {
 func (*Reaction) ProtoMessage() {}
 
 func (x *Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[100]
+	mi := &file_wire_quorate_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10431,7 +11070,7 @@ func (x *Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reaction.ProtoReflect.Descriptor instead.
 func (*Reaction) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{100}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Reaction) GetEmoji() string {
@@ -10469,7 +11108,7 @@ type Reacted struct {
 
 func (x *Reacted) Reset() {
 	*x = Reacted{}
-	mi := &file_wire_quorate_proto_msgTypes[101]
+	mi := &file_wire_quorate_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10481,7 +11120,7 @@ func (x *Reacted) String() string {
 func (*Reacted) ProtoMessage() {}
 
 func (x *Reacted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[101]
+	mi := &file_wire_quorate_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10494,7 +11133,7 @@ func (x *Reacted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reacted.ProtoReflect.Descriptor instead.
 func (*Reacted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{101}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Reacted) GetId() string {
@@ -10546,7 +11185,7 @@ type ListReactors struct {
 
 func (x *ListReactors) Reset() {
 	*x = ListReactors{}
-	mi := &file_wire_quorate_proto_msgTypes[102]
+	mi := &file_wire_quorate_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10558,7 +11197,7 @@ func (x *ListReactors) String() string {
 func (*ListReactors) ProtoMessage() {}
 
 func (x *ListReactors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[102]
+	mi := &file_wire_quorate_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10571,7 +11210,7 @@ func (x *ListReactors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReactors.ProtoReflect.Descriptor instead.
 func (*ListReactors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{102}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ListReactors) GetConversation() string {
@@ -10619,7 +11258,7 @@ type UserPage struct {
 
 func (x *UserPage) Reset() {
 	*x = UserPage{}
-	mi := &file_wire_quorate_proto_msgTypes[103]
+	mi := &file_wire_quorate_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10631,7 +11270,7 @@ func (x *UserPage) String() string {
 func (*UserPage) ProtoMessage() {}
 
 func (x *UserPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[103]
+	mi := &file_wire_quorate_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10644,7 +11283,7 @@ func (x *UserPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserPage.ProtoReflect.Descriptor instead.
 func (*UserPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{103}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *UserPage) GetUsers() []string {
@@ -10675,7 +11314,7 @@ type SetExtensions struct {
 
 func (x *SetExtensions) Reset() {
 	*x = SetExtensions{}
-	mi := &file_wire_quorate_proto_msgTypes[104]
+	mi := &file_wire_quorate_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10687,7 +11326,7 @@ func (x *SetExtensions) String() string {
 func (*SetExtensions) ProtoMessage() {}
 
 func (x *SetExtensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[104]
+	mi := &file_wire_quorate_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10700,7 +11339,7 @@ func (x *SetExtensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetExtensions.ProtoReflect.Descriptor instead.
 func (*SetExtensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{104}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *SetExtensions) GetConversation() string {
@@ -10743,7 +11382,7 @@ type Extension struct {
 
 func (x *Extension) Reset() {
 	*x = Extension{}
-	mi := &file_wire_quorate_proto_msgTypes[105]
+	mi := &file_wire_quorate_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10755,7 +11394,7 @@ func (x *Extension) String() string {
 func (*Extension) ProtoMessage() {}
 
 func (x *Extension) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[105]
+	mi := &file_wire_quorate_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10768,7 +11407,7 @@ func (x *Extension) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Extension.ProtoReflect.Descriptor instead.
 func (*Extension) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{105}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Extension) GetKey() string {
@@ -10811,7 +11450,7 @@ type Extensions struct {
 
 func (x *Extensions) Reset() {
 	*x = Extensions{}
-	mi := &file_wire_quorate_proto_msgTypes[106]
+	mi := &file_wire_quorate_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10823,7 +11462,7 @@ func (x *Extensions) String() string {
 func (*Extensions) ProtoMessage() {}
 
 func (x *Extensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[106]
+	mi := &file_wire_quorate_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10836,7 +11475,7 @@ func (x *Extensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Extensions.ProtoReflect.Descriptor instead.
 func (*Extensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Extensions) GetId() string {
@@ -10878,7 +11517,7 @@ type GetExtensions struct {
 
 func (x *GetExtensions) Reset() {
 	*x = GetExtensions{}
-	mi := &file_wire_quorate_proto_msgTypes[107]
+	mi := &file_wire_quorate_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10890,7 +11529,7 @@ func (x *GetExtensions) String() string {
 func (*GetExtensions) ProtoMessage() {}
 
 func (x *GetExtensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[107]
+	mi := &file_wire_quorate_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10903,7 +11542,7 @@ func (x *GetExtensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetExtensions.ProtoReflect.Descriptor instead.
 func (*GetExtensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GetExtensions) GetConversation() string {
@@ -10932,7 +11571,7 @@ type SendReceipts struct {
 
 func (x *SendReceipts) Reset() {
 	*x = SendReceipts{}
-	mi := &file_wire_quorate_proto_msgTypes[108]
+	mi := &file_wire_quorate_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10944,7 +11583,7 @@ func (x *SendReceipts) String() string {
 func (*SendReceipts) ProtoMessage() {}
 
 func (x *SendReceipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[108]
+	mi := &file_wire_quorate_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10957,7 +11596,7 @@ func (x *SendReceipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendReceipts.ProtoReflect.Descriptor instead.
 func (*SendReceipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *SendReceipts) GetConversation() string {
@@ -10985,7 +11624,7 @@ type GetReceipts struct {
 
 func (x *GetReceipts) Reset() {
 	*x = GetReceipts{}
-	mi := &file_wire_quorate_proto_msgTypes[109]
+	mi := &file_wire_quorate_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10997,7 +11636,7 @@ func (x *GetReceipts) String() string {
 func (*GetReceipts) ProtoMessage() {}
 
 func (x *GetReceipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[109]
+	mi := &file_wire_quorate_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11010,7 +11649,7 @@ func (x *GetReceipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetReceipts.ProtoReflect.Descriptor instead.
 func (*GetReceipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *GetReceipts) GetConversation() string {
@@ -11036,7 +11675,7 @@ type Receipts struct {
 
 func (x *Receipts) Reset() {
 	*x = Receipts{}
-	mi := &file_wire_quorate_proto_msgTypes[110]
+	mi := &file_wire_quorate_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11048,7 +11687,7 @@ func (x *Receipts) String() string {
 func (*Receipts) ProtoMessage() {}
 
 func (x *Receipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[110]
+	mi := &file_wire_quorate_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11061,7 +11700,7 @@ func (x *Receipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipts.ProtoReflect.Descriptor instead.
 func (*Receipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Receipts) GetReceipts() []*Receipt {
@@ -11084,7 +11723,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_wire_quorate_proto_msgTypes[111]
+	mi := &file_wire_quorate_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11096,7 +11735,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[111]
+	mi := &file_wire_quorate_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11109,7 +11748,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Receipt) GetConversation() string {
@@ -11161,7 +11800,7 @@ type ListReaders struct {
 
 func (x *ListReaders) Reset() {
 	*x = ListReaders{}
-	mi := &file_wire_quorate_proto_msgTypes[112]
+	mi := &file_wire_quorate_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11173,7 +11812,7 @@ func (x *ListReaders) String() string {
 func (*ListReaders) ProtoMessage() {}
 
 func (x *ListReaders) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[112]
+	mi := &file_wire_quorate_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11186,7 +11825,7 @@ func (x *ListReaders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReaders.ProtoReflect.Descriptor instead.
 func (*ListReaders) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *ListReaders) GetConversation() string {
@@ -11236,7 +11875,7 @@ type PinMessage struct {
 
 func (x *PinMessage) Reset() {
 	*x = PinMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[113]
+	mi := &file_wire_quorate_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11248,7 +11887,7 @@ func (x *PinMessage) String() string {
 func (*PinMessage) ProtoMessage() {}
 
 func (x *PinMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[113]
+	mi := &file_wire_quorate_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11261,7 +11900,7 @@ func (x *PinMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinMessage.ProtoReflect.Descriptor instead.
 func (*PinMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *PinMessage) GetConversation() string {
@@ -11296,7 +11935,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_wire_quorate_proto_msgTypes[114]
+	mi := &file_wire_quorate_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11308,7 +11947,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[114]
+	mi := &file_wire_quorate_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11321,7 +11960,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Pinned) GetId() string {
@@ -11355,7 +11994,7 @@ type ListPinned struct {
 
 func (x *ListPinned) Reset() {
 	*x = ListPinned{}
-	mi := &file_wire_quorate_proto_msgTypes[115]
+	mi := &file_wire_quorate_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11367,7 +12006,7 @@ func (x *ListPinned) String() string {
 func (*ListPinned) ProtoMessage() {}
 
 func (x *ListPinned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[115]
+	mi := &file_wire_quorate_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11380,7 +12019,7 @@ func (x *ListPinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPinned.ProtoReflect.Descriptor instead.
 func (*ListPinned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ListPinned) GetConversation() string {
@@ -11420,7 +12059,7 @@ type Chat struct {
 
 func (x *Chat) Reset() {
 	*x = Chat{}
-	mi := &file_wire_quorate_proto_msgTypes[116]
+	mi := &file_wire_quorate_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11432,7 +12071,7 @@ func (x *Chat) String() string {
 func (*Chat) ProtoMessage() {}
 
 func (x *Chat) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[116]
+	mi := &file_wire_quorate_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11445,7 +12084,7 @@ func (x *Chat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chat.ProtoReflect.Descriptor instead.
 func (*Chat) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Chat) GetConversation() string {
@@ -11599,7 +12238,7 @@ type Mention struct {
 
 func (x *Mention) Reset() {
 	*x = Mention{}
-	mi := &file_wire_quorate_proto_msgTypes[117]
+	mi := &file_wire_quorate_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11611,7 +12250,7 @@ func (x *Mention) String() string {
 func (*Mention) ProtoMessage() {}
 
 func (x *Mention) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[117]
+	mi := &file_wire_quorate_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11624,7 +12263,7 @@ func (x *Mention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mention.ProtoReflect.Descriptor instead.
 func (*Mention) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Mention) GetSeq() uint64 {
@@ -11659,7 +12298,7 @@ type Totals struct {
 
 func (x *Totals) Reset() {
 	*x = Totals{}
-	mi := &file_wire_quorate_proto_msgTypes[118]
+	mi := &file_wire_quorate_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11671,7 +12310,7 @@ func (x *Totals) String() string {
 func (*Totals) ProtoMessage() {}
 
 func (x *Totals) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[118]
+	mi := &file_wire_quorate_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11684,7 +12323,7 @@ func (x *Totals) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Totals.ProtoReflect.Descriptor instead.
 func (*Totals) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Totals) GetUnread() uint64 {
@@ -11717,7 +12356,7 @@ type ListChats struct {
 
 func (x *ListChats) Reset() {
 	*x = ListChats{}
-	mi := &file_wire_quorate_proto_msgTypes[119]
+	mi := &file_wire_quorate_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11729,7 +12368,7 @@ func (x *ListChats) String() string {
 func (*ListChats) ProtoMessage() {}
 
 func (x *ListChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[119]
+	mi := &file_wire_quorate_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11742,7 +12381,7 @@ func (x *ListChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListChats.ProtoReflect.Descriptor instead.
 func (*ListChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ListChats) GetAfter() string {
@@ -11805,7 +12444,7 @@ type ChatPage struct {
 
 func (x *ChatPage) Reset() {
 	*x = ChatPage{}
-	mi := &file_wire_quorate_proto_msgTypes[120]
+	mi := &file_wire_quorate_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11817,7 +12456,7 @@ func (x *ChatPage) String() string {
 func (*ChatPage) ProtoMessage() {}
 
 func (x *ChatPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[120]
+	mi := &file_wire_quorate_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11830,7 +12469,7 @@ func (x *ChatPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatPage.ProtoReflect.Descriptor instead.
 func (*ChatPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ChatPage) GetChats() []*Chat {
@@ -11865,7 +12504,7 @@ type WatchChats struct {
 
 func (x *WatchChats) Reset() {
 	*x = WatchChats{}
-	mi := &file_wire_quorate_proto_msgTypes[121]
+	mi := &file_wire_quorate_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11877,7 +12516,7 @@ func (x *WatchChats) String() string {
 func (*WatchChats) ProtoMessage() {}
 
 func (x *WatchChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[121]
+	mi := &file_wire_quorate_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11890,7 +12529,7 @@ func (x *WatchChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchChats.ProtoReflect.Descriptor instead.
 func (*WatchChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *WatchChats) GetLimit() uint32 {
@@ -11922,7 +12561,7 @@ type ChatsChanged struct {
 
 func (x *ChatsChanged) Reset() {
 	*x = ChatsChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[122]
+	mi := &file_wire_quorate_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11934,7 +12573,7 @@ func (x *ChatsChanged) String() string {
 func (*ChatsChanged) ProtoMessage() {}
 
 func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[122]
+	mi := &file_wire_quorate_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11947,7 +12586,7 @@ func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatsChanged.ProtoReflect.Descriptor instead.
 func (*ChatsChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ChatsChanged) GetChats() []*Chat {
@@ -11999,7 +12638,7 @@ type SetChats struct {
 
 func (x *SetChats) Reset() {
 	*x = SetChats{}
-	mi := &file_wire_quorate_proto_msgTypes[123]
+	mi := &file_wire_quorate_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12011,7 +12650,7 @@ func (x *SetChats) String() string {
 func (*SetChats) ProtoMessage() {}
 
 func (x *SetChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[123]
+	mi := &file_wire_quorate_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12024,7 +12663,7 @@ func (x *SetChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetChats.ProtoReflect.Descriptor instead.
 func (*SetChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *SetChats) GetConversations() []string {
@@ -12073,7 +12712,7 @@ type SetNotify struct {
 
 func (x *SetNotify) Reset() {
 	*x = SetNotify{}
-	mi := &file_wire_quorate_proto_msgTypes[124]
+	mi := &file_wire_quorate_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12085,7 +12724,7 @@ func (x *SetNotify) String() string {
 func (*SetNotify) ProtoMessage() {}
 
 func (x *SetNotify) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[124]
+	mi := &file_wire_quorate_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12098,7 +12737,7 @@ func (x *SetNotify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNotify.ProtoReflect.Descriptor instead.
 func (*SetNotify) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *SetNotify) GetConversations() []string {
@@ -12126,7 +12765,7 @@ type HideMessages struct {
 
 func (x *HideMessages) Reset() {
 	*x = HideMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[125]
+	mi := &file_wire_quorate_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12138,7 +12777,7 @@ func (x *HideMessages) String() string {
 func (*HideMessages) ProtoMessage() {}
 
 func (x *HideMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[125]
+	mi := &file_wire_quorate_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12151,7 +12790,7 @@ func (x *HideMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideMessages.ProtoReflect.Descriptor instead.
 func (*HideMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *HideMessages) GetConversation() string {
@@ -12177,7 +12816,7 @@ type Hidden struct {
 
 func (x *Hidden) Reset() {
 	*x = Hidden{}
-	mi := &file_wire_quorate_proto_msgTypes[126]
+	mi := &file_wire_quorate_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12189,7 +12828,7 @@ func (x *Hidden) String() string {
 func (*Hidden) ProtoMessage() {}
 
 func (x *Hidden) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[126]
+	mi := &file_wire_quorate_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12202,7 +12841,7 @@ func (x *Hidden) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hidden.ProtoReflect.Descriptor instead.
 func (*Hidden) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Hidden) GetSeqs() []uint64 {
@@ -12223,7 +12862,7 @@ type ClearHistory struct {
 
 func (x *ClearHistory) Reset() {
 	*x = ClearHistory{}
-	mi := &file_wire_quorate_proto_msgTypes[127]
+	mi := &file_wire_quorate_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12235,7 +12874,7 @@ func (x *ClearHistory) String() string {
 func (*ClearHistory) ProtoMessage() {}
 
 func (x *ClearHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[127]
+	mi := &file_wire_quorate_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12248,7 +12887,7 @@ func (x *ClearHistory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClearHistory.ProtoReflect.Descriptor instead.
 func (*ClearHistory) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ClearHistory) GetConversation() string {
@@ -12274,7 +12913,7 @@ type Cleared struct {
 
 func (x *Cleared) Reset() {
 	*x = Cleared{}
-	mi := &file_wire_quorate_proto_msgTypes[128]
+	mi := &file_wire_quorate_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12286,7 +12925,7 @@ func (x *Cleared) String() string {
 func (*Cleared) ProtoMessage() {}
 
 func (x *Cleared) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[128]
+	mi := &file_wire_quorate_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12299,7 +12938,7 @@ func (x *Cleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
 func (*Cleared) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Cleared) GetUptoSeq() uint64 {
@@ -12319,7 +12958,7 @@ type MarkAllRead struct {
 
 func (x *MarkAllRead) Reset() {
 	*x = MarkAllRead{}
-	mi := &file_wire_quorate_proto_msgTypes[129]
+	mi := &file_wire_quorate_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12331,7 +12970,7 @@ func (x *MarkAllRead) String() string {
 func (*MarkAllRead) ProtoMessage() {}
 
 func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[129]
+	mi := &file_wire_quorate_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12344,7 +12983,7 @@ func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkAllRead.ProtoReflect.Descriptor instead.
 func (*MarkAllRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *MarkAllRead) GetScope() Scope {
@@ -12370,7 +13009,7 @@ type ChangeLabel struct {
 
 func (x *ChangeLabel) Reset() {
 	*x = ChangeLabel{}
-	mi := &file_wire_quorate_proto_msgTypes[130]
+	mi := &file_wire_quorate_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12382,7 +13021,7 @@ func (x *ChangeLabel) String() string {
 func (*ChangeLabel) ProtoMessage() {}
 
 func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[130]
+	mi := &file_wire_quorate_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12395,7 +13034,7 @@ func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeLabel.ProtoReflect.Descriptor instead.
 func (*ChangeLabel) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *ChangeLabel) GetShelf() Shelf {
@@ -12456,7 +13095,7 @@ type ListLabels struct {
 
 func (x *ListLabels) Reset() {
 	*x = ListLabels{}
-	mi := &file_wire_quorate_proto_msgTypes[131]
+	mi := &file_wire_quorate_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12468,7 +13107,7 @@ func (x *ListLabels) String() string {
 func (*ListLabels) ProtoMessage() {}
 
 func (x *ListLabels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[131]
+	mi := &file_wire_quorate_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12481,7 +13120,7 @@ func (x *ListLabels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLabels.ProtoReflect.Descriptor instead.
 func (*ListLabels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
 }
 
 type Labels struct {
@@ -12494,7 +13133,7 @@ type Labels struct {
 
 func (x *Labels) Reset() {
 	*x = Labels{}
-	mi := &file_wire_quorate_proto_msgTypes[132]
+	mi := &file_wire_quorate_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12506,7 +13145,7 @@ func (x *Labels) String() string {
 func (*Labels) ProtoMessage() {}
 
 func (x *Labels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[132]
+	mi := &file_wire_quorate_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12519,7 +13158,7 @@ func (x *Labels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Labels.ProtoReflect.Descriptor instead.
 func (*Labels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Labels) GetFolders() []string {
@@ -12548,7 +13187,7 @@ type OwnChanged struct {
 
 func (x *OwnChanged) Reset() {
 	*x = OwnChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[133]
+	mi := &file_wire_quorate_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12560,7 +13199,7 @@ func (x *OwnChanged) String() string {
 func (*OwnChanged) ProtoMessage() {}
 
 func (x *OwnChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[133]
+	mi := &file_wire_quorate_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12573,7 +13212,7 @@ func (x *OwnChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnChanged.ProtoReflect.Descriptor instead.
 func (*OwnChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OwnChanged) GetFolders() bool {
@@ -12614,7 +13253,7 @@ type SetProfile struct {
 
 func (x *SetProfile) Reset() {
 	*x = SetProfile{}
-	mi := &file_wire_quorate_proto_msgTypes[134]
+	mi := &file_wire_quorate_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12626,7 +13265,7 @@ func (x *SetProfile) String() string {
 func (*SetProfile) ProtoMessage() {}
 
 func (x *SetProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[134]
+	mi := &file_wire_quorate_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12639,7 +13278,7 @@ func (x *SetProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetProfile.ProtoReflect.Descriptor instead.
 func (*SetProfile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *SetProfile) GetUser() string {
@@ -12713,7 +13352,7 @@ type Profile struct {
 
 func (x *Profile) Reset() {
 	*x = Profile{}
-	mi := &file_wire_quorate_proto_msgTypes[135]
+	mi := &file_wire_quorate_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12725,7 +13364,7 @@ func (x *Profile) String() string {
 func (*Profile) ProtoMessage() {}
 
 func (x *Profile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[135]
+	mi := &file_wire_quorate_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12738,7 +13377,7 @@ func (x *Profile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Profile.ProtoReflect.Descriptor instead.
 func (*Profile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Profile) GetName() string {
@@ -12801,7 +13440,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_wire_quorate_proto_msgTypes[136]
+	mi := &file_wire_quorate_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12813,7 +13452,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[136]
+	mi := &file_wire_quorate_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12826,7 +13465,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Presence) GetOnline() Online {
@@ -12860,7 +13499,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_wire_quorate_proto_msgTypes[137]
+	mi := &file_wire_quorate_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12872,7 +13511,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[137]
+	mi := &file_wire_quorate_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12885,7 +13524,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *SetStatus) GetStatus() string {
@@ -12915,7 +13554,7 @@ type Contact struct {
 
 func (x *Contact) Reset() {
 	*x = Contact{}
-	mi := &file_wire_quorate_proto_msgTypes[138]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12927,7 +13566,7 @@ func (x *Contact) String() string {
 func (*Contact) ProtoMessage() {}
 
 func (x *Contact) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[138]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12940,7 +13579,7 @@ func (x *Contact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Contact.ProtoReflect.Descriptor instead.
 func (*Contact) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Contact) GetUser() string {
@@ -13032,7 +13671,7 @@ type FriendRequest struct {
 
 func (x *FriendRequest) Reset() {
 	*x = FriendRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[139]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13044,7 +13683,7 @@ func (x *FriendRequest) String() string {
 func (*FriendRequest) ProtoMessage() {}
 
 func (x *FriendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[139]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13057,7 +13696,7 @@ func (x *FriendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FriendRequest.ProtoReflect.Descriptor instead.
 func (*FriendRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *FriendRequest) GetText() string {
@@ -13101,7 +13740,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_wire_quorate_proto_msgTypes[140]
+	mi := &file_wire_quorate_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13113,7 +13752,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[140]
+	mi := &file_wire_quorate_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13126,7 +13765,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Person) GetUser() string {
@@ -13174,7 +13813,7 @@ type PeoplePage struct {
 
 func (x *PeoplePage) Reset() {
 	*x = PeoplePage{}
-	mi := &file_wire_quorate_proto_msgTypes[141]
+	mi := &file_wire_quorate_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13186,7 +13825,7 @@ func (x *PeoplePage) String() string {
 func (*PeoplePage) ProtoMessage() {}
 
 func (x *PeoplePage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[141]
+	mi := &file_wire_quorate_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13199,7 +13838,7 @@ func (x *PeoplePage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeoplePage.ProtoReflect.Descriptor instead.
 func (*PeoplePage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *PeoplePage) GetPeople() []*Person {
@@ -13226,7 +13865,7 @@ type GetPeople struct {
 
 func (x *GetPeople) Reset() {
 	*x = GetPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[142]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13238,7 +13877,7 @@ func (x *GetPeople) String() string {
 func (*GetPeople) ProtoMessage() {}
 
 func (x *GetPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[142]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13251,7 +13890,7 @@ func (x *GetPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPeople.ProtoReflect.Descriptor instead.
 func (*GetPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *GetPeople) GetUsers() []string {
@@ -13276,7 +13915,7 @@ type WatchPeople struct {
 
 func (x *WatchPeople) Reset() {
 	*x = WatchPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[143]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13288,7 +13927,7 @@ func (x *WatchPeople) String() string {
 func (*WatchPeople) ProtoMessage() {}
 
 func (x *WatchPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[143]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13301,7 +13940,7 @@ func (x *WatchPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchPeople.ProtoReflect.Descriptor instead.
 func (*WatchPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *WatchPeople) GetAdd() []string {
@@ -13349,7 +13988,7 @@ type OpenPair struct {
 
 func (x *OpenPair) Reset() {
 	*x = OpenPair{}
-	mi := &file_wire_quorate_proto_msgTypes[144]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13361,7 +14000,7 @@ func (x *OpenPair) String() string {
 func (*OpenPair) ProtoMessage() {}
 
 func (x *OpenPair) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[144]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13374,7 +14013,7 @@ func (x *OpenPair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPair.ProtoReflect.Descriptor instead.
 func (*OpenPair) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *OpenPair) GetUser() string {
@@ -13399,7 +14038,7 @@ type AddFriend struct {
 
 func (x *AddFriend) Reset() {
 	*x = AddFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13411,7 +14050,7 @@ func (x *AddFriend) String() string {
 func (*AddFriend) ProtoMessage() {}
 
 func (x *AddFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13424,7 +14063,7 @@ func (x *AddFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddFriend.ProtoReflect.Descriptor instead.
 func (*AddFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *AddFriend) GetUser() string {
@@ -13481,7 +14120,7 @@ type DecideFriend struct {
 
 func (x *DecideFriend) Reset() {
 	*x = DecideFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13493,7 +14132,7 @@ func (x *DecideFriend) String() string {
 func (*DecideFriend) ProtoMessage() {}
 
 func (x *DecideFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13506,7 +14145,7 @@ func (x *DecideFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideFriend.ProtoReflect.Descriptor instead.
 func (*DecideFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *DecideFriend) GetUser() string {
@@ -13541,7 +14180,7 @@ type RemoveFriends struct {
 
 func (x *RemoveFriends) Reset() {
 	*x = RemoveFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13553,7 +14192,7 @@ func (x *RemoveFriends) String() string {
 func (*RemoveFriends) ProtoMessage() {}
 
 func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13566,7 +14205,7 @@ func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveFriends.ProtoReflect.Descriptor instead.
 func (*RemoveFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *RemoveFriends) GetUsers() []string {
@@ -13594,7 +14233,7 @@ type BlockUsers struct {
 
 func (x *BlockUsers) Reset() {
 	*x = BlockUsers{}
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13606,7 +14245,7 @@ func (x *BlockUsers) String() string {
 func (*BlockUsers) ProtoMessage() {}
 
 func (x *BlockUsers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13619,7 +14258,7 @@ func (x *BlockUsers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockUsers.ProtoReflect.Descriptor instead.
 func (*BlockUsers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *BlockUsers) GetUsers() []string {
@@ -13649,7 +14288,7 @@ type SetFriend struct {
 
 func (x *SetFriend) Reset() {
 	*x = SetFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13661,7 +14300,7 @@ func (x *SetFriend) String() string {
 func (*SetFriend) ProtoMessage() {}
 
 func (x *SetFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13674,7 +14313,7 @@ func (x *SetFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetFriend.ProtoReflect.Descriptor instead.
 func (*SetFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *SetFriend) GetUser() string {
@@ -13718,7 +14357,7 @@ type ListContacts struct {
 
 func (x *ListContacts) Reset() {
 	*x = ListContacts{}
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13730,7 +14369,7 @@ func (x *ListContacts) String() string {
 func (*ListContacts) ProtoMessage() {}
 
 func (x *ListContacts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13743,7 +14382,7 @@ func (x *ListContacts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListContacts.ProtoReflect.Descriptor instead.
 func (*ListContacts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *ListContacts) GetRelation() Relation {
@@ -13795,7 +14434,7 @@ type SearchMessages struct {
 
 func (x *SearchMessages) Reset() {
 	*x = SearchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13807,7 +14446,7 @@ func (x *SearchMessages) String() string {
 func (*SearchMessages) ProtoMessage() {}
 
 func (x *SearchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13820,7 +14459,7 @@ func (x *SearchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMessages.ProtoReflect.Descriptor instead.
 func (*SearchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *SearchMessages) GetQuery() string {
@@ -13896,7 +14535,7 @@ type FoundMessages struct {
 
 func (x *FoundMessages) Reset() {
 	*x = FoundMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13908,7 +14547,7 @@ func (x *FoundMessages) String() string {
 func (*FoundMessages) ProtoMessage() {}
 
 func (x *FoundMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13921,7 +14560,7 @@ func (x *FoundMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMessages.ProtoReflect.Descriptor instead.
 func (*FoundMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *FoundMessages) GetMessages() []*Message {
@@ -13952,7 +14591,7 @@ type SearchFriends struct {
 
 func (x *SearchFriends) Reset() {
 	*x = SearchFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13964,7 +14603,7 @@ func (x *SearchFriends) String() string {
 func (*SearchFriends) ProtoMessage() {}
 
 func (x *SearchFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13977,7 +14616,7 @@ func (x *SearchFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchFriends.ProtoReflect.Descriptor instead.
 func (*SearchFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *SearchFriends) GetQuery() string {
@@ -14029,7 +14668,7 @@ type SearchGroups struct {
 
 func (x *SearchGroups) Reset() {
 	*x = SearchGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14041,7 +14680,7 @@ func (x *SearchGroups) String() string {
 func (*SearchGroups) ProtoMessage() {}
 
 func (x *SearchGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14054,7 +14693,7 @@ func (x *SearchGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchGroups.ProtoReflect.Descriptor instead.
 func (*SearchGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *SearchGroups) GetQuery() string {
@@ -14102,7 +14741,7 @@ type FoundGroups struct {
 
 func (x *FoundGroups) Reset() {
 	*x = FoundGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14114,7 +14753,7 @@ func (x *FoundGroups) String() string {
 func (*FoundGroups) ProtoMessage() {}
 
 func (x *FoundGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14127,7 +14766,7 @@ func (x *FoundGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundGroups.ProtoReflect.Descriptor instead.
 func (*FoundGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *FoundGroups) GetConversations() []*Conversation {
@@ -14159,7 +14798,7 @@ type SearchMembers struct {
 
 func (x *SearchMembers) Reset() {
 	*x = SearchMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14171,7 +14810,7 @@ func (x *SearchMembers) String() string {
 func (*SearchMembers) ProtoMessage() {}
 
 func (x *SearchMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14184,7 +14823,7 @@ func (x *SearchMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMembers.ProtoReflect.Descriptor instead.
 func (*SearchMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *SearchMembers) GetQuery() string {
@@ -14239,7 +14878,7 @@ type FoundMembers struct {
 
 func (x *FoundMembers) Reset() {
 	*x = FoundMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14251,7 +14890,7 @@ func (x *FoundMembers) String() string {
 func (*FoundMembers) ProtoMessage() {}
 
 func (x *FoundMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14264,7 +14903,7 @@ func (x *FoundMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMembers.ProtoReflect.Descriptor instead.
 func (*FoundMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *FoundMembers) GetMembers() []*FoundMember {
@@ -14292,7 +14931,7 @@ type FoundMember struct {
 
 func (x *FoundMember) Reset() {
 	*x = FoundMember{}
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14304,7 +14943,7 @@ func (x *FoundMember) String() string {
 func (*FoundMember) ProtoMessage() {}
 
 func (x *FoundMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14317,7 +14956,7 @@ func (x *FoundMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMember.ProtoReflect.Descriptor instead.
 func (*FoundMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *FoundMember) GetConversation() string {
@@ -14353,7 +14992,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14365,7 +15004,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14378,7 +15017,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *KickUser) GetUser() string {
@@ -14412,7 +15051,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14424,7 +15063,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14437,7 +15076,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -14456,7 +15095,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14468,7 +15107,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14481,7 +15120,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -14507,7 +15146,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14519,7 +15158,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14532,7 +15171,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *Device) GetName() string {
@@ -14604,7 +15243,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14616,7 +15255,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14629,7 +15268,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *SignOut) GetUser() string {
@@ -14663,7 +15302,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14675,7 +15314,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14688,7 +15327,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -14709,7 +15348,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14721,7 +15360,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14734,7 +15373,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -14769,7 +15408,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14781,7 +15420,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14794,7 +15433,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -14815,7 +15454,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\arequest\x18\x02 \x01(\v2\x13.quorate.v1.RequestH\x00R\arequest\x12&\n" +
 	"\x04ping\x18\x03 \x01(\v2\x10.quorate.v1.PingH\x00R\x04ping\x12&\n" +
 	"\x04pong\x18\x04 \x01(\v2\x10.quorate.v1.PongH\x00R\x04pongB\x06\n" +
-	"\x04body\"\xd5\x02\n" +
+	"\x04body\"\x83\x03\n" +
 	"\vServerFrame\x12/\n" +
 	"\awelcome\x18\x01 \x01(\v2\x13.quorate.v1.WelcomeH\x00R\awelcome\x122\n" +
 	"\bresponse\x18\x02 \x01(\v2\x14.quorate.v1.ResponseH\x00R\bresponse\x12,\n" +
@@ -14823,8 +15462,11 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04ping\x18\x04 \x01(\v2\x10.quorate.v1.PingH\x00R\x04ping\x12&\n" +
 	"\x04pong\x18\x05 \x01(\v2\x10.quorate.v1.PongH\x00R\x04pong\x12,\n" +
 	"\x06goaway\x18\x06 \x01(\v2\x12.quorate.v1.GoawayH\x00R\x06goaway\x12-\n" +
-	"\aclosing\x18\a \x01(\v2\x11.quorate.v1.ErrorH\x00R\aclosingB\x06\n" +
-	"\x04body\"\x1c\n" +
+	"\aclosing\x18\a \x01(\v2\x11.quorate.v1.ErrorH\x00R\aclosing\x12,\n" +
+	"\x05nodes\x18\b \x01(\v2\x14.quorate.v1.NodeListH\x00R\x05nodesB\x06\n" +
+	"\x04body\"6\n" +
+	"\bNodeList\x12*\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x14.quorate.v1.NodeInfoR\x05nodes\"\x1c\n" +
 	"\x04Ping\x12\x14\n" +
 	"\x05nonce\x18\x01 \x01(\x04R\x05nonce\"\x1c\n" +
 	"\x04Pong\x12\x14\n" +
@@ -14878,7 +15520,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x9c%\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xdd&\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -14983,8 +15625,11 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\flist_devices\x18N \x01(\v2\x17.quorate.v1.ListDevicesH\x00R\vlistDevices\x120\n" +
 	"\bsign_out\x18O \x01(\v2\x13.quorate.v1.SignOutH\x00R\asignOut\x12?\n" +
 	"\rrefresh_token\x18P \x01(\v2\x18.quorate.v1.RefreshTokenH\x00R\frefreshToken\x12B\n" +
-	"\x0eset_foreground\x18Q \x01(\v2\x19.quorate.v1.SetForegroundH\x00R\rsetForegroundB\x04\n" +
-	"\x02op\"\x95\v\n" +
+	"\x0eset_foreground\x18Q \x01(\v2\x19.quorate.v1.SetForegroundH\x00R\rsetForeground\x12<\n" +
+	"\fbegin_upload\x18R \x01(\v2\x17.quorate.v1.BeginUploadH\x00R\vbeginUpload\x12?\n" +
+	"\rfinish_upload\x18S \x01(\v2\x18.quorate.v1.FinishUploadH\x00R\ffinishUpload\x12@\n" +
+	"\x0eget_file_links\x18T \x01(\v2\x18.quorate.v1.GetFileLinksH\x00R\fgetFileLinksB\x04\n" +
+	"\x02op\"\xae\f\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -15017,7 +15662,11 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\ffound_groups\x18+ \x01(\v2\x17.quorate.v1.FoundGroupsH\x00R\vfoundGroups\x12?\n" +
 	"\rfound_members\x18, \x01(\v2\x18.quorate.v1.FoundMembersH\x00R\ffoundMembers\x122\n" +
 	"\adevices\x18\x1e \x01(\v2\x16.quorate.v1.DeviceListH\x00R\adevices\x125\n" +
-	"\trefreshed\x18\x1f \x01(\v2\x15.quorate.v1.RefreshedH\x00R\trefreshedB\b\n" +
+	"\trefreshed\x18\x1f \x01(\v2\x15.quorate.v1.RefreshedH\x00R\trefreshed\x12,\n" +
+	"\x06upload\x18  \x01(\v2\x12.quorate.v1.UploadH\x00R\x06upload\x121\n" +
+	"\buploaded\x18! \x01(\v2\x13.quorate.v1.ElementH\x00R\buploaded\x126\n" +
+	"\n" +
+	"file_links\x18\" \x01(\v2\x15.quorate.v1.FileLinksH\x00R\tfileLinksB\b\n" +
 	"\x06result\"M\n" +
 	"\x04Done\x12\x16\n" +
 	"\x06offset\x18\x01 \x01(\x04R\x06offset\x12-\n" +
@@ -15563,7 +16212,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04file\x18\x05 \x01(\v2\x11.quorate.v1.MediaH\x00R\x04file\x122\n" +
 	"\blocation\x18\x06 \x01(\v2\x14.quorate.v1.LocationH\x00R\blocation\x12,\n" +
 	"\x06custom\x18\a \x01(\v2\x12.quorate.v1.CustomH\x00R\x06customB\x06\n" +
-	"\x04what\"\xa1\x01\n" +
+	"\x04what\"\xba\x01\n" +
 	"\x05Media\x12\x10\n" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
@@ -15571,7 +16220,42 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04size\x18\x04 \x01(\x04R\x04size\x12\x14\n" +
 	"\x05width\x18\x05 \x01(\rR\x05width\x12\x16\n" +
 	"\x06height\x18\x06 \x01(\rR\x06height\x12\x18\n" +
-	"\aseconds\x18\a \x01(\x01R\aseconds\"D\n" +
+	"\aseconds\x18\a \x01(\x01R\aseconds\x12\x17\n" +
+	"\afile_id\x18\b \x01(\tR\x06fileId\"\x8e\x01\n" +
+	"\vBeginUpload\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\x12\x12\n" +
+	"\x04size\x18\x04 \x01(\x04R\x04size\x12!\n" +
+	"\fcontent_type\x18\x05 \x01(\tR\vcontentType\"\x93\x01\n" +
+	"\x06Upload\x12\x17\n" +
+	"\afile_id\x18\x01 \x01(\tR\x06fileId\x12\x10\n" +
+	"\x03url\x18\x02 \x01(\tR\x03url\x12\x1a\n" +
+	"\breceived\x18\x03 \x01(\x04R\breceived\x12\x1b\n" +
+	"\tpart_size\x18\x04 \x01(\x04R\bpartSize\x12%\n" +
+	"\x0eexpires_millis\x18\x05 \x01(\x03R\rexpiresMillis\"K\n" +
+	"\fFinishUpload\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x17\n" +
+	"\afile_id\x18\x02 \x01(\tR\x06fileId\"M\n" +
+	"\fGetFileLinks\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x19\n" +
+	"\bfile_ids\x18\x02 \x03(\tR\afileIds\"f\n" +
+	"\tFileLinks\x12*\n" +
+	"\x05links\x18\x01 \x03(\v2\x14.quorate.v1.FileLinkR\x05links\x12-\n" +
+	"\askipped\x18\x02 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"\xf9\x01\n" +
+	"\bFileLink\x12\x17\n" +
+	"\afile_id\x18\x01 \x01(\tR\x06fileId\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12%\n" +
+	"\x0eexpires_millis\x18\x03 \x01(\x03R\rexpiresMillis\x123\n" +
+	"\boriginal\x18\x04 \x01(\v2\x17.quorate.v1.FileVariantR\boriginal\x125\n" +
+	"\tthumbnail\x18\x05 \x01(\v2\x17.quorate.v1.FileVariantR\tthumbnail\x12-\n" +
+	"\x05large\x18\x06 \x01(\v2\x17.quorate.v1.FileVariantR\x05large\"\x84\x01\n" +
+	"\vFileVariant\x12\x10\n" +
+	"\x03url\x18\x01 \x01(\tR\x03url\x12!\n" +
+	"\fcontent_type\x18\x02 \x01(\tR\vcontentType\x12\x12\n" +
+	"\x04size\x18\x03 \x01(\x04R\x04size\x12\x14\n" +
+	"\x05width\x18\x04 \x01(\rR\x05width\x12\x16\n" +
+	"\x06height\x18\x05 \x01(\rR\x06height\"D\n" +
 	"\bLocation\x12\x1a\n" +
 	"\blatitude\x18\x01 \x01(\x01R\blatitude\x12\x1c\n" +
 	"\tlongitude\x18\x02 \x01(\x01R\tlongitude\"0\n" +
@@ -16072,7 +16756,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 16)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 177)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 185)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -16092,458 +16776,479 @@ var file_wire_quorate_proto_goTypes = []any{
 	(EndReason)(0),              // 15: quorate.v1.EndReason
 	(*ClientFrame)(nil),         // 16: quorate.v1.ClientFrame
 	(*ServerFrame)(nil),         // 17: quorate.v1.ServerFrame
-	(*Ping)(nil),                // 18: quorate.v1.Ping
-	(*Pong)(nil),                // 19: quorate.v1.Pong
-	(*Goaway)(nil),              // 20: quorate.v1.Goaway
-	(*Error)(nil),               // 21: quorate.v1.Error
-	(*Hello)(nil),               // 22: quorate.v1.Hello
-	(*Will)(nil),                // 23: quorate.v1.Will
-	(*Welcome)(nil),             // 24: quorate.v1.Welcome
-	(*NodeInfo)(nil),            // 25: quorate.v1.NodeInfo
-	(*Request)(nil),             // 26: quorate.v1.Request
-	(*Response)(nil),            // 27: quorate.v1.Response
-	(*Done)(nil),                // 28: quorate.v1.Done
-	(*Skipped)(nil),             // 29: quorate.v1.Skipped
-	(*CreateConversation)(nil),  // 30: quorate.v1.CreateConversation
-	(*GetConversation)(nil),     // 31: quorate.v1.GetConversation
-	(*Conversation)(nil),        // 32: quorate.v1.Conversation
-	(*ListConversations)(nil),   // 33: quorate.v1.ListConversations
-	(*ConversationPage)(nil),    // 34: quorate.v1.ConversationPage
-	(*Membership)(nil),          // 35: quorate.v1.Membership
-	(*UpdateConversation)(nil),  // 36: quorate.v1.UpdateConversation
-	(*DestroyConversation)(nil), // 37: quorate.v1.DestroyConversation
-	(*AddMembers)(nil),          // 38: quorate.v1.AddMembers
-	(*RemoveMembers)(nil),       // 39: quorate.v1.RemoveMembers
-	(*ListMembers)(nil),         // 40: quorate.v1.ListMembers
-	(*MemberPage)(nil),          // 41: quorate.v1.MemberPage
-	(*Member)(nil),              // 42: quorate.v1.Member
-	(*SetRole)(nil),             // 43: quorate.v1.SetRole
-	(*Mute)(nil),                // 44: quorate.v1.Mute
-	(*BlockConversation)(nil),   // 45: quorate.v1.BlockConversation
-	(*SetQuiet)(nil),            // 46: quorate.v1.SetQuiet
-	(*SetDevice)(nil),           // 47: quorate.v1.SetDevice
-	(*RemoveDevice)(nil),        // 48: quorate.v1.RemoveDevice
-	(*SendMessage)(nil),         // 49: quorate.v1.SendMessage
-	(*PushOptions)(nil),         // 50: quorate.v1.PushOptions
-	(*Sent)(nil),                // 51: quorate.v1.Sent
-	(*EditMessage)(nil),         // 52: quorate.v1.EditMessage
-	(*RecallMessage)(nil),       // 53: quorate.v1.RecallMessage
-	(*History)(nil),             // 54: quorate.v1.History
-	(*MessagePage)(nil),         // 55: quorate.v1.MessagePage
-	(*Message)(nil),             // 56: quorate.v1.Message
-	(*LogRef)(nil),              // 57: quorate.v1.LogRef
-	(*ReadLog)(nil),             // 58: quorate.v1.ReadLog
-	(*LogBatch)(nil),            // 59: quorate.v1.LogBatch
-	(*LogEntry)(nil),            // 60: quorate.v1.LogEntry
-	(*Trimmed)(nil),             // 61: quorate.v1.Trimmed
-	(*Rewritten)(nil),           // 62: quorate.v1.Rewritten
-	(*MembersChanged)(nil),      // 63: quorate.v1.MembersChanged
-	(*RoleChanged)(nil),         // 64: quorate.v1.RoleChanged
-	(*MutesChanged)(nil),        // 65: quorate.v1.MutesChanged
-	(*Destroyed)(nil),           // 66: quorate.v1.Destroyed
-	(*Joined)(nil),              // 67: quorate.v1.Joined
-	(*Left)(nil),                // 68: quorate.v1.Left
-	(*TagTaken)(nil),            // 69: quorate.v1.TagTaken
-	(*Kicked)(nil),              // 70: quorate.v1.Kicked
-	(*Blocked)(nil),             // 71: quorate.v1.Blocked
-	(*Events)(nil),              // 72: quorate.v1.Events
-	(*CursorMoved)(nil),         // 73: quorate.v1.CursorMoved
-	(*MoveCursor)(nil),          // 74: quorate.v1.MoveCursor
-	(*GetCursors)(nil),          // 75: quorate.v1.GetCursors
-	(*Cursors)(nil),             // 76: quorate.v1.Cursors
-	(*Cursor)(nil),              // 77: quorate.v1.Cursor
-	(*GetUnread)(nil),           // 78: quorate.v1.GetUnread
-	(*Unreads)(nil),             // 79: quorate.v1.Unreads
-	(*Unread)(nil),              // 80: quorate.v1.Unread
-	(*Subscribe)(nil),           // 81: quorate.v1.Subscribe
-	(*Position)(nil),            // 82: quorate.v1.Position
-	(*Subscribed)(nil),          // 83: quorate.v1.Subscribed
-	(*SubscribedLog)(nil),       // 84: quorate.v1.SubscribedLog
-	(*Unsubscribe)(nil),         // 85: quorate.v1.Unsubscribe
-	(*EnterRoom)(nil),           // 86: quorate.v1.EnterRoom
-	(*LeaveRoom)(nil),           // 87: quorate.v1.LeaveRoom
-	(*CloseSession)(nil),        // 88: quorate.v1.CloseSession
-	(*Permissions)(nil),         // 89: quorate.v1.Permissions
-	(*Policy)(nil),              // 90: quorate.v1.Policy
-	(*GetConversations)(nil),    // 91: quorate.v1.GetConversations
-	(*ConversationList)(nil),    // 92: quorate.v1.ConversationList
-	(*SetPolicy)(nil),           // 93: quorate.v1.SetPolicy
-	(*RequestJoin)(nil),         // 94: quorate.v1.RequestJoin
-	(*Asked)(nil),               // 95: quorate.v1.Asked
-	(*DecideJoin)(nil),          // 96: quorate.v1.DecideJoin
-	(*ListJoinRequests)(nil),    // 97: quorate.v1.ListJoinRequests
-	(*JoinRequestPage)(nil),     // 98: quorate.v1.JoinRequestPage
-	(*JoinRequest)(nil),         // 99: quorate.v1.JoinRequest
-	(*MarkRequestsRead)(nil),    // 100: quorate.v1.MarkRequestsRead
-	(*Ban)(nil),                 // 101: quorate.v1.Ban
-	(*BansChanged)(nil),         // 102: quorate.v1.BansChanged
-	(*ListBans)(nil),            // 103: quorate.v1.ListBans
-	(*BanPage)(nil),             // 104: quorate.v1.BanPage
-	(*Banned)(nil),              // 105: quorate.v1.Banned
-	(*SetMember)(nil),           // 106: quorate.v1.SetMember
-	(*GetMembers)(nil),          // 107: quorate.v1.GetMembers
-	(*Element)(nil),             // 108: quorate.v1.Element
-	(*Media)(nil),               // 109: quorate.v1.Media
-	(*Location)(nil),            // 110: quorate.v1.Location
-	(*Custom)(nil),              // 111: quorate.v1.Custom
-	(*Reply)(nil),               // 112: quorate.v1.Reply
-	(*Sender)(nil),              // 113: quorate.v1.Sender
-	(*GetMessages)(nil),         // 114: quorate.v1.GetMessages
-	(*React)(nil),               // 115: quorate.v1.React
-	(*Reaction)(nil),            // 116: quorate.v1.Reaction
-	(*Reacted)(nil),             // 117: quorate.v1.Reacted
-	(*ListReactors)(nil),        // 118: quorate.v1.ListReactors
-	(*UserPage)(nil),            // 119: quorate.v1.UserPage
-	(*SetExtensions)(nil),       // 120: quorate.v1.SetExtensions
-	(*Extension)(nil),           // 121: quorate.v1.Extension
-	(*Extensions)(nil),          // 122: quorate.v1.Extensions
-	(*GetExtensions)(nil),       // 123: quorate.v1.GetExtensions
-	(*SendReceipts)(nil),        // 124: quorate.v1.SendReceipts
-	(*GetReceipts)(nil),         // 125: quorate.v1.GetReceipts
-	(*Receipts)(nil),            // 126: quorate.v1.Receipts
-	(*Receipt)(nil),             // 127: quorate.v1.Receipt
-	(*ListReaders)(nil),         // 128: quorate.v1.ListReaders
-	(*PinMessage)(nil),          // 129: quorate.v1.PinMessage
-	(*Pinned)(nil),              // 130: quorate.v1.Pinned
-	(*ListPinned)(nil),          // 131: quorate.v1.ListPinned
-	(*Chat)(nil),                // 132: quorate.v1.Chat
-	(*Mention)(nil),             // 133: quorate.v1.Mention
-	(*Totals)(nil),              // 134: quorate.v1.Totals
-	(*ListChats)(nil),           // 135: quorate.v1.ListChats
-	(*ChatPage)(nil),            // 136: quorate.v1.ChatPage
-	(*WatchChats)(nil),          // 137: quorate.v1.WatchChats
-	(*ChatsChanged)(nil),        // 138: quorate.v1.ChatsChanged
-	(*SetChats)(nil),            // 139: quorate.v1.SetChats
-	(*SetNotify)(nil),           // 140: quorate.v1.SetNotify
-	(*HideMessages)(nil),        // 141: quorate.v1.HideMessages
-	(*Hidden)(nil),              // 142: quorate.v1.Hidden
-	(*ClearHistory)(nil),        // 143: quorate.v1.ClearHistory
-	(*Cleared)(nil),             // 144: quorate.v1.Cleared
-	(*MarkAllRead)(nil),         // 145: quorate.v1.MarkAllRead
-	(*ChangeLabel)(nil),         // 146: quorate.v1.ChangeLabel
-	(*ListLabels)(nil),          // 147: quorate.v1.ListLabels
-	(*Labels)(nil),              // 148: quorate.v1.Labels
-	(*OwnChanged)(nil),          // 149: quorate.v1.OwnChanged
-	(*SetProfile)(nil),          // 150: quorate.v1.SetProfile
-	(*Profile)(nil),             // 151: quorate.v1.Profile
-	(*Presence)(nil),            // 152: quorate.v1.Presence
-	(*SetStatus)(nil),           // 153: quorate.v1.SetStatus
-	(*Contact)(nil),             // 154: quorate.v1.Contact
-	(*FriendRequest)(nil),       // 155: quorate.v1.FriendRequest
-	(*Person)(nil),              // 156: quorate.v1.Person
-	(*PeoplePage)(nil),          // 157: quorate.v1.PeoplePage
-	(*GetPeople)(nil),           // 158: quorate.v1.GetPeople
-	(*WatchPeople)(nil),         // 159: quorate.v1.WatchPeople
-	(*OpenPair)(nil),            // 160: quorate.v1.OpenPair
-	(*AddFriend)(nil),           // 161: quorate.v1.AddFriend
-	(*DecideFriend)(nil),        // 162: quorate.v1.DecideFriend
-	(*RemoveFriends)(nil),       // 163: quorate.v1.RemoveFriends
-	(*BlockUsers)(nil),          // 164: quorate.v1.BlockUsers
-	(*SetFriend)(nil),           // 165: quorate.v1.SetFriend
-	(*ListContacts)(nil),        // 166: quorate.v1.ListContacts
-	(*SearchMessages)(nil),      // 167: quorate.v1.SearchMessages
-	(*FoundMessages)(nil),       // 168: quorate.v1.FoundMessages
-	(*SearchFriends)(nil),       // 169: quorate.v1.SearchFriends
-	(*SearchGroups)(nil),        // 170: quorate.v1.SearchGroups
-	(*FoundGroups)(nil),         // 171: quorate.v1.FoundGroups
-	(*SearchMembers)(nil),       // 172: quorate.v1.SearchMembers
-	(*FoundMembers)(nil),        // 173: quorate.v1.FoundMembers
-	(*FoundMember)(nil),         // 174: quorate.v1.FoundMember
-	(*KickUser)(nil),            // 175: quorate.v1.KickUser
-	(*ListDevices)(nil),         // 176: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 177: quorate.v1.DeviceList
-	(*Device)(nil),              // 178: quorate.v1.Device
-	(*SignOut)(nil),             // 179: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 180: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 181: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 182: quorate.v1.SetForeground
-	nil,                         // 183: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 184: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 185: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 186: quorate.v1.Member.PropertiesEntry
-	nil,                         // 187: quorate.v1.Policy.RolesEntry
-	nil,                         // 188: quorate.v1.SetMember.SetEntry
-	nil,                         // 189: quorate.v1.SetProfile.SetEntry
-	nil,                         // 190: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 191: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 192: quorate.v1.SetFriend.SetEntry
+	(*NodeList)(nil),            // 18: quorate.v1.NodeList
+	(*Ping)(nil),                // 19: quorate.v1.Ping
+	(*Pong)(nil),                // 20: quorate.v1.Pong
+	(*Goaway)(nil),              // 21: quorate.v1.Goaway
+	(*Error)(nil),               // 22: quorate.v1.Error
+	(*Hello)(nil),               // 23: quorate.v1.Hello
+	(*Will)(nil),                // 24: quorate.v1.Will
+	(*Welcome)(nil),             // 25: quorate.v1.Welcome
+	(*NodeInfo)(nil),            // 26: quorate.v1.NodeInfo
+	(*Request)(nil),             // 27: quorate.v1.Request
+	(*Response)(nil),            // 28: quorate.v1.Response
+	(*Done)(nil),                // 29: quorate.v1.Done
+	(*Skipped)(nil),             // 30: quorate.v1.Skipped
+	(*CreateConversation)(nil),  // 31: quorate.v1.CreateConversation
+	(*GetConversation)(nil),     // 32: quorate.v1.GetConversation
+	(*Conversation)(nil),        // 33: quorate.v1.Conversation
+	(*ListConversations)(nil),   // 34: quorate.v1.ListConversations
+	(*ConversationPage)(nil),    // 35: quorate.v1.ConversationPage
+	(*Membership)(nil),          // 36: quorate.v1.Membership
+	(*UpdateConversation)(nil),  // 37: quorate.v1.UpdateConversation
+	(*DestroyConversation)(nil), // 38: quorate.v1.DestroyConversation
+	(*AddMembers)(nil),          // 39: quorate.v1.AddMembers
+	(*RemoveMembers)(nil),       // 40: quorate.v1.RemoveMembers
+	(*ListMembers)(nil),         // 41: quorate.v1.ListMembers
+	(*MemberPage)(nil),          // 42: quorate.v1.MemberPage
+	(*Member)(nil),              // 43: quorate.v1.Member
+	(*SetRole)(nil),             // 44: quorate.v1.SetRole
+	(*Mute)(nil),                // 45: quorate.v1.Mute
+	(*BlockConversation)(nil),   // 46: quorate.v1.BlockConversation
+	(*SetQuiet)(nil),            // 47: quorate.v1.SetQuiet
+	(*SetDevice)(nil),           // 48: quorate.v1.SetDevice
+	(*RemoveDevice)(nil),        // 49: quorate.v1.RemoveDevice
+	(*SendMessage)(nil),         // 50: quorate.v1.SendMessage
+	(*PushOptions)(nil),         // 51: quorate.v1.PushOptions
+	(*Sent)(nil),                // 52: quorate.v1.Sent
+	(*EditMessage)(nil),         // 53: quorate.v1.EditMessage
+	(*RecallMessage)(nil),       // 54: quorate.v1.RecallMessage
+	(*History)(nil),             // 55: quorate.v1.History
+	(*MessagePage)(nil),         // 56: quorate.v1.MessagePage
+	(*Message)(nil),             // 57: quorate.v1.Message
+	(*LogRef)(nil),              // 58: quorate.v1.LogRef
+	(*ReadLog)(nil),             // 59: quorate.v1.ReadLog
+	(*LogBatch)(nil),            // 60: quorate.v1.LogBatch
+	(*LogEntry)(nil),            // 61: quorate.v1.LogEntry
+	(*Trimmed)(nil),             // 62: quorate.v1.Trimmed
+	(*Rewritten)(nil),           // 63: quorate.v1.Rewritten
+	(*MembersChanged)(nil),      // 64: quorate.v1.MembersChanged
+	(*RoleChanged)(nil),         // 65: quorate.v1.RoleChanged
+	(*MutesChanged)(nil),        // 66: quorate.v1.MutesChanged
+	(*Destroyed)(nil),           // 67: quorate.v1.Destroyed
+	(*Joined)(nil),              // 68: quorate.v1.Joined
+	(*Left)(nil),                // 69: quorate.v1.Left
+	(*TagTaken)(nil),            // 70: quorate.v1.TagTaken
+	(*Kicked)(nil),              // 71: quorate.v1.Kicked
+	(*Blocked)(nil),             // 72: quorate.v1.Blocked
+	(*Events)(nil),              // 73: quorate.v1.Events
+	(*CursorMoved)(nil),         // 74: quorate.v1.CursorMoved
+	(*MoveCursor)(nil),          // 75: quorate.v1.MoveCursor
+	(*GetCursors)(nil),          // 76: quorate.v1.GetCursors
+	(*Cursors)(nil),             // 77: quorate.v1.Cursors
+	(*Cursor)(nil),              // 78: quorate.v1.Cursor
+	(*GetUnread)(nil),           // 79: quorate.v1.GetUnread
+	(*Unreads)(nil),             // 80: quorate.v1.Unreads
+	(*Unread)(nil),              // 81: quorate.v1.Unread
+	(*Subscribe)(nil),           // 82: quorate.v1.Subscribe
+	(*Position)(nil),            // 83: quorate.v1.Position
+	(*Subscribed)(nil),          // 84: quorate.v1.Subscribed
+	(*SubscribedLog)(nil),       // 85: quorate.v1.SubscribedLog
+	(*Unsubscribe)(nil),         // 86: quorate.v1.Unsubscribe
+	(*EnterRoom)(nil),           // 87: quorate.v1.EnterRoom
+	(*LeaveRoom)(nil),           // 88: quorate.v1.LeaveRoom
+	(*CloseSession)(nil),        // 89: quorate.v1.CloseSession
+	(*Permissions)(nil),         // 90: quorate.v1.Permissions
+	(*Policy)(nil),              // 91: quorate.v1.Policy
+	(*GetConversations)(nil),    // 92: quorate.v1.GetConversations
+	(*ConversationList)(nil),    // 93: quorate.v1.ConversationList
+	(*SetPolicy)(nil),           // 94: quorate.v1.SetPolicy
+	(*RequestJoin)(nil),         // 95: quorate.v1.RequestJoin
+	(*Asked)(nil),               // 96: quorate.v1.Asked
+	(*DecideJoin)(nil),          // 97: quorate.v1.DecideJoin
+	(*ListJoinRequests)(nil),    // 98: quorate.v1.ListJoinRequests
+	(*JoinRequestPage)(nil),     // 99: quorate.v1.JoinRequestPage
+	(*JoinRequest)(nil),         // 100: quorate.v1.JoinRequest
+	(*MarkRequestsRead)(nil),    // 101: quorate.v1.MarkRequestsRead
+	(*Ban)(nil),                 // 102: quorate.v1.Ban
+	(*BansChanged)(nil),         // 103: quorate.v1.BansChanged
+	(*ListBans)(nil),            // 104: quorate.v1.ListBans
+	(*BanPage)(nil),             // 105: quorate.v1.BanPage
+	(*Banned)(nil),              // 106: quorate.v1.Banned
+	(*SetMember)(nil),           // 107: quorate.v1.SetMember
+	(*GetMembers)(nil),          // 108: quorate.v1.GetMembers
+	(*Element)(nil),             // 109: quorate.v1.Element
+	(*Media)(nil),               // 110: quorate.v1.Media
+	(*BeginUpload)(nil),         // 111: quorate.v1.BeginUpload
+	(*Upload)(nil),              // 112: quorate.v1.Upload
+	(*FinishUpload)(nil),        // 113: quorate.v1.FinishUpload
+	(*GetFileLinks)(nil),        // 114: quorate.v1.GetFileLinks
+	(*FileLinks)(nil),           // 115: quorate.v1.FileLinks
+	(*FileLink)(nil),            // 116: quorate.v1.FileLink
+	(*FileVariant)(nil),         // 117: quorate.v1.FileVariant
+	(*Location)(nil),            // 118: quorate.v1.Location
+	(*Custom)(nil),              // 119: quorate.v1.Custom
+	(*Reply)(nil),               // 120: quorate.v1.Reply
+	(*Sender)(nil),              // 121: quorate.v1.Sender
+	(*GetMessages)(nil),         // 122: quorate.v1.GetMessages
+	(*React)(nil),               // 123: quorate.v1.React
+	(*Reaction)(nil),            // 124: quorate.v1.Reaction
+	(*Reacted)(nil),             // 125: quorate.v1.Reacted
+	(*ListReactors)(nil),        // 126: quorate.v1.ListReactors
+	(*UserPage)(nil),            // 127: quorate.v1.UserPage
+	(*SetExtensions)(nil),       // 128: quorate.v1.SetExtensions
+	(*Extension)(nil),           // 129: quorate.v1.Extension
+	(*Extensions)(nil),          // 130: quorate.v1.Extensions
+	(*GetExtensions)(nil),       // 131: quorate.v1.GetExtensions
+	(*SendReceipts)(nil),        // 132: quorate.v1.SendReceipts
+	(*GetReceipts)(nil),         // 133: quorate.v1.GetReceipts
+	(*Receipts)(nil),            // 134: quorate.v1.Receipts
+	(*Receipt)(nil),             // 135: quorate.v1.Receipt
+	(*ListReaders)(nil),         // 136: quorate.v1.ListReaders
+	(*PinMessage)(nil),          // 137: quorate.v1.PinMessage
+	(*Pinned)(nil),              // 138: quorate.v1.Pinned
+	(*ListPinned)(nil),          // 139: quorate.v1.ListPinned
+	(*Chat)(nil),                // 140: quorate.v1.Chat
+	(*Mention)(nil),             // 141: quorate.v1.Mention
+	(*Totals)(nil),              // 142: quorate.v1.Totals
+	(*ListChats)(nil),           // 143: quorate.v1.ListChats
+	(*ChatPage)(nil),            // 144: quorate.v1.ChatPage
+	(*WatchChats)(nil),          // 145: quorate.v1.WatchChats
+	(*ChatsChanged)(nil),        // 146: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 147: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 148: quorate.v1.SetNotify
+	(*HideMessages)(nil),        // 149: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 150: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 151: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 152: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 153: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 154: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 155: quorate.v1.ListLabels
+	(*Labels)(nil),              // 156: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 157: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 158: quorate.v1.SetProfile
+	(*Profile)(nil),             // 159: quorate.v1.Profile
+	(*Presence)(nil),            // 160: quorate.v1.Presence
+	(*SetStatus)(nil),           // 161: quorate.v1.SetStatus
+	(*Contact)(nil),             // 162: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 163: quorate.v1.FriendRequest
+	(*Person)(nil),              // 164: quorate.v1.Person
+	(*PeoplePage)(nil),          // 165: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 166: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 167: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 168: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 169: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 170: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 171: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 172: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 173: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 174: quorate.v1.ListContacts
+	(*SearchMessages)(nil),      // 175: quorate.v1.SearchMessages
+	(*FoundMessages)(nil),       // 176: quorate.v1.FoundMessages
+	(*SearchFriends)(nil),       // 177: quorate.v1.SearchFriends
+	(*SearchGroups)(nil),        // 178: quorate.v1.SearchGroups
+	(*FoundGroups)(nil),         // 179: quorate.v1.FoundGroups
+	(*SearchMembers)(nil),       // 180: quorate.v1.SearchMembers
+	(*FoundMembers)(nil),        // 181: quorate.v1.FoundMembers
+	(*FoundMember)(nil),         // 182: quorate.v1.FoundMember
+	(*KickUser)(nil),            // 183: quorate.v1.KickUser
+	(*ListDevices)(nil),         // 184: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 185: quorate.v1.DeviceList
+	(*Device)(nil),              // 186: quorate.v1.Device
+	(*SignOut)(nil),             // 187: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 188: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 189: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 190: quorate.v1.SetForeground
+	nil,                         // 191: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 192: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 193: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 194: quorate.v1.Member.PropertiesEntry
+	nil,                         // 195: quorate.v1.Policy.RolesEntry
+	nil,                         // 196: quorate.v1.SetMember.SetEntry
+	nil,                         // 197: quorate.v1.SetProfile.SetEntry
+	nil,                         // 198: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 199: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 200: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
-	22,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
-	26,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
-	18,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
-	19,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
-	24,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
-	27,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
-	72,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
-	18,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
-	19,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
-	20,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
-	21,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
-	25,  // 11: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
-	15,  // 12: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
-	23,  // 13: quorate.v1.Hello.will:type_name -> quorate.v1.Will
-	25,  // 14: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
-	30,  // 15: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
-	31,  // 16: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
-	33,  // 17: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
-	36,  // 18: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
-	37,  // 19: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
-	38,  // 20: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
-	39,  // 21: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
-	40,  // 22: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
-	43,  // 23: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
-	49,  // 24: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
-	52,  // 25: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
-	53,  // 26: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
-	54,  // 27: quorate.v1.Request.history:type_name -> quorate.v1.History
-	58,  // 28: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
-	74,  // 29: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
-	75,  // 30: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
-	78,  // 31: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
-	81,  // 32: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
-	85,  // 33: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
-	45,  // 34: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
-	86,  // 35: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
-	87,  // 36: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
-	44,  // 37: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
-	88,  // 38: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
-	47,  // 39: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
-	48,  // 40: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
-	46,  // 41: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
-	91,  // 42: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
-	93,  // 43: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
-	94,  // 44: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
-	96,  // 45: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
-	97,  // 46: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
-	100, // 47: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
-	101, // 48: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
-	103, // 49: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
-	106, // 50: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
-	107, // 51: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
-	114, // 52: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
-	115, // 53: quorate.v1.Request.react:type_name -> quorate.v1.React
-	118, // 54: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
-	120, // 55: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
-	123, // 56: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
-	124, // 57: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
-	125, // 58: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
-	128, // 59: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
-	129, // 60: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
-	131, // 61: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
-	135, // 62: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
-	137, // 63: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	139, // 64: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	140, // 65: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	141, // 66: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	143, // 67: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	145, // 68: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	146, // 69: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	147, // 70: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	150, // 71: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	158, // 72: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	159, // 73: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	153, // 74: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	160, // 75: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	161, // 76: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	162, // 77: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	163, // 78: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	164, // 79: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	165, // 80: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	166, // 81: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	175, // 82: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	167, // 83: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	169, // 84: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	170, // 85: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	172, // 86: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	176, // 87: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	179, // 88: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	180, // 89: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	182, // 90: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	21,  // 91: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	28,  // 92: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	32,  // 93: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	34,  // 94: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	41,  // 95: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	51,  // 96: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	55,  // 97: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	59,  // 98: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	76,  // 99: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	79,  // 100: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	83,  // 101: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	92,  // 102: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	95,  // 103: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	98,  // 104: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	104, // 105: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	119, // 106: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	122, // 107: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	126, // 108: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	136, // 109: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	148, // 110: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	157, // 111: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	168, // 112: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	171, // 113: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	173, // 114: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	177, // 115: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	181, // 116: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	29,  // 117: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	21,  // 118: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 119: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	183, // 120: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 121: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	3,   // 122: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	90,  // 123: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 124: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	184, // 125: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 126: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	90,  // 127: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	29,  // 128: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	35,  // 129: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	185, // 130: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 131: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	42,  // 132: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 133: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	186, // 134: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 135: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	108, // 136: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	50,  // 137: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	108, // 138: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	56,  // 139: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	108, // 140: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	112, // 141: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	113, // 142: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	116, // 143: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	57,  // 144: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	57,  // 145: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	60,  // 146: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	56,  // 147: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	56,  // 148: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	56,  // 149: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	63,  // 150: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	63,  // 151: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	64,  // 152: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	32,  // 153: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	32,  // 154: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	66,  // 155: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	65,  // 156: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	65,  // 157: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	102, // 158: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	102, // 159: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	28,  // 160: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	63,  // 161: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	117, // 162: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	122, // 163: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	130, // 164: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	142, // 165: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	144, // 166: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	61,  // 167: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	62,  // 168: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	67,  // 169: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	68,  // 170: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	69,  // 171: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	70,  // 172: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	71,  // 173: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	99,  // 174: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	99,  // 175: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	154, // 176: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	28,  // 177: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	149, // 178: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 179: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	15,  // 180: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	59,  // 181: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	73,  // 182: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	56,  // 183: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	127, // 184: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	138, // 185: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	156, // 186: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	77,  // 187: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	80,  // 188: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	21,  // 189: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	82,  // 190: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	57,  // 191: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	84,  // 192: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	57,  // 193: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	21,  // 194: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	57,  // 195: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 196: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	3,   // 197: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 198: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	4,   // 199: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	4,   // 200: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	4,   // 201: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	4,   // 202: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	4,   // 203: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	4,   // 204: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	4,   // 205: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	4,   // 206: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	4,   // 207: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	4,   // 208: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	4,   // 209: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	4,   // 210: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	4,   // 211: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	4,   // 212: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	187, // 213: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	32,  // 214: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	29,  // 215: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	90,  // 216: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	99,  // 217: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	105, // 218: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	188, // 219: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	109, // 220: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	109, // 221: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	109, // 222: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	109, // 223: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	110, // 224: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	111, // 225: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	2,   // 226: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	121, // 227: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	121, // 228: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	127, // 229: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	0,   // 230: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	3,   // 231: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	56,  // 232: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	133, // 233: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	6,   // 234: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	7,   // 235: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	132, // 236: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	134, // 237: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	132, // 238: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	134, // 239: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	6,   // 240: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	7,   // 241: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	8,   // 242: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	189, // 243: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	9,   // 244: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	10,  // 245: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	190, // 246: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	9,   // 247: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	10,  // 248: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	11,  // 249: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	155, // 250: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	155, // 251: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	191, // 252: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	151, // 253: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	152, // 254: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	154, // 255: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	156, // 256: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	192, // 257: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	12,  // 258: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	13,  // 259: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	56,  // 260: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	14,  // 261: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	14,  // 262: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	32,  // 263: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	14,  // 264: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	174, // 265: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	42,  // 266: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	156, // 267: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	178, // 268: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	89,  // 269: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	270, // [270:270] is the sub-list for method output_type
-	270, // [270:270] is the sub-list for method input_type
-	270, // [270:270] is the sub-list for extension type_name
-	270, // [270:270] is the sub-list for extension extendee
-	0,   // [0:270] is the sub-list for field type_name
+	23,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
+	27,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
+	19,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
+	20,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
+	25,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
+	28,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
+	73,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
+	19,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
+	20,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
+	21,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
+	22,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
+	18,  // 11: quorate.v1.ServerFrame.nodes:type_name -> quorate.v1.NodeList
+	26,  // 12: quorate.v1.NodeList.nodes:type_name -> quorate.v1.NodeInfo
+	26,  // 13: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
+	15,  // 14: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
+	24,  // 15: quorate.v1.Hello.will:type_name -> quorate.v1.Will
+	26,  // 16: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
+	31,  // 17: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
+	32,  // 18: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
+	34,  // 19: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
+	37,  // 20: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
+	38,  // 21: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
+	39,  // 22: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
+	40,  // 23: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
+	41,  // 24: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
+	44,  // 25: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
+	50,  // 26: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
+	53,  // 27: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
+	54,  // 28: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
+	55,  // 29: quorate.v1.Request.history:type_name -> quorate.v1.History
+	59,  // 30: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
+	75,  // 31: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
+	76,  // 32: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
+	79,  // 33: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
+	82,  // 34: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
+	86,  // 35: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
+	46,  // 36: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
+	87,  // 37: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
+	88,  // 38: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
+	45,  // 39: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
+	89,  // 40: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
+	48,  // 41: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
+	49,  // 42: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
+	47,  // 43: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
+	92,  // 44: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
+	94,  // 45: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
+	95,  // 46: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
+	97,  // 47: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
+	98,  // 48: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
+	101, // 49: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
+	102, // 50: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
+	104, // 51: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
+	107, // 52: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
+	108, // 53: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
+	122, // 54: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
+	123, // 55: quorate.v1.Request.react:type_name -> quorate.v1.React
+	126, // 56: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
+	128, // 57: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
+	131, // 58: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
+	132, // 59: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
+	133, // 60: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
+	136, // 61: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
+	137, // 62: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
+	139, // 63: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
+	143, // 64: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	145, // 65: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	147, // 66: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	148, // 67: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	149, // 68: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	151, // 69: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	153, // 70: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	154, // 71: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	155, // 72: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	158, // 73: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	166, // 74: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	167, // 75: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	161, // 76: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	168, // 77: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	169, // 78: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	170, // 79: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	171, // 80: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	172, // 81: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	173, // 82: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	174, // 83: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	183, // 84: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	175, // 85: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	177, // 86: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	178, // 87: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	180, // 88: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	184, // 89: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	187, // 90: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	188, // 91: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	190, // 92: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	111, // 93: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	113, // 94: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	114, // 95: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	22,  // 96: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	29,  // 97: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	33,  // 98: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	35,  // 99: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	42,  // 100: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	52,  // 101: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	56,  // 102: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	60,  // 103: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	77,  // 104: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	80,  // 105: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	84,  // 106: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	93,  // 107: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	96,  // 108: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	99,  // 109: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	105, // 110: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	127, // 111: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	130, // 112: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	134, // 113: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	144, // 114: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	156, // 115: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	165, // 116: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	176, // 117: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	179, // 118: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	181, // 119: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	185, // 120: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	189, // 121: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	112, // 122: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	109, // 123: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	115, // 124: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	30,  // 125: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	22,  // 126: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 127: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	191, // 128: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 129: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	3,   // 130: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	91,  // 131: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 132: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	192, // 133: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 134: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	91,  // 135: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	30,  // 136: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	36,  // 137: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	193, // 138: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 139: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	43,  // 140: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 141: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	194, // 142: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 143: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	109, // 144: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	51,  // 145: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	109, // 146: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	57,  // 147: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	109, // 148: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	120, // 149: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	121, // 150: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	124, // 151: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	58,  // 152: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	58,  // 153: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	61,  // 154: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	57,  // 155: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	57,  // 156: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	57,  // 157: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	64,  // 158: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	64,  // 159: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	65,  // 160: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	33,  // 161: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	33,  // 162: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	67,  // 163: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	66,  // 164: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	66,  // 165: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	103, // 166: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	103, // 167: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	29,  // 168: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	64,  // 169: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	125, // 170: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	130, // 171: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	138, // 172: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	150, // 173: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	152, // 174: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	62,  // 175: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	63,  // 176: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	68,  // 177: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	69,  // 178: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	70,  // 179: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	71,  // 180: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	72,  // 181: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	100, // 182: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	100, // 183: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	162, // 184: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	29,  // 185: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	157, // 186: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 187: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	15,  // 188: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	60,  // 189: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	74,  // 190: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	57,  // 191: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	135, // 192: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	146, // 193: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	164, // 194: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	78,  // 195: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	81,  // 196: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	22,  // 197: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	83,  // 198: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	58,  // 199: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	85,  // 200: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	58,  // 201: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	22,  // 202: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	58,  // 203: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 204: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	3,   // 205: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 206: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	4,   // 207: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	4,   // 208: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	4,   // 209: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	4,   // 210: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	4,   // 211: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	4,   // 212: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	4,   // 213: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	4,   // 214: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	4,   // 215: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	4,   // 216: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	4,   // 217: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	4,   // 218: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	4,   // 219: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	4,   // 220: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	195, // 221: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	33,  // 222: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	30,  // 223: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	91,  // 224: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	100, // 225: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	106, // 226: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	196, // 227: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	110, // 228: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	110, // 229: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	110, // 230: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	110, // 231: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	118, // 232: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	119, // 233: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	116, // 234: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	30,  // 235: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	117, // 236: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	117, // 237: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	117, // 238: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	2,   // 239: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	129, // 240: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	129, // 241: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	135, // 242: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	0,   // 243: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	3,   // 244: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	57,  // 245: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	141, // 246: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	6,   // 247: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	7,   // 248: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	140, // 249: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	142, // 250: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	140, // 251: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	142, // 252: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	6,   // 253: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	7,   // 254: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	8,   // 255: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	197, // 256: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	9,   // 257: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 258: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	198, // 259: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	9,   // 260: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	10,  // 261: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	11,  // 262: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	163, // 263: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	163, // 264: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	199, // 265: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	159, // 266: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	160, // 267: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	162, // 268: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	164, // 269: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	200, // 270: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	12,  // 271: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	13,  // 272: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	57,  // 273: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	14,  // 274: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	14,  // 275: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	33,  // 276: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	14,  // 277: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	182, // 278: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	43,  // 279: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	164, // 280: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	186, // 281: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	90,  // 282: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	283, // [283:283] is the sub-list for method output_type
+	283, // [283:283] is the sub-list for method input_type
+	283, // [283:283] is the sub-list for extension type_name
+	283, // [283:283] is the sub-list for extension extendee
+	0,   // [0:283] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -16565,8 +17270,9 @@ func file_wire_quorate_proto_init() {
 		(*ServerFrame_Pong)(nil),
 		(*ServerFrame_Goaway)(nil),
 		(*ServerFrame_Closing)(nil),
+		(*ServerFrame_Nodes)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[10].OneofWrappers = []any{
+	file_wire_quorate_proto_msgTypes[11].OneofWrappers = []any{
 		(*Request_CreateConversation)(nil),
 		(*Request_GetConversation)(nil),
 		(*Request_ListConversations)(nil),
@@ -16643,8 +17349,11 @@ func file_wire_quorate_proto_init() {
 		(*Request_SignOut)(nil),
 		(*Request_RefreshToken)(nil),
 		(*Request_SetForeground)(nil),
+		(*Request_BeginUpload)(nil),
+		(*Request_FinishUpload)(nil),
+		(*Request_GetFileLinks)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[11].OneofWrappers = []any{
+	file_wire_quorate_proto_msgTypes[12].OneofWrappers = []any{
 		(*Response_Error)(nil),
 		(*Response_Done)(nil),
 		(*Response_Conversation)(nil),
@@ -16671,10 +17380,13 @@ func file_wire_quorate_proto_init() {
 		(*Response_FoundMembers)(nil),
 		(*Response_Devices)(nil),
 		(*Response_Refreshed)(nil),
+		(*Response_Upload)(nil),
+		(*Response_Uploaded)(nil),
+		(*Response_FileLinks)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[20].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[36].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[44].OneofWrappers = []any{
+	file_wire_quorate_proto_msgTypes[21].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[37].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[45].OneofWrappers = []any{
 		(*LogEntry_Message)(nil),
 		(*LogEntry_Edited)(nil),
 		(*LogEntry_Recalled)(nil),
@@ -16708,9 +17420,9 @@ func file_wire_quorate_proto_init() {
 		(*LogEntry_ProfileChanged)(nil),
 		(*LogEntry_OwnChanged)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[74].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[90].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[92].OneofWrappers = []any{
+	file_wire_quorate_proto_msgTypes[75].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[91].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[93].OneofWrappers = []any{
 		(*Element_Text)(nil),
 		(*Element_Image)(nil),
 		(*Element_Audio)(nil),
@@ -16719,18 +17431,18 @@ func file_wire_quorate_proto_init() {
 		(*Element_Location)(nil),
 		(*Element_Custom)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[105].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[123].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[134].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[143].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[149].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[113].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[131].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[142].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[151].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[157].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      16,
-			NumMessages:   177,
+			NumMessages:   185,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,12 +1,26 @@
 package thumbnail
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/binary"
+	"io"
 )
 
 // maxHead is how far into a JPEG its orientation is looked for.
 const maxHead = 128 << 10
+
+// MeasureUpright is [Measure] with the sides as a viewer shows them, after the EXIF orientation.
+func MeasureUpright(from io.Reader) (Picture, error) {
+	buffered := bufio.NewReaderSize(from, maxHead)
+	head, _ := buffered.Peek(maxHead) // the file may be shorter
+	sideways := orientation(head) >= 5
+	p, err := Measure(buffered)
+	if sideways {
+		p.Width, p.Height = p.Height, p.Width
+	}
+	return p, err
+}
 
 // orientation returns how a camera has held the picture of a JPEG: 1 to 8, as EXIF
 // counts. What says nothing, or is no JPEG, is upright.

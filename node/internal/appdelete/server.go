@@ -234,6 +234,14 @@ func eachFile(ctx context.Context, r *replicas.Replica, app wire.AppID, visit fu
 		}
 		return failed == nil && ctx.Err() == nil
 	})
+	if err == nil && failed == nil {
+		err = files.EachBlob(r.State, func(at files.Place, content files.Content) bool {
+			if at.App == app {
+				failed = visit(at.ID, content)
+			}
+			return failed == nil && ctx.Err() == nil
+		})
+	}
 	return cmp.Or(err, failed, ctx.Err())
 }
 

@@ -38,12 +38,24 @@ func eraseFile(ctx context.Context, uploads files.Uploads, at data.Place) error 
 		return err
 	}
 	if content, ok := files.ContentOf(file.Columns[files.ColumnContent]); ok && content.Bucket == "" {
-		save := &data.Save{Place: tombstone(at.App, content.Sum.String()), By: data.Asker{Node: true}, Mode: data.Upsert}
-		if _, err := uploads.Objects.Save(ctx, save); err != nil {
+		if err := saveTombstone(ctx, uploads.Objects, at.App, content.Sum); err != nil {
 			return err
 		}
 	}
 	return uploads.Forget(ctx, files.Place{App: at.App, ID: at.ID}, nil)
+}
+
+func saveTombstone(ctx context.Context, objects data.Store, app wire.AppID, sum files.Sum) error {
+	_, err := objects.Save(ctx, &data.Save{Place: tombstone(app, sum.String()), By: data.Asker{Node: true}, Mode: data.Upsert})
+	return err
+}
+
+// eraseBlob removes a part or a thumbnail of a message's file from its bucket, or marks it for the purge.
+func (w *Sweeper) eraseBlob(ctx context.Context, at files.Place, content files.Content) error {
+	if content.Bucket != "" {
+		return w.files.Remove(ctx, at, content)
+	}
+	return saveTombstone(ctx, w.objects, at.App, content.Sum)
 }
 
 // noteFile records a row that is a tombstone of the app, or a file of any app with one of the
@@ -51,12 +63,10 @@ func eraseFile(ctx context.Context, uploads files.Uploads, at data.Place) error 
 func (s *Sweep) noteFile(key, value []byte) {
 	at, ok := document.KeyOfRow(key)
 	switch {
-	case !ok:
-	case at.Class == tombstoneClass && at.App == s.App && len(s.Tombstones) < filesPerPurge:
+	case ok && at.Class == tombstoneClass && at.App == s.App && len(s.Tombstones) < filesPerPurge:
 		s.Tombstones = append(s.Tombstones, at.ID)
-	case at.Class == files.Class && len(s.Files) > 0:
-		if _, file := document.InRow(key, value, files.Class); file != nil {
-			content, _ := files.ContentOf(file.Column(files.ColumnContent))
+	case len(s.Files) > 0:
+		for _, content := range files.InRow(key, value) {
 			if _, asked := slices.BinarySearch(s.Files, content.Sum.String()); asked && !slices.Contains(s.Shared, content.Sum.String()) {
 				s.Shared = append(s.Shared, content.Sum.String())
 			}

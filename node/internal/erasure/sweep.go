@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/hookqueue"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/replicas"
@@ -101,7 +102,7 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	return s, cmp.Or(view.Close(), related.Close(), ctx.Err())
 }
 
-// sweepRow counts a row that matches. It erases an object or a hook event, and reports whether
+// sweepRow counts a row that matches. It erases an object, a file or a hook event, and reports whether
 // any other row needs [state.Erase].
 func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader, key, value []byte) (needsCommand bool, _ error) {
 	if s.Thorough {
@@ -110,6 +111,10 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 	if at, ok := matchObject(&s.Erasure, key, value); ok {
 		s.Found++
 		return false, w.eraseObject(ctx, at, s.User)
+	}
+	if file, ok := state.FileInRow(key, value); ok && s.Concerns(key, value) {
+		s.Found++
+		return false, attachments.Drop(ctx, w.router, file, state.DropAlways, w.eraseBlob)
 	}
 	if settle := matchHookEvent(&s.Erasure, key, value); settle != nil {
 		s.Found++

@@ -1,6 +1,8 @@
 package filestore
 
 import (
+	"cmp"
+
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/replicas"
@@ -41,32 +43,45 @@ func (o *Objects) Each(visit func(files.Place, files.Content) bool) error {
 
 // eachIn visits the files of one replica. A complete scan records their size, for the planner.
 func (o *Objects) eachIn(r *replicas.Replica, visit func(files.Place, files.Content) bool) (more bool, err error) {
+	if err := checkInService(r); err != nil {
+		return false, err
+	}
 	var bytes uint64
 	more = true
+	count := func(at files.Place, content files.Content) bool {
+		if content.Bucket == "" {
+			bytes += uint64(content.Size)
+		}
+		more = visit(at, content)
+		return more
+	}
+	err = files.EachBlob(r.State, count)
 	for _, app := range o.meta.Table().Apps() {
-		if r.Difference() != nil {
-			return false, wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d is out of service", r.ID)
+		if err = cmp.Or(checkInService(r), err); err != nil || !more {
+			break
 		}
-		err := r.State.Documents.Each(app.ID, files.Class, func(d *document.Document) bool {
-			for _, c := range d.Columns {
-				if content, ok := files.ContentOf(c.Value); ok && c.Name == files.ColumnContent {
-					more = visit(files.Place{App: app.ID, ID: d.ID}, content)
-					if content.Bucket == "" {
-						bytes += uint64(content.Size)
-					}
-				}
-			}
-			return more
+		err = r.State.Documents.Each(app.ID, files.Class, func(d *document.Document) bool {
+			content, ok := files.ContentOf(d.Column(files.ColumnContent))
+			return !ok || count(files.Place{App: app.ID, ID: d.ID}, content)
 		})
-		if r.Ended() {
-			return false, replicas.ErrReshaped
-		}
-		if err != nil || !more {
-			return false, err
-		}
+	}
+	if err = cmp.Or(checkInService(r), err); err != nil || !more {
+		return false, err
 	}
 	r.SetFileBytes(bytes)
 	return true, nil
+}
+
+// checkInService fails if a replica's rows may be incomplete.
+func checkInService(r *replicas.Replica) error {
+	switch {
+	case r.Ended():
+		return replicas.ErrReshaped
+	case r.Difference() != nil:
+		return wire.Errorf(wire.CodeUnavailable, "", "the replica of shard %d is out of service", r.ID)
+	default:
+		return nil
+	}
 }
 
 // EachBegun implements [files.Begun]. It visits the unfinished uploads in the shards that the node leads.

@@ -8,7 +8,6 @@ import (
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
@@ -31,7 +30,7 @@ func (p *Placement) Self() wire.NodeID { return p.self }
 
 // Of implements [files.Nodes]. It returns the voters of the shard that holds the file's object.
 func (p *Placement) Of(at files.Place) []wire.NodeID {
-	r, _ := p.table().Route(wire.SlotOf(at.App, document.Key{Class: files.Class, ID: at.ID}.Root()))
+	r, _ := p.table().Route(at.Slot())
 	return r.Voters
 }
 

@@ -1,6 +1,7 @@
 package limits
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -138,7 +139,13 @@ func measure(ctx context.Context, shard Shard, apps map[wire.AppID]bool) (shardS
 			return size, err
 		}
 	}
-	return size, ctx.Err()
+	err := files.EachBlob(shard.State, func(at files.Place, content files.Content) bool {
+		if apps[at.App] {
+			size.Bytes[at.App] += content.Size
+		}
+		return ctx.Err() == nil
+	})
+	return size, cmp.Or(err, ctx.Err())
 }
 
 // fileSize returns the size of a file's content. For a file in a bucket, only its metadata knows.

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -50,6 +51,7 @@ type Dispatcher struct {
 	Cursors  *cursors.Batcher
 	Sessions Sessions
 	Limits   door.LimitHost
+	Files    *attachments.Service
 	// Context ends when the node stops.
 	Context context.Context //nolint:containedctx // requests arrive without one
 	// Interceptors returns an app's chain of hooks and word filters, or nil.

@@ -26,7 +26,7 @@ func editMessage(c *call) kernel.Command {
 	}
 	return &state.EditMessage{
 		Conversation: id, ID: c.Message(r.GetId()), Body: r.GetBody(), ContentType: protocol.StoredType(r.GetContentType()),
-		Mentions: c.Users(r.GetMentions(), maxMentions), MentionAll: r.GetMentionAll(), More: more,
+		Mentions: c.Users(r.GetMentions(), maxMentions), MentionAll: r.GetMentionAll(), More: more, Files: filesIn(c, r.GetContentType(), r.GetBody()),
 	}
 }
 

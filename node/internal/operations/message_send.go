@@ -39,7 +39,7 @@ func sendMessage(c *call) kernel.Command {
 	return &state.SendMessage{
 		Conversation: id, Body: r.GetBody(), ContentType: protocol.StoredType(r.GetContentType()),
 		Mentions: c.Users(r.GetMentions(), maxMentions), MentionAll: r.GetMentionAll(), Targets: c.Users(r.GetTargets(), wire.MaxTargets),
-		Push: pushData(c, r), Receipt: r.GetAskReceipts(), More: optionalFields(c, r),
+		Push: pushData(c, r), Receipt: r.GetAskReceipts(), More: optionalFields(c, r), Files: filesIn(c, r.GetContentType(), r.GetBody()),
 	}
 }
 

@@ -1,6 +1,7 @@
 package operations
 
 import (
+	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -8,6 +9,9 @@ import (
 
 // sendFields is the FieldLevel of send_message.
 func sendFields(req *pb.Request) uint32 {
+	if r := req.GetSendMessage(); len(protocol.FileIDs(r.GetContentType(), r.GetBody())) > 0 {
+		return 12
+	}
 	if req.GetSendMessage().GetPushOptions() != nil {
 		return 11
 	}

@@ -81,7 +81,7 @@ var table = []*Operation{
 		Prepare: prepareSend, Command: sendMessage, Result: sentMessage, Handle: handleSendMessage,
 	},
 	{
-		Name: "edit_message", Label: "message.edit", Level: 1, FieldLevel: chatFields, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Edit, describeEdit, rewriteEdit}, Rate: Sends,
+		Name: "edit_message", Label: "message.edit", Level: 1, FieldLevel: editFields, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Edit, describeEdit, rewriteEdit}, Rate: Sends,
 		Prepare: prepareEdit, Command: editMessage,
 	},
 	{Name: "recall_message", Label: "message.recall", Level: 1, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Recall, describeRecall), Rate: Writes, Command: recallMessage},
@@ -103,6 +103,11 @@ var table = []*Operation{
 	{Name: "send_receipts", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Command: sendReceipts},
 	{Name: "get_receipts", Response: "receipts", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getReceipts},
 	{Name: "list_readers", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listReaders},
+
+	// Files.
+	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("name"), Rate: Writes, Handle: inSteps(beginUpload)},
+	{Name: "finish_upload", Response: "uploaded", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(finishUpload)},
+	{Name: "get_file_links", Response: "file_links", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Handle: inSteps(getFileLinks)},
 
 	// Logs and read cursors.
 	{

@@ -11,4 +11,5 @@ const (
 	QueryChat          byte = 6 // see package chat
 	QueryUserDevices   byte = 7 // as QueryUser, and the user's devices
 	QuerySearch        byte = 8 // see package search
+	QueryFiles         byte = 9 // see package attachments
 )

@@ -23,8 +23,11 @@ type typed struct {
 }
 
 type typedFile struct {
-	URL  string `json:"url"`
-	Meta struct {
+	URL string `json:"url"`
+	ID  string `json:"_upload,omitempty"`
+	// ObjectID repeats ID, because LeanCloud's JavaScript SDK cannot parse a file without one.
+	ObjectID string `json:"objId,omitempty"`
+	Meta     struct {
 		Name     string  `json:"name,omitempty"`
 		Format   string  `json:"format,omitempty"`
 		Size     float64 `json:"size,omitempty"`
@@ -90,7 +93,7 @@ func typedOf(e *pb.Element) typed {
 }
 
 func typedMedia(kind int64, m *pb.Media) typed {
-	f := &typedFile{URL: m.GetUrl()}
+	f := &typedFile{URL: m.GetUrl(), ID: m.GetFileId(), ObjectID: m.GetFileId()}
 	f.Meta.Name, f.Meta.Format, f.Meta.Size, f.Meta.Duration = m.GetName(), m.GetFormat(), float64(m.GetSize()), m.GetSeconds()
 	f.Meta.Width, f.Meta.Height = float64(m.GetWidth()), float64(m.GetHeight())
 	return typed{Type: kind, File: f}
@@ -117,11 +120,24 @@ func Elements(contentType string, body []byte) (all []*pb.Element) {
 	return all
 }
 
+// FileIDs returns the ids of the uploaded files among a body's elements.
+func FileIDs(contentType string, body []byte) (ids []string) {
+	if !wire.MayBeTyped(body) || !bytes.Contains(body, []byte(`"_upload"`)) {
+		return nil
+	}
+	for _, e := range Elements(contentType, body) {
+		if id := cmp.Or(e.GetImage(), e.GetAudio(), e.GetVideo(), e.GetFile()).GetFileId(); id != "" {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
 // element returns the attachment, or nil if there is only text.
 func (t *typed) element() *pb.Element {
 	f := cmp.Or(t.File, &typedFile{})
 	media := &pb.Media{
-		Url: f.URL, Name: f.Meta.Name, Format: f.Meta.Format, Size: uint64(max(f.Meta.Size, 0)), Seconds: f.Meta.Duration,
+		Url: f.URL, FileId: f.ID, Name: f.Meta.Name, Format: f.Meta.Format, Size: uint64(max(f.Meta.Size, 0)), Seconds: f.Meta.Duration,
 		Width: uint32(max(f.Meta.Width, 0)), Height: uint32(max(f.Meta.Height, 0)),
 	}
 	switch {

@@ -52,16 +52,21 @@ func (s *Server) Handler(op api.Operation) http.HandlerFunc {
 			writeJSON(rw, http.StatusOK, body)
 			return
 		}
-		e := session.EncodeError(err)
-		code := wire.Code(e.GetCode())
-		body, _ = json.Marshal(map[string]string{"error": e.GetText(), "code": code.String()}) // strings always encode
-		status := api.Status(code)
-		if millis := int(e.GetRetryAfterMillis()); millis > 0 {
-			status = http.StatusTooManyRequests
-			rw.Header().Set("Retry-After", strconv.Itoa((millis+999)/1000))
-		}
-		writeJSON(rw, status, append(body, '\n'))
+		WriteError(rw, err)
 	}
+}
+
+// WriteError responds with the status, the code and the text of an error.
+func WriteError(rw http.ResponseWriter, err error) {
+	e := session.EncodeError(err)
+	code := wire.Code(e.GetCode())
+	body, _ := json.Marshal(map[string]string{"error": e.GetText(), "code": code.String()}) // strings always encode
+	status := api.Status(code)
+	if millis := int(e.GetRetryAfterMillis()); millis > 0 {
+		status = http.StatusTooManyRequests
+		rw.Header().Set("Retry-After", strconv.Itoa((millis+999)/1000))
+	}
+	writeJSON(rw, status, append(body, '\n'))
 }
 
 func writeJSON(rw http.ResponseWriter, status int, body []byte) {

@@ -15,6 +15,7 @@ import (
 func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
 	switch c := command.(type) {
 	case *state.SendMessage:
+		c.Files = knownFiles(t, c.Files)
 		if len(c.Push) > 0 && !cluster.KnowsOutlets(t) {
 			c.Push = nil
 		}
@@ -23,11 +24,14 @@ func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
 			c.More.Rules = rules
 		}
 	case *state.EditMessage:
+		c.Files = knownFiles(t, c.Files)
 		c.More.Rules = directChatRules(t, app, c.Conversation)
 	case *state.React:
 		if !c.Remove { // a former friend can take a reaction back, as they can recall a message
 			c.Rules = laterDirectChatRules(t, app, c.Conversation)
 		}
+	case *state.BeginUpload:
+		c.Rules = directChatRules(t, app, c.Conversation)
 	case *state.Pin:
 		c.Rules = laterDirectChatRules(t, app, c.Conversation)
 	case *state.SetMember:
@@ -35,6 +39,14 @@ func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
 	case *state.Extend:
 		c.Rules = directChatRules(t, app, c.Conversation)
 	}
+}
+
+// knownFiles drops file ids before format level 12. No upload exists then, but a hook could name one.
+func knownFiles(t *cluster.Table, ids []string) []string {
+	if len(ids) == 0 || !cluster.KnowsOperations(t) {
+		return nil
+	}
+	return ids
 }
 
 // directChatRules returns the app's rules for direct chats, or 0 for another conversation.

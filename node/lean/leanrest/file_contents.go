@@ -51,7 +51,7 @@ type contents struct {
 }
 
 func newContents(host Host, logger *slog.Logger) *contents {
-	return &contents{host: host, thumbnails: thumbnail.NewService(host.Go), limits: ratelimit.NewTable(host.Millis), logger: logger}
+	return &contents{host: host, thumbnails: thumbnailsOf(host), limits: ratelimit.NewTable(host.Millis), logger: logger}
 }
 
 // ServeHTTP implements http.Handler.

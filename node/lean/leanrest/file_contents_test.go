@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/mediatype"
 )
 
 // bytesOf keeps files in memory.
@@ -252,15 +253,15 @@ func TestStoreTheBody(t *testing.T) {
 func TestNoScripts(t *testing.T) {
 	w := newWorld(t)
 	for kind, want := range map[string][2]string{
-		"text/html":                 {anyBytes, "attachment"},
-		"TEXT/HTML; charset=utf-8":  {anyBytes, "attachment"},
-		"application/xhtml+xml":     {anyBytes, "attachment"},
-		"text/xml":                  {anyBytes, "attachment"},
-		"text/javascript":           {anyBytes, "attachment"},
-		"application/ecmascript":    {anyBytes, "attachment"},
-		"nonsense":                  {anyBytes, "attachment"},
+		"text/html":                 {mediatype.Binary, "attachment"},
+		"TEXT/HTML; charset=utf-8":  {mediatype.Binary, "attachment"},
+		"application/xhtml+xml":     {mediatype.Binary, "attachment"},
+		"text/xml":                  {mediatype.Binary, "attachment"},
+		"text/javascript":           {mediatype.Binary, "attachment"},
+		"application/ecmascript":    {mediatype.Binary, "attachment"},
+		"nonsense":                  {mediatype.Binary, "attachment"},
 		"image/svg+xml":             {"image/svg+xml", "attachment"},
-		"image/x+xml":               {anyBytes, "attachment"},
+		"image/x+xml":               {mediatype.Binary, "attachment"},
 		"text/plain; charset=utf-8": {"text/plain; charset=utf-8", "inline"},
 		"video/mp4":                 {"video/mp4", "inline"},
 		"application/zip":           {"application/zip", "attachment"},

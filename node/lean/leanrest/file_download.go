@@ -2,13 +2,12 @@ package leanrest
 
 import (
 	"encoding/json"
-	"mime"
 	"net/http"
-	"strconv"
 	"time"
 
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/mediatype"
 )
 
 // serve sends the content of a file.
@@ -48,8 +47,8 @@ func (c *contents) serve(rw http.ResponseWriter, r *http.Request) error {
 func (f storedFile) served(method string) (_ files.Served, shown bool) {
 	var name, kind string
 	_, _ = json.Unmarshal(f.object.Columns["name"], &name), json.Unmarshal(f.object.Columns["mime_type"], &kind) // else they are empty
-	kind, shown = harmless(kind)
-	return files.Served{Method: method, Type: kind, Disposition: disposition(shown, name)}, shown
+	kind, shown = mediatype.Harmless(kind)
+	return files.Served{Method: method, Type: kind, Disposition: mediatype.Disposition(shown, name)}, shown
 }
 
 // serveOriginal sends a file as it is stored.
@@ -61,33 +60,9 @@ func (c *contents) serveOriginal(rw http.ResponseWriter, r *http.Request, f stor
 	defer func() { _ = from.Close() }()
 	served, shown := f.served(r.Method)
 	if !shown {
-		rw.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox")
+		rw.Header().Set("Content-Security-Policy", mediatype.Sandbox)
 	}
-	setFileHeaders(rw.Header(), served, f.object.ID, cacheControl)
+	mediatype.SetHeaders(rw.Header(), served.Type, served.Disposition, f.object.ID, cacheControl)
 	http.ServeContent(rw, r, "", time.UnixMilli(f.object.Created), from)
 	return nil
-}
-
-func setFileHeaders(h http.Header, served files.Served, etag, cacheControl string) {
-	h.Set("Content-Type", served.Type)
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Content-Disposition", served.Disposition)
-	h.Set("Cross-Origin-Resource-Policy", "cross-origin")
-	h.Set("Cache-Control", cacheControl)
-	h.Set("ETag", strconv.Quote(etag))
-}
-
-// disposition says whether a browser shows a file or saves it, and under which name.
-func disposition(shown bool, name string) string {
-	how := "attachment"
-	if shown {
-		how = "inline"
-	}
-	if name == "" {
-		return how
-	}
-	if text := mime.FormatMediaType(how, map[string]string{"filename": name}); text != "" {
-		return text
-	}
-	return how
 }

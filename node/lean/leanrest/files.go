@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/mediatype"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -110,7 +111,7 @@ func (q *request) checkNewFile(f *sentFile) error {
 
 func (f *sentFile) check() error {
 	if f.Type == "" {
-		f.Type = typeOf(f.Name)
+		f.Type = mediatype.OfName(f.Name)
 	}
 	if len(f.Name) > mostNamed {
 		return wrong(codeOther, "the name has %d bytes, want at most %d", len(f.Name), mostNamed)

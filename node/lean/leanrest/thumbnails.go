@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/mediatype"
 )
 
 const (
@@ -41,7 +42,15 @@ func (c *contents) serveThumbnail(rw http.ResponseWriter, r *http.Request, f sto
 	// A client that does not read would keep its thumbnail in the cache for ever.
 	_ = http.NewResponseController(rw).SetWriteDeadline(time.Now().Add(writeTimeout))
 	served := files.Served{Type: http.DetectContentType(small), Disposition: "inline"} // its name may end with another type
-	setFileHeaders(rw.Header(), served, f.object.ID+r.URL.RawQuery, cacheForever)
+	mediatype.SetHeaders(rw.Header(), served.Type, served.Disposition, f.object.ID+r.URL.RawQuery, cacheForever)
 	http.ServeContent(rw, r, "", time.UnixMilli(f.object.Created), bytes.NewReader(small))
 	return nil
+}
+
+// thumbnailsOf returns the host's service if it has one, so that a node has one memory budget for thumbnails.
+func thumbnailsOf(host Host) *thumbnail.Service {
+	if h, ok := host.(interface{ Thumbnails() *thumbnail.Service }); ok {
+		return h.Thumbnails()
+	}
+	return thumbnail.NewService(host.Go)
 }

@@ -25,6 +25,7 @@ import { Link, type CallOptions } from "./link.js";
 import type { Options, Transport } from "./options.js";
 import { Deferred, abortable, backoff, sleep } from "./pause.js";
 import type { Answer, Name, Operation, Params } from "./requests.js";
+import { httpBaseOf } from "./servers.js";
 import { Standing } from "./standing.js";
 import type { Subscription } from "./subscription.js";
 import { keepRefreshed } from "./token-refresh.js";
@@ -87,6 +88,7 @@ export class Client extends Emitter<ClientEvents> {
   #stay?: Stay;
   #user = "";
   #device = "";
+  #httpBase = "";
   #closing?: Promise<void>;
 
   constructor(options: Options) {
@@ -114,6 +116,11 @@ export class Client extends Emitter<ClientEvents> {
   /** The node that the client is on; undefined while it has none. */
   get node(): string | undefined {
     return this.#stay?.welcome.node;
+  }
+
+  /** What the paths of file links are appended to: the URL of the client's latest node. */
+  get httpBase(): string {
+    return this.#httpBase;
   }
 
   /** What carries the client's session; undefined while it has none. */
@@ -294,6 +301,7 @@ export class Client extends Emitter<ClientEvents> {
   #begin(stay: Stay): void {
     const link = this.#link;
     this.#stay = stay;
+    this.#httpBase = httpBaseOf(stay.session.server);
     this.#user = stay.welcome.user;
     this.#device = stay.welcome.device;
     link.begin(stay.session);

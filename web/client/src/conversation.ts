@@ -1,7 +1,16 @@
 import type { Client } from "./client.js";
 import { draftOf, text, typingType, type Draft } from "./content.js";
+import {
+  download,
+  fileLinks,
+  upload,
+  type TransferOptions,
+  type UploadOptions,
+} from "./files.js";
 import type {
   Conversation as Info,
+  Element,
+  FileLinks,
   Message,
   MessagePage,
   Sent,
@@ -52,6 +61,21 @@ export class Conversation {
   /** Sends a message. Those that are started in a row are stored in that order: there is no need to wait for each. */
   async send(draft: string | Draft, options?: CallOptions): Promise<Sent> {
     return this.call("sendMessage", draftOf(draft, "sendMessage"), options);
+  }
+
+  /** Uploads a file for one message, and returns the element to send within a day. It resumes after a lost connection or node. */
+  upload(file: Blob, options?: UploadOptions): Promise<Element> {
+    return upload(this, file, options);
+  }
+
+  /** Returns the URLs of up to 100 files and their thumbnails. They expire, and work only while the user can read the message. */
+  fileLinks(fileIds: string[], options?: CallOptions): Promise<FileLinks> {
+    return fileLinks(this, fileIds, options);
+  }
+
+  /** Downloads a file. It resumes after a lost connection or node. */
+  download(fileId: string, options?: TransferOptions): Promise<Blob> {
+    return download(this, fileId, options);
   }
 
   /** Replaces a message's content. It fails with `conflict` if the message was edited since it was read. */

@@ -26,6 +26,11 @@ const codes = [
 /** Says what to do after a refusal. */
 export type Code = (typeof codes)[number];
 
+/** Returns the code with a name, if there is one. */
+export function codeNamed(name?: string): Code | undefined {
+  return codes.find((code) => code === name);
+}
+
 /** A refusal. Act on its `code` alone: the message is for people. */
 export class QuorateError extends Error {
   override readonly name = "QuorateError";

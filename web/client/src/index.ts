@@ -19,6 +19,7 @@ export {
   type ConversationParams,
 } from "./conversation.js";
 export { QuorateError, codeOf, errorOf, type Code } from "./errors.js";
+export type { TransferOptions, UploadOptions } from "./files.js";
 export { IndexedDBStore } from "./indexeddb-store.js";
 export type { CallOptions } from "./link.js";
 export type { Live, LiveEvents } from "./live.js";

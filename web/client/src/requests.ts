@@ -121,6 +121,9 @@ export const requests = {
   signOut: ["done", "user"],
   refreshToken: ["refreshed", "token"],
   setForeground: ["done", "foreground"],
+  beginUpload: ["upload", "free"],
+  finishUpload: ["uploaded", "free"],
+  getFileLinks: ["fileLinks", "free"],
 } as const satisfies Record<
   AnyName,
   readonly [NonNullable<Response["result"]["case"]>, Order]

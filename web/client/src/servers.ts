@@ -21,6 +21,12 @@ function reach(from: string, node: NodeInfo): string | undefined {
   return url.href;
 }
 
+/** Returns where the node behind a WebSocket's URL serves HTTP. */
+export function httpBaseOf(server: string): string {
+  const { origin, pathname } = new URL(server.replace(/^ws/, "http"));
+  return origin + pathname.replace(/(\/ws)?\/?$/, "");
+}
+
 /** Where the client can connect to. */
 export class Servers {
   readonly #preferred: string[];

@@ -1,5 +1,6 @@
 import { chats } from "./chats.js";
 import { devices } from "./devices.js";
+import { files } from "./files.js";
 import { groups } from "./groups.js";
 import { messages } from "./messages.js";
 import { people } from "./people.js";
@@ -7,6 +8,7 @@ import { search } from "./search.js";
 import { World, type Setup } from "./world.js";
 
 const scenarios = {
+  ...files,
   ...groups,
   ...messages,
   ...chats,

@@ -121,7 +121,10 @@ test("after a goaway the old node serves until another has taken the client", as
 
 test("a node list replaces that of the welcome", async () => {
   const { node, dialled } = await signedIn({ servers: ["ws://a"] });
-  await node.say({ case: "nodes", value: { nodes: [{ http: "http://edge" }] } });
+  await node.say({
+    case: "nodes",
+    value: { nodes: [{ http: "http://edge" }] },
+  });
   await node.die(1006);
   expect((await dialled()).url).toBe("ws://edge/");
 });

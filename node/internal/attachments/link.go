@@ -1,0 +1,98 @@
+package attachments
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Path is what the paths of all links begin with. A token follows.
+const Path = "/v1/media/"
+
+// purpose says what a link is for. Its numbers are durable, since messages hold permanent links.
+type purpose byte
+
+const (
+	forThumbnail purpose = iota // these two are indexes of [state.FileMedia.Thumbnails]
+	forLarge
+	forOriginal
+	forUpload
+	forAnyone // the original, for as long as it exists
+)
+
+const linkVersion, signatureBytes = 1, 16
+
+// link lets its bearer act on one file as one user. The file's own secret signs it, so it survives
+// a change of the app's keys.
+type link struct {
+	state.Reader
+	id      string
+	purpose purpose
+	expires int64
+}
+
+func (l link) token(secret string) string {
+	b := bin.AppendVarint([]byte{linkVersion, byte(l.purpose)}, l.expires)
+	for _, text := range []string{string(l.App), string(l.Conversation), string(l.User), l.id} {
+		b = bin.AppendString(b, text)
+	}
+	mac := hmac.New(sha256.New, []byte(secret))
+	mac.Write(b)
+	return base64.RawURLEncoding.EncodeToString(append(b, mac.Sum(nil)[:signatureBytes]...))
+}
+
+// parseLink decodes a token, but does not check its signature.
+func parseLink(token string) (l link, ok bool) {
+	b, err := base64.RawURLEncoding.DecodeString(token)
+	in := bin.NewReader(b)
+	version := in.Byte()
+	l.purpose, l.expires = purpose(in.Byte()), in.Varint()
+	l.App, l.Conversation, l.User, l.id = wire.AppID(in.String()), wire.ConversationID(in.String()), wire.UserID(in.String()), in.String()
+	in.Take(signatureBytes)
+	err = cmp.Or(err, in.Close(), wire.ValidID(string(l.App)), wire.ValidID(string(l.Conversation)), wire.ValidID(l.id))
+	return l, err == nil && version == linkVersion && l.purpose <= forAnyone && len(l.User) <= wire.MaxIDBytes
+}
+
+// Links returns download links for the files that a reader may see.
+func (s *Service) Links(ctx context.Context, r state.Reader, ids []string) (*pb.FileLinks, error) {
+	found, err := s.find(ctx, r, ids, false)
+	if err != nil {
+		return nil, err
+	}
+	all, expires := &pb.FileLinks{}, s.Shards.Millis()+s.settings(r.App).LinkTTL.Milliseconds()
+	for i, file := range found {
+		if file == nil || !file.Finished {
+			e := errNoFile()
+			all.Skipped = append(all.Skipped, &pb.Skipped{Subject: ids[i], Error: &pb.Error{Code: uint32(e.Code), Op: "get_file_links", Text: e.Text}})
+			continue
+		}
+		url := func(p purpose) string { return Path + link{r, ids[i], p, expires}.token(file.Secret) }
+		small := func(p purpose) *pb.FileVariant {
+			t := thumbnailFor(file, p)
+			if t == nil {
+				return nil
+			}
+			return &pb.FileVariant{Url: url(p), ContentType: t.Type, Size: uint64(t.Size), Width: t.Width, Height: t.Height}
+		}
+		all.Links = append(all.Links, &pb.FileLink{
+			FileId: ids[i], Name: file.Name, ExpiresMillis: expires, Thumbnail: small(forThumbnail), Large: small(forLarge),
+			Original: &pb.FileVariant{Url: url(forOriginal), ContentType: file.Type, Size: uint64(file.Size), Width: file.Width, Height: file.Height},
+		})
+	}
+	return all, nil
+}
+
+// thumbnailFor returns the thumbnail that a link is for, or nil. A small image has one for both sizes.
+func thumbnailFor(file *state.File, p purpose) *state.Thumbnail {
+	if p > forLarge || len(file.Thumbnails) == 0 {
+		return nil
+	}
+	return &file.Thumbnails[min(int(p), len(file.Thumbnails)-1)]
+}

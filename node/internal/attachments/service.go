@@ -1,0 +1,132 @@
+package attachments
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Service handles the requests about files on one node. Set all exported fields before use.
+type Service struct {
+	Table      func() *cluster.Table
+	Shards     *shardclient.Client
+	Store      files.Store
+	Thumbnails *thumbnail.Service
+	Limits     door.LimitHost
+	Bans       *userban.Checker
+	Logger     *slog.Logger
+
+	uploads, downloads transfers
+}
+
+func (s *Service) settings(id wire.AppID) door.FileSettings {
+	app, _ := s.Table().App(id) // an unknown app has the defaults, and no conversations
+	return door.ParseSettings(app.Settings).Files
+}
+
+// query asks a shard for the files that a user may see.
+type query struct {
+	Conversation wire.ConversationID
+	IDs          []string
+	Now          int64
+	Parts        bool // return them too
+}
+
+// Answer is the shard's side of a query of kind [peer.QueryFiles].
+func Answer(st *state.State, from route.Query) ([]byte, error) {
+	var q query
+	if err := json.Unmarshal(from.Request, &q); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a query for files: %v", err)
+	}
+	found, err := st.Files.Get(state.Reader{App: from.App, Conversation: q.Conversation, User: from.User}, q.IDs, q.Now)
+	if err != nil {
+		return nil, protocol.FromRefusal("", err)
+	}
+	for _, file := range found {
+		if file != nil && !q.Parts {
+			file.Parts = nil
+		}
+	}
+	return json.Marshal(found)
+}
+
+// find returns a file or nil for each id.
+func (s *Service) find(ctx context.Context, r state.Reader, ids []string, parts bool) (found []*state.File, _ error) {
+	request, _ := json.Marshal(query{r.Conversation, ids, s.Shards.Millis(), parts}) // never fails
+	response, err := s.Shards.RawQuery(ctx, peer.QueryFiles, route.Query{Slot: wire.SlotOf(r.App, string(r.Conversation)), App: r.App, User: r.User, Request: request})
+	if err != nil {
+		return nil, err
+	}
+	if json.Unmarshal(response, &found) != nil || len(found) != len(ids) {
+		return nil, errors.New("a malformed list of files from another node")
+	}
+	return found, nil
+}
+
+func errNoFile() *wire.Error {
+	return &wire.Error{Code: wire.CodeNotFound, Text: "there is no such file, or the user cannot read its message"}
+}
+
+// load returns one file with its parts.
+func (s *Service) load(ctx context.Context, r state.Reader, id string) (state.FileRow, error) {
+	found, err := s.find(ctx, r, []string{id}, true)
+	if err != nil {
+		return state.FileRow{}, err
+	}
+	if found[0] == nil {
+		return state.FileRow{}, errNoFile()
+	}
+	return state.FileRow{App: r.App, FileRef: state.FileRef{Conversation: r.Conversation, ID: id}, File: found[0]}, nil
+}
+
+// record proposes a command that names new blobs, and removes them if it is refused. It goes on
+// if the client leaves, since nothing would remove them from a bucket later.
+func (s *Service) record(ctx context.Context, file state.FileRow, c kernel.Command, blobs ...state.Blob) (kernel.Result, error) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shardclient.RequestTimeout)
+	defer cancel()
+	result, err := s.Shards.Change(ctx, kernel.Header{App: file.App, Actor: file.Owner}, c)
+	if err != nil || result.Refusal == kernel.None {
+		return result, err
+	}
+	s.discard(ctx, file, blobs...)
+	return result, protocol.Refused("", result.Refusal, result.Text)
+}
+
+// discard removes blobs that no row names.
+func (s *Service) discard(ctx context.Context, file state.FileRow, blobs ...state.Blob) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shardclient.RequestTimeout)
+	defer cancel()
+	for _, blob := range blobs {
+		at, content := files.Locate(file, blob)
+		if err := s.Store.Remove(ctx, at, content); err != nil {
+			s.Logger.Warn("an unused part of a file stays in the bucket", "app", at.App, "object", at.ID, "error", err)
+		}
+	}
+}
+
+// storeError converts an error of the file store. Its text may name nodes, which clients must not see.
+func storeError(err error) error {
+	code, cause := wire.CodeUnavailable, "is unavailable"
+	switch {
+	case errors.Is(err, files.ErrFull):
+		code, cause = wire.CodeStorageFull, "is full"
+	case errors.Is(err, files.ErrBusy), errors.Is(err, files.ErrShare), errors.Is(err, thumbnail.ErrBusy):
+		cause = "is busy"
+	}
+	return &wire.Error{Code: code, Text: fmt.Sprintf("the file store %s: retry later", cause), Err: err}
+}

@@ -1,0 +1,43 @@
+package attachments
+
+import (
+	"sync"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// How many transfers one user may have on a node. The file store has few places, and a slow transfer holds one.
+const maxUploadsPerUser, maxDownloadsPerUser = 4, 32
+
+type appUser struct {
+	app  wire.AppID
+	user wire.UserID
+}
+
+// transfers counts the running transfers of each user. The zero value is empty.
+type transfers struct {
+	mu      sync.Mutex
+	running map[appUser]int
+}
+
+// run runs a transfer unless its user is at the limit. The app has none.
+func (t *transfers) run(u appUser, limit int, transfer func() error) error {
+	n := t.add(u, 1)
+	defer t.add(u, -1)
+	if n > limit && u.user != "" {
+		return wire.Errorf(wire.CodeUnavailable, "", "the user already has %d such transfers on this node: retry when one has ended", limit)
+	}
+	return transfer()
+}
+
+func (t *transfers) add(u appUser, n int) int {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.running == nil {
+		t.running = map[appUser]int{}
+	}
+	if t.running[u] += n; t.running[u] == 0 {
+		delete(t.running, u)
+	}
+	return t.running[u]
+}

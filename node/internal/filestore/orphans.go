@@ -1,0 +1,75 @@
+package filestore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/attachments"
+	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/state"
+)
+
+const (
+	firstCollection, collectEvery = 10 * time.Minute, time.Hour
+	// orphansPerScan bounds the memory of a scan.
+	orphansPerScan = 50_000
+	dropTimeout    = time.Minute
+)
+
+// Orphans deletes the files that have lost their message or were never sent, in the shards that
+// the node leads. Nobody can read them by then. Set all fields before use.
+type Orphans struct {
+	Replicas *replicas.Set
+	Router   *route.Router
+	Store    files.Store
+	Wall     clock.Wall
+	Logger   *slog.Logger
+}
+
+// Run collects orphans from time to time, until ctx is done.
+func (o *Orphans) Run(ctx context.Context) error {
+	for wait := firstCollection; clock.Sleep(ctx, wait) == nil; wait = collectEvery {
+		for _, r := range o.Replicas.All() {
+			var err error
+			for more := true; more && err == nil && r.Leads(); {
+				more, err = o.collect(ctx, r)
+			}
+			if err != nil && ctx.Err() == nil {
+				o.Logger.Warn("files without a message were not deleted; the next round tries again", "shard", r.ID, "error", err)
+			}
+		}
+	}
+	return nil
+}
+
+func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, failed error) {
+	var onDisks, inBucket []state.FileRow // a bucket that fails must not hold up the others
+	if err := r.State.Files.EachOrphan(o.Wall.Millis(), func(file state.FileRow) bool {
+		list := &onDisks
+		if slices.ContainsFunc(file.Blobs(), func(b state.Blob) bool { return b.Bucket != "" }) {
+			list = &inBucket
+		}
+		*list = append(*list, state.FileRow{App: file.App, FileRef: file.FileRef})
+		more = len(*list) == orphansPerScan
+		return !more && ctx.Err() == nil
+	}); err != nil {
+		return false, err
+	}
+	for _, file := range slices.Concat(onDisks, inBucket) {
+		one, cancel := context.WithTimeout(ctx, dropTimeout)
+		err := attachments.Drop(one, o.Router, file, state.DropIfOrphaned, o.Store.Remove)
+		cancel()
+		if err != nil && (!errors.Is(err, files.ErrBucket) || errors.Is(err, files.ErrSilent)) {
+			return false, err // the next would fail too
+		}
+		failed = cmp.Or(failed, err)
+	}
+	return more, failed
+}

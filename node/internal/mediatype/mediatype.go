@@ -1,0 +1,102 @@
+package mediatype
+
+import (
+	"mime"
+	"net/http"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Sandbox is the Content-Security-Policy of a file that a browser must not run.
+const Sandbox = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
+
+// Binary is the type of a file about which nothing is known.
+const Binary = "application/octet-stream"
+
+// OfName guesses a file's type from its name. What phones send comes first: not every
+// machine knows it.
+func OfName(name string) string {
+	ext := strings.ToLower(path.Ext(name))
+	switch ext {
+	case ".txt":
+		return "text/plain"
+	case ".m4a":
+		return "audio/mp4"
+	case ".aac":
+		return "audio/aac"
+	case ".amr":
+		return "audio/amr"
+	case ".mp3":
+		return "audio/mpeg"
+	case ".ogg", ".opus":
+		return "audio/ogg"
+	case ".wav":
+		return "audio/wav"
+	case ".mp4", ".m4v":
+		return "video/mp4"
+	case ".mov":
+		return "video/quicktime"
+	case ".3gp":
+		return "video/3gpp"
+	case ".webm":
+		return "video/webm"
+	case ".heic":
+		return "image/heic"
+	}
+	if kind, _, _ := strings.Cut(mime.TypeByExtension(ext), ";"); kind != "" { // apps compare it without a charset
+		return kind
+	}
+	return Binary
+}
+
+// Harmless returns the type with which a file is served, and whether a browser may show
+// it. Whoever can upload says of which type a file is, and a page of the same origin
+// would be the app's own: so what could be a script or a page is only bytes.
+func Harmless(kind string) (served string, shown bool) {
+	plain, _, err := mime.ParseMediaType(kind)
+	if err != nil {
+		return Binary, false
+	}
+	family, _, _ := strings.Cut(plain, "/")
+	switch {
+	case plain == "image/svg+xml": // an img shows it, and the sandbox is for who opens it
+		return plain, false
+	case slices.Contains([]string{"image", "audio", "video"}, family) && !strings.Contains(plain, "xml"), plain == "application/pdf":
+		return plain, true
+	case kind == "text/plain":
+		return kind + "; charset=utf-8", true
+	case plain == "text/plain":
+		return kind, true
+	case plain == "text/csv", plain == "application/json", plain == "application/zip", family == "font", strings.HasPrefix(plain, "application/vnd.") && !strings.Contains(plain, "xml"):
+		return plain, false
+	default:
+		return Binary, false
+	}
+}
+
+// SetHeaders sets the headers of a response with a file.
+func SetHeaders(h http.Header, kind, disposition, etag, cacheControl string) {
+	h.Set("Content-Type", kind)
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Content-Disposition", disposition)
+	h.Set("Cross-Origin-Resource-Policy", "cross-origin")
+	h.Set("Cache-Control", cacheControl)
+	h.Set("ETag", strconv.Quote(etag))
+}
+
+// Disposition says whether a browser shows a file or saves it, and under which name.
+func Disposition(shown bool, name string) string {
+	how := "attachment"
+	if shown {
+		how = "inline"
+	}
+	if name == "" {
+		return how
+	}
+	if text := mime.FormatMediaType(how, map[string]string{"filename": name}); text != "" {
+		return text
+	}
+	return how
+}

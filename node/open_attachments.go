@@ -1,0 +1,31 @@
+package node
+
+import (
+	"net/http"
+
+	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/admin"
+	"github.com/quorate/quorate/node/internal/attachments"
+	"github.com/quorate/quorate/node/internal/httpfront"
+	"github.com/quorate/quorate/node/internal/serverapi"
+	"github.com/quorate/quorate/node/internal/userban"
+)
+
+// newAttachments creates the service for the files of messages. The file store opens later.
+func (n *Node) newAttachments() *attachments.Service {
+	n.thumbnails = thumbnail.NewService(n.shardClient.Go)
+	return &attachments.Service{
+		Table: n.table, Shards: n.shardClient, Store: &n.files, Thumbnails: n.thumbnails,
+		Limits: n.limiter, Bans: userban.NewChecker(n.shardClient), Logger: n.env.Logger,
+	}
+}
+
+// attachmentRoute serves upload and download links, which carry their own authorization.
+func (n *Node) attachmentRoute() admin.Route {
+	serve := http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if err := n.dispatcher.Files.Serve(rw, r); err != nil {
+			serverapi.WriteError(rw, err)
+		}
+	})
+	return admin.Route{Pattern: attachments.Path + "{token}", Access: admin.Anyone, Handle: httpfront.AllowAnyOrigin(serve).ServeHTTP}
+}

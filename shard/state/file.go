@@ -1,0 +1,190 @@
+package state
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// A file's row lies with its conversation, and names the one message that has sent it. Whether the
+// file can still be read follows from that message (see [File.orphaned]), so no command that changes
+// or removes messages can forget it. The row outlives the message until a node has removed the
+// content, which apply cannot do: see [DropFile].
+
+const (
+	// MaxFilesPerMessage is how many uploaded files one message may have.
+	MaxFilesPerMessage = 20
+	// unsentMillis is how long after its upload began a file can be sent.
+	unsentMillis = dayMillis
+	// A file is stored in at most maxFileParts parts, whose size is a multiple of filePartUnit.
+	maxFileParts, filePartUnit = 128, 1 << 20
+)
+
+// Blob is a part or a thumbnail in the file store.
+type Blob struct {
+	Name   string // unique in the app
+	Size   int64
+	Sum    []byte // SHA-256, unless it is in a bucket
+	Bucket string
+}
+
+func (b *Blob) fields(f *form) { f.of(&b.Name, &b.Size, &b.Sum, &b.Bucket) }
+
+// Thumbnail is a smaller copy of an image.
+type Thumbnail struct {
+	Blob
+	Type          string
+	Width, Height uint32
+}
+
+func (t *Thumbnail) fields(f *form) { f.of(&t.Blob, &t.Type, &t.Width, &t.Height) }
+
+// FileHeader is what an uploader says about a file before sending its content.
+type FileHeader struct {
+	Name, Type string
+	Size       int64
+}
+
+func (h *FileHeader) fields(f *form) { f.of(&h.Name, &h.Type, &h.Size) }
+
+// PartSize returns the size of each part but the last.
+func (h *FileHeader) PartSize() int64 {
+	return ((h.Size-1)/(maxFileParts*filePartUnit) + 1) * filePartUnit
+}
+
+// FileMedia is what a node has found in a complete file. Unknown values are zero.
+type FileMedia struct {
+	Format        string
+	Width, Height uint32
+	Millis        int64
+	Thumbnails    []Thumbnail // the smallest first
+}
+
+func (m *FileMedia) fields(f *form) {
+	f.of(&m.Format, &m.Width, &m.Height, &m.Millis)
+	several(f, &m.Thumbnails)
+}
+
+// File is a file that was uploaded for a conversation.
+type File struct {
+	FileHeader
+	FileMedia
+	Owner    wire.UserID // empty: the app
+	Secret   string      // signs its links
+	Expires  int64       // unless it is sent before
+	Parts    []Blob
+	Finished bool
+	Seq      wire.Seq // of its message; 0: not sent
+	Dropped  bool     // it never changes again, and its content is being removed
+}
+
+func (v *File) fields(f *form) {
+	f.of(&v.FileHeader, &v.FileMedia, &v.Owner, &v.Secret, &v.Expires, &v.Finished, &v.Seq, &v.Dropped)
+	several(f, &v.Parts)
+}
+
+// Received returns how many bytes are stored.
+func (v *File) Received() int64 { return min(int64(len(v.Parts))*v.PartSize(), v.Size) }
+
+// Blobs returns all that the file has in the file store.
+func (v *File) Blobs() []Blob {
+	all := slices.Clone(v.Parts)
+	for _, t := range v.Thumbnails {
+		all = append(all, t.Blob)
+	}
+	return all
+}
+
+// orphaned reports whether a file has lost its message, or can no longer get one.
+func (v *File) orphaned(r kernel.Reader, c *conversation, id string, now int64) bool {
+	switch {
+	case c == nil: // a restore writes the head last
+		return v.Dropped
+	case v.Dropped, c.live(now) != kernel.None:
+		return true
+	case v.Seq == 0:
+		return now >= v.Expires
+	}
+	m := loadMessage(r, c.scope, v.Seq)
+	return m == nil || !bytes.Contains(m.Body, []byte(id))
+}
+
+// FileRef names a file within an app.
+type FileRef struct {
+	Conversation wire.ConversationID
+	ID           string
+}
+
+func (r *FileRef) fields(f *form) {
+	f.of(&r.Conversation)
+	short(f, &r.ID)
+}
+
+// Subject implements [kernel.Command] for the commands about a file.
+func (r *FileRef) Subject() kernel.Subject { return ofConversation(r.Conversation) }
+
+// loadFile returns nil if there is no such row.
+func loadFile(r kernel.Reader, s kernel.Scope, id string) *File {
+	if file := new(File); loadRow(r, s.Name(nil, tableFile, id), file) {
+		return file
+	}
+	return nil
+}
+
+func putFile(t *txn, s kernel.Scope, id string, file *File) {
+	t.Put(s.Name(nil, tableFile, id), encodeRow(file))
+}
+
+// DecodeFile decodes the Result.Data of a command about a file.
+func DecodeFile(b []byte) (*File, error) {
+	file := new(File)
+	return file, decodeRow(b, file)
+}
+
+func fileIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
+	file, err := DecodeFile(value)
+	return err == nil && file.Owner == user
+}
+
+// checkFiles refuses files that the actor cannot put into a message. Seq is 0 for a new message.
+func (c *conversation) checkFiles(t *txn, ids []string, seq wire.Seq) kernel.Result {
+	for _, id := range ids {
+		switch file := loadFile(t, c.scope, id); {
+		case file == nil, file.orphaned(t, c, id, t.Stamp), file.Seq == 0 && file.Owner != t.Header.Actor:
+			return kernel.Refuse(kernel.NotFound, "the sender has no such upload in this conversation: upload the file again")
+		case !file.Finished:
+			return kernel.Refuse(kernel.Invalid, "the upload is not finished")
+		case file.Seq != 0 && file.Seq != seq:
+			return kernel.Refuse(kernel.Conflict, "the file belongs to another message: upload it again")
+		}
+	}
+	return kernel.Result{}
+}
+
+// attachFiles gives checked files to a message.
+func (c *conversation) attachFiles(t *txn, ids []string, seq wire.Seq) {
+	for _, id := range ids {
+		if file := loadFile(t, c.scope, id); file != nil && file.Seq == 0 {
+			file.Seq = seq
+			putFile(t, c.scope, id, file)
+		}
+	}
+}
+
+// appendFileIDs appends the last field of a send or an edit. Without files it is absent, as before level 12.
+func appendFileIDs(b []byte, ids []string) []byte {
+	if len(ids) == 0 {
+		return b
+	}
+	return kernel.AppendIDs(b, ids)
+}
+
+func readFileIDs(in *bin.Reader) []string {
+	if in.Len() == 0 {
+		return nil
+	}
+	return kernel.ReadIDs[string](in, MaxFilesPerMessage)
+}

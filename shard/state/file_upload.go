@@ -1,0 +1,167 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// These commands are harmless to repeat, so they need no idempotency key.
+
+// BeginUpload creates a file without content, or finds the one that it has created before.
+// Result.Data is the file.
+type BeginUpload struct {
+	FileRef
+	Header FileHeader
+	Secret string
+	Rules  PairRules
+}
+
+func (*BeginUpload) Kind() kernel.Kind        { return kindBeginUpload }
+func (c *BeginUpload) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *BeginUpload) Decode(in *bin.Reader)  { readForm(in, c) }
+
+func (c *BeginUpload) fields(f *form) {
+	f.of(&c.FileRef, &c.Header, &c.Secret)
+	below(f, &c.Rules, pairRulesEnd)
+}
+
+func (c *BeginUpload) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv := t.conversation(t.Scope)
+	if r := conv.live(t.Stamp); r != kernel.None {
+		return kernel.Refuse(r, "")
+	}
+	if r := conv.maySend(t, h.Actor); r != kernel.None {
+		return kernel.Refuse(r, "may not speak here")
+	}
+	if r, silent := estranged(t, conv.scope, h.Actor, c.Rules); r != kernel.None && !silent {
+		return refuseEstranged(r)
+	}
+	file := loadFile(t, conv.scope, c.ID)
+	switch {
+	case c.Header.Size < 0:
+		return kernel.Refuse(kernel.Invalid, "the size is negative")
+	case file == nil:
+		file = &File{FileHeader: c.Header, Owner: h.Actor, Secret: c.Secret, Expires: t.Stamp + unsentMillis}
+		putFile(t, conv.scope, c.ID, file)
+	case file.orphaned(t, conv, c.ID, t.Stamp):
+		return kernel.Refuse(kernel.Gone, "the upload has expired, or its message is gone: begin again with another key")
+	case file.Owner != h.Actor || file.Size != c.Header.Size || file.Name != c.Header.Name:
+		return kernel.Refuse(kernel.Conflict, "the key belongs to the upload of another file")
+	}
+	return kernel.Result{Data: encodeRow(file)}
+}
+
+// ownFile returns a file of the actor that is not orphaned, or refuses.
+func ownFile(t *txn, id string) (*conversation, *File, kernel.Result) {
+	conv := t.conversation(t.Scope)
+	if r := conv.live(t.Stamp); r != kernel.None {
+		return nil, nil, kernel.Refuse(r, "")
+	}
+	file := loadFile(t, conv.scope, id)
+	if file == nil || file.Owner != t.Header.Actor || file.orphaned(t, conv, id, t.Stamp) {
+		return nil, nil, kernel.Refuse(kernel.NotFound, "there is no such upload, or it has expired")
+	}
+	return conv, file, kernel.Result{}
+}
+
+// AddFilePart appends a stored part to a file.
+type AddFilePart struct {
+	FileRef
+	Index uint64
+	Part  Blob
+}
+
+func (*AddFilePart) Kind() kernel.Kind        { return kindAddFilePart }
+func (c *AddFilePart) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *AddFilePart) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *AddFilePart) fields(f *form)         { f.of(&c.FileRef, &c.Index, &c.Part) }
+
+func (c *AddFilePart) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, file, refused := ownFile(t, c.ID)
+	if file == nil {
+		return refused
+	}
+	switch next := uint64(len(file.Parts)); {
+	case c.Index < next && file.Parts[c.Index].Name == c.Part.Name:
+		return kernel.Result{Existed: true}
+	case c.Index != next:
+		return kernel.Refuse(kernel.Conflict, "another request has stored this part: call begin_upload for the offset")
+	case c.Part.Size == 0 || c.Part.Size != min(file.PartSize(), file.Size-file.Received()):
+		return kernel.Refuse(kernel.Invalid, "the part has the wrong size")
+	}
+	if r := conv.maySend(t, h.Actor); r != kernel.None {
+		return kernel.Refuse(r, "may not speak here")
+	}
+	file.Parts = append(file.Parts, c.Part)
+	putFile(t, conv.scope, c.ID, file)
+	return kernel.Result{}
+}
+
+// FinishUpload makes a complete file ready to be sent. The first one counts. Result.Data is the file.
+type FinishUpload struct {
+	FileRef
+	Media FileMedia
+}
+
+func (*FinishUpload) Kind() kernel.Kind        { return kindFinishUpload }
+func (c *FinishUpload) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *FinishUpload) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *FinishUpload) fields(f *form)         { f.of(&c.FileRef, &c.Media) }
+
+func (c *FinishUpload) apply(t *txn, _ *kernel.Header) kernel.Result {
+	conv, file, refused := ownFile(t, c.ID)
+	switch {
+	case file == nil:
+		return refused
+	case file.Received() < file.Size:
+		return kernel.Refuse(kernel.Invalid, "parts of the file are missing")
+	case !file.Finished:
+		file.Finished, file.FileMedia = true, c.Media
+		putFile(t, conv.scope, c.ID, file)
+	}
+	return kernel.Result{Data: encodeRow(file)}
+}
+
+// DropStep says what a [DropFile] does.
+type DropStep uint8
+
+// The steps. Their numbers are durable.
+const (
+	DropIfOrphaned DropStep = iota
+	DropAlways              // for an erasure
+	DropRow                 // deletes the row of a dropped file
+	dropStepEnd
+)
+
+// DropFile deletes a file in two steps, between which a node removes the content. After the first,
+// Result.Data is the file, or empty if there is nothing to drop.
+type DropFile struct {
+	FileRef
+	Step DropStep
+}
+
+func (*DropFile) Kind() kernel.Kind        { return kindDropFile }
+func (c *DropFile) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *DropFile) Decode(in *bin.Reader)  { readForm(in, c) }
+
+func (c *DropFile) fields(f *form) {
+	f.of(&c.FileRef)
+	below(f, &c.Step, dropStepEnd)
+}
+
+func (c *DropFile) apply(t *txn, h *kernel.Header) kernel.Result {
+	switch file := loadFile(t, t.Scope, c.ID); {
+	case h.Actor != "":
+		return kernel.Refuse(kernel.Forbidden, "only the cluster drops a file")
+	case file == nil:
+	case c.Step == DropRow:
+		if file.Dropped {
+			t.Delete(t.Scope.Name(nil, tableFile, c.ID))
+		}
+	case c.Step == DropAlways, file.orphaned(t, t.conversation(t.Scope), c.ID, t.Stamp):
+		file.Dropped = true
+		putFile(t, t.Scope, c.ID, file)
+		return kernel.Result{Data: encodeRow(file)}
+	}
+	return kernel.Result{}
+}

@@ -1,0 +1,81 @@
+package state
+
+import (
+	"bytes"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Files are the queries about the files of messages.
+type Files struct{ *source }
+
+// FileRow is a file with its key.
+type FileRow struct {
+	App wire.AppID
+	FileRef
+	*File
+}
+
+// FileInRow returns the file that a row of the store holds, if it holds one.
+func FileInRow(key, value []byte) (FileRow, bool) {
+	if len(key) < 3 || kernel.KeyTable(key) != tableFile {
+		return FileRow{}, false
+	}
+	row, err := decodeFileRow(key, value)
+	return row, err == nil
+}
+
+func decodeFileRow(key, value []byte) (FileRow, error) {
+	scope, id, err := kernel.SplitKey(key)
+	if err != nil {
+		return FileRow{}, err
+	}
+	file, err := DecodeFile(value)
+	return FileRow{scope.App, FileRef{wire.ConversationID(scope.Root), string(id)}, file}, err
+}
+
+// Get returns a file for each id, or nil if the reader may not see it. Before it is sent, only its
+// owner and the app may. Now is the wall time, since that of an idle shard stands still.
+func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
+	found := make([]*File, len(ids))
+	return found, s.read(r, func(c reading, a *Access) kernel.Refusal {
+		for i, id := range ids {
+			switch file := loadFile(c.v, c.scope, id); {
+			case file == nil, file.orphaned(c.v, c.conversation, id, max(now, c.v.Now())):
+			case r.User == "", file.Seq == 0 && file.Owner == r.User, file.Seq != 0 && c.shows(loadMessage(c.v, c.scope, file.Seq), r.User, a):
+				found[i] = file
+			}
+		}
+		return kernel.None
+	})
+}
+
+// Each visits the files of all apps, also the orphaned ones, until visit returns false.
+func (s Files) Each(visit func(FileRow) bool) error {
+	return s.each(func(_ *kernel.View, row FileRow) bool { return visit(row) })
+}
+
+// EachOrphan visits the files that should be dropped, until visit returns false.
+func (s Files) EachOrphan(now int64, visit func(FileRow) bool) error {
+	return s.each(func(v *kernel.View, row FileRow) bool {
+		c := loadConversation(v, conversationScope(row.App, row.Conversation))
+		return !row.orphaned(v, c, row.ID, now) || v.Failed() == nil && visit(row)
+	})
+}
+
+func (s Files) each(visit func(*kernel.View, FileRow) bool) error {
+	v, err := s.View()
+	if err != nil {
+		return err
+	}
+	next := kernel.AppendTable(nil, s.Slots().First, tableFile)
+	for key, value := v.NextInTable(next); key != nil; key, value = v.NextInTable(next) {
+		next = append(bytes.Clone(key), 0)
+		row, err := decodeFileRow(key, value)
+		if v.Fail(err); err != nil || !visit(v, row) {
+			break
+		}
+	}
+	return v.Close()
+}

@@ -1,0 +1,184 @@
+import type { Conversation } from "./conversation.js";
+import {
+  QuorateError,
+  codeNamed,
+  errorOf,
+  hasCode,
+  retryable,
+} from "./errors.js";
+import type { Element, FileLinks } from "./gen/quorate_pb.js";
+import { randomHex } from "./ids.js";
+import type { CallOptions } from "./link.js";
+import { backoff, sleep } from "./pause.js";
+
+/** How often in a row a transfer may fail without progress, although the session works. */
+const maxFailures = 30;
+/** A request is repeated if it takes longer than this, and its bytes at the slowest rate that nodes accept. */
+const stallMillis = 60_000;
+const slowestBytesPerMilli = 4;
+/** How much of a download is requested at a time. */
+const rangeBytes = 2 ** 20;
+
+/** What uploads and downloads take. */
+export interface TransferOptions extends CallOptions {
+  /** Called at the start and after each part, which is usually 1 MiB. */
+  onProgress?: (bytes: number, total: number) => void;
+}
+
+/** What an upload takes. */
+export interface UploadOptions extends TransferOptions {
+  /** Default: the name of the `File`. */
+  name?: string;
+  /** Lets a later call resume this upload within a day, also after a reload. Use it for one content and one message only. */
+  key?: string;
+}
+
+/** See `Conversation.upload`. */
+export async function upload(
+  conversation: Conversation,
+  file: Blob & { name?: string },
+  { name, key, onProgress, signal }: UploadOptions = {},
+): Promise<Element> {
+  if (typeof file?.size !== "number" || typeof file.slice !== "function")
+    throw new QuorateError("invalid", "upload takes a File or a Blob");
+  const header = {
+    key: key || randomHex(16),
+    name: name ?? file.name,
+    size: BigInt(file.size),
+    contentType: file.type,
+  };
+  for (const retry = new Retry(signal); ;) {
+    const to = await conversation.call("beginUpload", header, { signal });
+    let stored = Number(to.received);
+    onProgress?.(stored, file.size);
+    while (stored < file.size) {
+      // Reading first tells a file that is gone from a lost connection.
+      const body = await file
+        .slice(stored, stored + Number(to.partSize))
+        .arrayBuffer();
+      const url = `${conversation.client.httpBase}${to.url}?offset=${stored}`;
+      if (!(await retry.fetch(url, { method: "PUT", body }, body.byteLength)))
+        break;
+      stored += body.byteLength;
+      onProgress?.(stored, file.size);
+    }
+    if (stored >= file.size)
+      return conversation.call(
+        "finishUpload",
+        { fileId: to.fileId },
+        { signal },
+      );
+  }
+}
+
+/** See `Conversation.fileLinks`. */
+export async function fileLinks(
+  conversation: Conversation,
+  fileIds: string[],
+  options?: CallOptions,
+): Promise<FileLinks> {
+  const found = await conversation.call("getFileLinks", { fileIds }, options);
+  for (const { original, thumbnail, large } of found.links)
+    for (const variant of [original, thumbnail, large])
+      if (variant) variant.url = conversation.client.httpBase + variant.url;
+  return found;
+}
+
+/** See `Conversation.download`. */
+export async function download(
+  conversation: Conversation,
+  fileId: string,
+  { onProgress, signal }: TransferOptions = {},
+): Promise<Blob> {
+  const parts: Blob[] = [];
+  let received = 0;
+  for (const retry = new Retry(signal); ;) {
+    const { links, skipped } = await fileLinks(conversation, [fileId], {
+      signal,
+    });
+    if (skipped[0]?.error) throw errorOf(skipped[0].error);
+    const file = links[0]?.original;
+    if (!file) throw new QuorateError("internal", "the response has no link");
+    const size = Number(file.size);
+    onProgress?.(received, size);
+    while (received < size) {
+      const headers = {
+        Range: `bytes=${received}-${received + rangeBytes - 1}`,
+      };
+      const part = await retry.fetch(file.url, { headers }, rangeBytes);
+      if (!part) break;
+      if (part.size === size) parts.length = received = 0; // a proxy may ignore the range
+      parts.push(part);
+      received += part.size;
+      onProgress?.(received, size);
+    }
+    // The type is the node's, not the uploader's: an object URL of HTML or SVG would run as the app's page.
+    if (received >= size)
+      return new Blob(parts, {
+        type: parts[0]?.type.replace(
+          "image/svg+xml",
+          "application/octet-stream",
+        ),
+      });
+  }
+}
+
+/** Makes the HTTP requests of one transfer, and counts their failures. */
+class Retry {
+  #failures = 0;
+
+  constructor(readonly signal?: AbortSignal) {}
+
+  /** Returns the response's body. If a new link or another node may help, it pauses and returns undefined. */
+  async fetch(
+    url: string,
+    init: RequestInit,
+    bytes: number,
+  ): Promise<Blob | undefined> {
+    const request = new AbortController();
+    const abort = () => request.abort();
+    const timer = setTimeout(abort, stallMillis + bytes / slowestBytesPerMilli);
+    this.signal?.addEventListener("abort", abort);
+    if (this.signal?.aborted) abort();
+    let error: QuorateError;
+    try {
+      const response = await fetch(url, { ...init, signal: request.signal });
+      if (response.ok) {
+        const body = await response.blob();
+        if (body.size === 0) throw new Error("the response is empty");
+        this.#failures = 0;
+        return body;
+      }
+      error = await refusalOf(response);
+    } catch (cause) {
+      error = new QuorateError(
+        "unavailable",
+        `transfer a file: ${String(cause)}`,
+      );
+    } finally {
+      clearTimeout(timer);
+      this.signal?.removeEventListener("abort", abort);
+    }
+    const passing =
+      retryable(error) || hasCode(error, "conflict", "unauthenticated");
+    if (!passing || ++this.#failures > maxFailures) throw error;
+    await sleep(backoff(this.#failures), this.signal); // the next call reports an abort
+    return undefined;
+  }
+}
+
+/** Converts the refusal of a node, or of a proxy before it. */
+async function refusalOf(response: Response): Promise<QuorateError> {
+  const body = (await response.json().catch(() => null)) as {
+    code?: string;
+    error?: string;
+  } | null;
+  const error = new QuorateError(
+    codeNamed(body?.code) ??
+      (response.status >= 500 ? "unavailable" : "invalid"),
+    body?.error ?? `HTTP status ${response.status}`,
+  );
+  error.retryAfterMillis =
+    1000 * Number(response.headers.get("Retry-After")) || 0;
+  return error;
+}
