@@ -39,6 +39,9 @@ func OpenSearchable(v *kernel.View, r Reader) (*Searchable, kernel.Refusal) {
 // ID returns the conversation's id.
 func (s *Searchable) ID() wire.ConversationID { return s.c.id() }
 
+// Reader returns who searches. The empty user is the app.
+func (s *Searchable) Reader() wire.UserID { return s.reader }
+
 // Name returns the conversation's name.
 func (s *Searchable) Name() string { return s.c.info.Name }
 

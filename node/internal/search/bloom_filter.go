@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// token is the hash of something that a message has: an n-gram, a sender or a type.
+// token is the hash of something that a message has: an n-gram, a sender, a type or a reader.
 type token uint64
 
 // firstWide is where the scripts of Chinese, Japanese and Korean begin. One or two of their
@@ -44,6 +44,8 @@ func appendGrams(tokens []token, folded []byte) []token {
 func typeToken(t pb.MessageType) token { return mix(1<<63 | uint64(t)) }
 
 func senderToken(user wire.UserID) token { return hash(string(user)) }
+
+func readerToken(user wire.UserID) token { return ^senderToken(user) }
 
 // hash is FNV-1a, mixed. It has no random seed, so that simulations repeat exactly.
 func hash(text string) token {

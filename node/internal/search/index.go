@@ -30,6 +30,7 @@ type block struct {
 	state.SeqRange        // less than blockMessages at the end of a conversation
 	oldest         int64  // no earlier message has a later timestamp
 	reloads        uint64 // of the state, before its rows were read; a snapshot voids all blocks
+	targeted       bool   // a message has targets
 	filter         filter
 
 	owner        *Index

@@ -62,6 +62,12 @@ func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
 
 func (r *remainder) empty() bool { return r.newest.Seq < r.first }
 
+// mustRead reports whether a block is read whatever the query is. Reading uses up work, which shows
+// in the cursor, so it must not depend on the words of messages that the reader may not see.
+func (r *remainder) mustRead(b *block) bool {
+	return b.From < r.first || b.targeted && (r.Reader() == "" || b.filter.mayHave(readerToken(r.Reader())))
+}
+
 // remainders is a heap with the newest on top.
 type remainders []*remainder
 
@@ -136,19 +142,19 @@ func (s *scan) searchBlock(r *remainder) {
 		start := blockStart(r.newest.Seq)
 		last, _ := r.Last()
 		b = &block{SeqRange: state.SeqRange{From: start, Upto: min(start+blockMessages-1, last)}, reloads: s.reloads}
-		b.oldest = s.read(r, b.SeqRange, true)
+		b.oldest, b.targeted = s.read(r, b.SeqRange, true)
 		if b.filter = newFilter(s.tokens); s.view.Failed() == nil {
 			s.index.put(key, b, s.view.Record().Applied)
 		}
-	} else if s.mayMatch(b.filter) {
+	} else if r.mustRead(b) || s.mayMatch(b.filter) {
 		s.read(r, state.SeqRange{From: max(b.From, r.first), Upto: r.newest.Seq}, false)
 	}
 	r.newest.Millis, r.newest.Seq = min(r.newest.Millis, b.oldest), b.From-1
 }
 
-// read adds the matches in a range to the page, and returns the range's oldest timestamp. With
-// tokenize, it leaves the tokens of all its messages in s.tokens.
-func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest int64) {
+// read adds the matches in a range to the page, and returns the range's oldest timestamp and whether
+// a message has targets. With tokenize, it leaves the tokens of all its messages in s.tokens.
+func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest int64, targeted bool) {
 	s.work -= seekWork
 	s.tokens, oldest = s.tokens[:0], maxMillis
 	for _, m := range slices.Backward(r.Stored(seqs)) {
@@ -158,20 +164,33 @@ func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest in
 		}
 		s.content.read(m)
 		text := s.terms.fold(s.content.texts...)
+		targeted = targeted || len(m.Targets) > 0
 		if tokenize {
-			s.tokens = append(appendGrams(s.tokens, text), senderToken(m.From))
-			for _, t := range s.content.types {
-				s.tokens = append(s.tokens, typeToken(t))
-			}
+			s.addTokens(m, text)
 		}
 		if r.first <= m.Seq && m.Seq <= r.newest.Seq && s.matches(m.From, s.content.types, text) && r.Shows(m) {
 			s.found(r, m)
 		}
 	}
-	return oldest
+	return oldest, targeted
 }
 
-// mayMatch is false if matches is false for all messages in a filter.
+// addTokens adds the tokens of the message in s.content. One with targets adds only who may read it.
+func (s *scan) addTokens(m *state.Message, folded []byte) {
+	if len(m.Targets) > 0 {
+		s.tokens = append(s.tokens, readerToken(m.From))
+		for _, user := range m.Targets {
+			s.tokens = append(s.tokens, readerToken(user))
+		}
+		return
+	}
+	s.tokens = append(appendGrams(s.tokens, folded), senderToken(m.From))
+	for _, t := range s.content.types {
+		s.tokens = append(s.tokens, typeToken(t))
+	}
+}
+
+// mayMatch is false if matches is false for all messages in a filter that have no targets.
 func (s *scan) mayMatch(f filter) bool {
 	return satisfied(s.termTokens, s.query.MatchAny, func(grams []token) bool { return satisfied(grams, false, f.mayHave) }) &&
 		satisfied(s.senderTokens, true, f.mayHave) &&

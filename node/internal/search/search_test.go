@@ -98,6 +98,44 @@ func TestFiltersSaveWork(t *testing.T) {
 	}
 }
 
+func TestCursorRevealsNoUnreadableWords(t *testing.T) {
+	for name, targets := range map[string][]wire.UserID{"before the reader's history": nil, "for others": {"ann"}} {
+		w := newWorld(t, 1<<20)
+		w.create("a")
+		w.create("c")
+		w.say("a", "older")
+		w.do("ann", &state.SendMessage{Conversation: "c", Body: []byte("secret"), Targets: targets})
+		if targets == nil {
+			w.do("ben", &state.Clear{Conversation: "c"})
+		}
+		for range 3 { // reading these uses up the least budget
+			w.say("c", strings.Repeat("tea ", 1000))
+		}
+		w.expect("secret", 0) // builds the filters
+		next := func(query string) position {
+			q := must(parseMessageQuery(&pb.SearchMessages{Query: query}))
+			q.Work = 0
+			return must(w.client("ben").query(t.Context(), shardQuery{Conversations: w.ids, Messages: &q})).Page.Next
+		}
+		if right, wrong := next("secret"), next("absent"); right != wrong {
+			t.Errorf("%s: a right guess ends at %v, and a wrong one at %v", name, right, wrong)
+		}
+	}
+}
+
+func TestTargetedMessagesAreFoundByTheirReaders(t *testing.T) {
+	w := newWorld(t, 1<<20)
+	w.create("c")
+	w.do("ann", &state.SendMessage{Conversation: "c", Body: []byte("secret"), Targets: []wire.UserID{"ben"}})
+	w.expect("secret", 1) // builds the filter
+	q := must(parseMessageQuery(&pb.SearchMessages{Query: "secret"}))
+	for _, user := range []wire.UserID{"ann", "ben", ""} {
+		if p := must(w.client(user).gather(t.Context(), "c", q, budget{steps: 1})); len(p.Hits) != 1 {
+			t.Errorf("%q finds %d messages, want 1", user, len(p.Hits))
+		}
+	}
+}
+
 func TestLargeMessagesFitAFrame(t *testing.T) {
 	w := newWorld(t, 1<<20)
 	w.create("c")
