@@ -246,6 +246,7 @@ func (g *generator) nativeCall(operation string) call {
 		"conversations": g.conversations[:100], "user": longIDs("m", 1)[0], "users": longIDs("m", 199), "members": longIDs("m", 499), "emoji": "x",
 		"body": []byte(largestMessage()), "mentions": longIDs("m", 1), "changes": extensions(20), "add": g.conversations[:100], "name": g.unique("name"),
 		"properties": map[string]any{"list": json.RawMessage(denseList(16_000))}, "set": map[string]any{"list": json.RawMessage(denseList(500))},
+		"file_ids": longIDs("f", 100),
 	} {
 		if _, has := fields[name]; has {
 			body[name] = v
