@@ -27,6 +27,7 @@ func Environment(seed uint64) []string {
 		fmt.Sprintf("%s=%d", SeedVariable, seed),
 		"GOMAXPROCS=1",
 		"GOGC=off",
+		"TZ=UTC", // otherwise the first log line reads the time zone's file, inside the bubble
 		"GODEBUG=asyncpreemptoff=1,memprofilerate=0",
 	}
 }
