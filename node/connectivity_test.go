@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/monitor"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
@@ -170,5 +172,24 @@ func TestDrainingNodeIsNotReady(t *testing.T) {
 		sure(n.node.meta.Propose(t.Context(), cluster.SetNodeState{Node: n.id, From: cluster.NodeJoined, To: cluster.NodeDraining}))
 		time.Sleep(2 * time.Second)
 		c.wantProbe(n, "/readyz", http.StatusServiceUnavailable, "node n4 is draining")
+	})
+}
+
+func TestLeaderTransferIsNoOutageInTheStatus(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		for delay := time.Duration(0); delay < 6*time.Millisecond; delay += 500 * time.Microsecond {
+			time.Sleep(5 * time.Second)
+			leader := c.leader("tom")
+			owner, _ := leader.node.table().Route(wire.SlotOf(testApp, "tom"))
+			var transfer sync.WaitGroup
+			transfer.Go(func() {
+				_ = leader.node.shards.Get(owner.Shard).Raft.TransferLeadership(t.Context(), c.other(leader).id)
+			})
+			time.Sleep(delay)
+			if s := c.nodes[2].node.status.Cluster(t.Context()); !s.Healthy {
+				t.Errorf("unhealthy %v into a transfer", delay)
+			}
+			transfer.Wait()
+		}
 	})
 }

@@ -3,8 +3,11 @@ package health
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
+	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
@@ -62,11 +65,36 @@ func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
 	return nodes
 }
 
+// A shard is briefly without a leader whenever its leadership is transferred. That is no outage, so
+// the status looks again every transferPoll, for up to transferWait.
+const transferPoll, transferWait = 100 * time.Millisecond, time.Second
+
+// settledNodes is Nodes, after the leader transfers that are under way.
+func (c *Collector) settledNodes(ctx context.Context) []adminapi.ProcessStatus {
+	nodes := c.Nodes(ctx)
+	ctx, cancel := context.WithTimeout(ctx, transferWait)
+	defer cancel()
+	for mayBeTransferring(c.local.Table(), nodes) && clock.Sleep(ctx, transferPoll) == nil {
+		if again := c.Nodes(ctx); ctx.Err() == nil { // otherwise it shows slow nodes as down
+			nodes = again
+		}
+	}
+	return nodes
+}
+
+// mayBeTransferring reports whether a shard has all its voters, and yet no leader.
+func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) bool {
+	return slices.ContainsFunc(table.Shards(), func(sh cluster.Shard) bool {
+		s := ShardStatus(table, &sh, nodes)
+		return s.Leader == "" && len(s.Missing()) == 0
+	})
+}
+
 // Cluster queries all nodes, and combines their responses.
 func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 	edges := make(chan []adminapi.ProcessStatus, 1)
 	go func() { edges <- c.edges(ctx) }()
-	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.Nodes(ctx)}
+	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
 	table := c.local.Table()
 	for _, sh := range table.Shards() {
 		s.Shards = append(s.Shards, ShardStatus(table, &sh, s.Nodes))
