@@ -28,7 +28,7 @@ func (o *operator) run(ctx context.Context) {
 	for o.w.plan.operated && clock.Sleep(ctx, o.dice.duration(0, 2*time.Second)) == nil {
 		one, cancel := context.WithTimeout(ctx, o.dice.duration(time.Second, 8*time.Second))
 		var status node.Status
-		if o.dice.chance(10) {
+		if o.dice.chance(10) && !o.w.plan.neverLost {
 			o.w.operate(one, http.MethodPatch, "/v1/cluster/settings", map[string]string{"lost.after": pick(o.dice, "1s", "4s")}, nil)
 		} else if o.w.operate(one, http.MethodGet, "/v1/cluster/status", nil, &status) == http.StatusOK {
 			o.w.wish(one, o.draw(status.Shards))

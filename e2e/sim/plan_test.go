@@ -24,6 +24,7 @@ type plan struct {
 	load          load.Options
 	outside       bool // somebody is told what happens
 	operated      bool // shards are split, merged and moved, and nodes drained
+	neverLost     bool // the operator does not shorten lost.after
 	restored      bool // a backup of another cluster is restored
 	lasting       bool // the trouble ends with [nemesis.holdFaults]; otherwise the run ends with [nemesis.holdOneFault]
 }

@@ -65,6 +65,7 @@ var scenarios = map[string]scenario{
 
 	"app deletion": {plan: func(p *plan) {
 		p.nodes, p.edges, p.shards, p.operated = 4, 1, 2, true
+		p.neverLost = true // a deletion does not wait for a lost node, which keeps the files for a day
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots, fillingDisk}
 	}, play: appDeletion},
 }
