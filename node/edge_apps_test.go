@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -58,7 +59,9 @@ func TestRouteOfAppHiddenFromEdges(t *testing.T) {
 
 func TestHidingOperatorAppNeedsOne(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
-		sure(c.nodes[0].node.meta.Propose(t.Context(), cluster.PutSetting{Key: cluster.SettingOperator})) // as in an upgraded cluster
+		if err := propose.Meta(t.Context(), c.nodes[0].node.meta, cluster.PutSetting{Key: cluster.SettingOperator}); err != nil { // as in an upgraded cluster
+			t.Fatal(err)
+		}
 		rw := c.web(c.nodes[0], http.MethodPatch, "/v1/cluster/settings", `{"edges.operator_app":"off"}`, testMaster)
 		if rw.Code != http.StatusConflict || !strings.Contains(rw.Body.String(), "quorate app operator") {
 			t.Errorf("got %d %s", rw.Code, rw.Body)

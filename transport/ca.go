@@ -28,8 +28,8 @@ const (
 
 // A certificate opens connections between nodes only with one of these roles.
 const (
-	RoleNode = "node" // a storage node
-	RoleEdge = "edge" // an edge node, which others trust less
+	RoleNode = "node"      // a storage node
+	RoleEdge = "edge-node" // an edge node, which others trust less
 )
 
 // ErrIdentity is the cause when a certificate is good and is not for this: of
