@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// calls checks A32: an acknowledged call is not lost, at most one answer to it succeeds, and it
+// calls checks A29: an acknowledged call is not lost, at most one answer to it succeeds, and it
 // leaves one record, which has that answer.
 func calls(x *index) {
 	var names []string
@@ -20,14 +20,14 @@ func calls(x *index) {
 			events[e.Client] = append(events[e.Client], i)
 		case history.OpCallsRead:
 			if read = e.Outcome == history.OK; !read {
-				x.report("A32", []int{i}, "calls do not work although all faults are over: %s", e.Error)
+				x.report("A29", []int{i}, "calls do not work although all faults are over: %s", e.Error)
 			}
 		default:
 		}
 	}
 	for _, name := range names {
 		if problem := judgeCall(x.h, events[name]); read && problem != "" {
-			x.report("A32", events[name], "%s %s", name, problem)
+			x.report("A29", events[name], "%s %s", name, problem)
 		}
 	}
 }

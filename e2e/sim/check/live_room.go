@@ -4,7 +4,7 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// liveRoom checks A34: a like counts once, one writer wins each version of an attribute, and the
+// liveRoom checks A31: a like counts once, one writer wins each version of an attribute, and the
 // log leads to the attributes that a read returns.
 func liveRoom(x *index) {
 	var writes, reads []int
@@ -16,19 +16,19 @@ func liveRoom(x *index) {
 		case e.Room == nil || e.Outcome != history.OK:
 		case e.Op == history.OpTakeSeat:
 			if other, taken := winners[e.Room.Replaces]; taken {
-				x.report("A34", []int{other, i}, "two writers have replaced version %d of the seat", e.Room.Replaces)
+				x.report("A31", []int{other, i}, "two writers have replaced version %d of the seat", e.Room.Replaces)
 			}
 			writes, winners[e.Room.Replaces] = append(writes, i), i
 		case e.Op == history.OpReadRoom:
 			reads = append(reads, i)
 		case e.Op == history.OpRoomLog && e.Room.Followed != e.Room.Version:
-			x.report("A34", []int{i}, "the log leads to version %d of the seat, and a read has %d", e.Room.Followed, e.Room.Version)
+			x.report("A31", []int{i}, "the log leads to version %d of the seat, and a read has %d", e.Room.Followed, e.Room.Version)
 		}
 	}
 	for _, r := range reads {
 		for _, w := range writes {
 			if why := roomReadContradicts(&x.h.Events[r], &x.h.Events[w]); why != "" {
-				x.report("A34", []int{w, r}, "%s", why)
+				x.report("A31", []int{w, r}, "%s", why)
 			}
 		}
 	}

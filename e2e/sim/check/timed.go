@@ -4,7 +4,7 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// timed checks A33: a scheduled message is sent once and not early, unless it is cancelled or still
+// timed checks A30: a scheduled message is sent once and not early, unless it is cancelled or still
 // pending. Messages disappear and polls close when they are due, and a poll counts the last vote once.
 func timed(x *index) {
 	seen := map[history.Op]map[string][]int{history.OpSchedule: {}, history.OpUnschedule: {}, history.OpStillScheduled: {}, history.OpInHistory: {}}
@@ -13,9 +13,9 @@ func timed(x *index) {
 		case seen[e.Op] != nil:
 			seen[e.Op][e.Text] = append(seen[e.Op][e.Text], i)
 		case e.Op == history.OpOffSchedule:
-			x.report("A33", []int{i}, "%q was sent early, or has not disappeared or closed in time", e.Text)
+			x.report("A30", []int{i}, "%q was sent early, or has not disappeared or closed in time", e.Text)
 		case e.Op == history.OpTimedRead && e.Outcome != history.OK:
-			x.report("A33", []int{i}, "the scheduled messages cannot be read at the end (%s)", e.Error)
+			x.report("A30", []int{i}, "the scheduled messages cannot be read at the end (%s)", e.Error)
 			return
 		case e.Op == history.OpTimedRead:
 			scheduledOnce(x, seen)
@@ -37,11 +37,11 @@ func scheduledOnce(x *index, seen map[history.Op]map[string][]int) {
 		// A message that is sent between the two reads is in both.
 		switch copies := max(len(seen[history.OpStillScheduled][e.Text]), len(seen[history.OpInHistory][e.Text])); {
 		case copies > 1:
-			x.report("A33", []int{i}, "the scheduled message %s is there %d times", e.Text, copies)
+			x.report("A30", []int{i}, "the scheduled message %s is there %d times", e.Text, copies)
 		case copies == 1 && cancel == history.OK:
-			x.report("A33", []int{i}, "the scheduled message %s is there although it was cancelled", e.Text)
+			x.report("A30", []int{i}, "the scheduled message %s is there although it was cancelled", e.Text)
 		case copies == 0 && e.Outcome == history.OK && cancel == history.Refused:
-			x.report("A33", []int{i}, "the scheduled message %s is neither sent nor pending", e.Text)
+			x.report("A30", []int{i}, "the scheduled message %s is neither sent nor pending", e.Text)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func countedOnce(x *index) {
 		case e.Op == history.OpOwnVote:
 			own = e.Text
 		case e.Op == history.OpCounted && (e.Text != own || own != last && !unsure[own]):
-			x.report("A33", []int{i}, "the poll counts %s and shows the vote %s, after the vote %s", e.Text, own, last)
+			x.report("A30", []int{i}, "the poll counts %s and shows the vote %s, after the vote %s", e.Text, own, last)
 		}
 	}
 }
