@@ -1,13 +1,19 @@
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
+import reactHooks from "eslint-plugin-react-hooks";
 import ts from "typescript-eslint";
 
 export default defineConfig(
-  { ignores: ["client/dist", "client/src/gen", "demo/page"] },
+  { ignores: ["*/dist", "client/src/gen", "*/page"] },
   js.configs.recommended,
   {
-    files: ["**/*.ts"],
+    files: ["**/*.{ts,tsx}"],
     extends: [ts.configs.recommendedTypeChecked],
+    plugins: { "react-hooks": reactHooks },
+    rules: {
+      "react-hooks/rules-of-hooks": "error",
+      "react-hooks/exhaustive-deps": "error",
+    },
     languageOptions: {
       parserOptions: {
         projectService: true,

@@ -8,7 +8,7 @@ export default defineConfig({
     },
   },
   test: {
-    include: ["test/**/*.test.ts"],
+    include: ["test/**/*.test.{ts,tsx}"],
     fileParallelism: false, // one cluster at a time
     // Tests wait for what they expect. These only end a test that hangs.
     testTimeout: 180_000,
