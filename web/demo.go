@@ -99,7 +99,9 @@ func (b *backend) handler() http.Handler {
 
 // guard keeps foreign pages out, and the page from loading anything foreign.
 func (b *backend) guard(next http.Handler) http.Handler {
-	policy := "default-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'; connect-src 'self' " + strings.Join(b.servers(), " ")
+	files := strings.Join(b.origins("http"), " ")
+	policy := "default-src 'self'; base-uri 'none'; frame-ancestors 'none'; img-src 'self' data: blob: " + files +
+		"; media-src 'self' blob: " + files + "; connect-src 'self' " + files + " " + strings.Join(b.origins("ws"), " ")
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		if host, _, _ := strings.Cut(r.Host, ":"); host != "127.0.0.1" && host != "localhost" {
 			http.Error(rw, "the demo chat is only at 127.0.0.1 and localhost", http.StatusForbidden)
@@ -112,16 +114,17 @@ func (b *backend) guard(next http.Handler) http.Handler {
 	})
 }
 
-func (b *backend) servers() []string {
+// origins returns the nodes' URLs with a scheme.
+func (b *backend) origins(scheme string) []string {
 	servers := make([]string, len(b.Nodes))
 	for i, node := range b.Nodes {
-		servers[i] = "ws://" + node
+		servers[i] = scheme + "://" + node
 	}
 	return servers
 }
 
 func (b *backend) cluster(rw http.ResponseWriter, _ *http.Request) {
-	answer(rw, map[string]any{"app": b.App, "servers": b.servers()})
+	answer(rw, map[string]any{"app": b.App, "servers": b.origins("ws")})
 }
 
 // token lets anybody in as anybody. A real app looks at its own sign-in here.
