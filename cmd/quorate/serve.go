@@ -78,7 +78,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	}
 	env.Version = version()
 	setThreads(cfg, env.Processors)
-	defer limitHeap(env.Memory)()
+	defer limitHeap(env.Memory, storesOnHeap)()
 	go reload(ctx, hangup, env.Certificates.Reload)
 	if err := node.Run(ctx, cfg, env, nil); err != nil {
 		if errors.Is(err, node.ErrDamaged) {

@@ -5,23 +5,20 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"strings"
 
 	"github.com/alecthomas/kong"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/release"
 )
 
 type versionCmd struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// version is the module's version, or the commit it was built from.
-func version() string {
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
-		return info.Main.Version
-	}
-	return cmp.Or(commit(), "devel")
-}
+// version is the release with the commit, as in 0.3.0+1a2b3c4d5e6f, which tells two builds of a release apart.
+func version() string { return strings.TrimSuffix(release.Version+"+"+commit(), "+") }
 
 // commit is empty for a program that was built without git.
 func commit() string {
@@ -47,8 +44,8 @@ func (versionFlag) BeforeReset(app *kong.Kong, e *env) error {
 func (c *versionCmd) Run(e *env) error {
 	formats := fmt.Sprintf("1-%d", cluster.FormatLevel)
 	if c.JSON {
-		return e.printJSON(map[string]string{"version": version(), "go": runtime.Version(), "commit": commit(), "formats": formats})
+		return e.printJSON(map[string]string{"version": release.Version, "go": runtime.Version(), "commit": commit(), "formats": formats})
 	}
-	_, err := fmt.Fprintf(e.stdout, "quorate %s (%s), commit %s, formats %s\n", version(), runtime.Version(), cmp.Or(commit(), "unknown"), formats)
+	_, err := fmt.Fprintf(e.stdout, "quorate %s (%s), commit %s, formats %s\n", release.Version, runtime.Version(), cmp.Or(commit(), "unknown"), formats)
 	return err
 }
