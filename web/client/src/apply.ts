@@ -19,7 +19,7 @@ export function applyEntry(
   switch (what.case) {
     case "message":
       return what.value.seq > (messages.at(-1)?.seq ?? 0n)
-        ? [...messages, what.value]
+        ? messages.concat([what.value])
         : messages;
     case "edited": // an entry does not say which reactions are the reader's
       return replace(what.value.seq, ({ reactions, pinned }) => ({

@@ -1,3 +1,4 @@
+import { abortWith, withTimeout } from "./abort.js";
 import { Connector, final, type Stay } from "./connector.js";
 import { Conversation } from "./conversation.js";
 import { Emitter } from "./emitter.js";
@@ -41,6 +42,8 @@ export interface ClientEvents {
   connected: string;
   /** The session is lost. The client looks for another by itself. */
   disconnected: Error;
+  /** An attempt to connect has failed, for the reason in the message. The client tries again by itself. */
+  connectFailed: Error;
   /** The client has ended for good: closed, refused, signed out, or replaced. `QuorateError.ended` has the cluster's reason. */
   ended: Error;
   /** The cluster said "not now", and is asked again; or it refused to restore a room or a watch; or a refresh of the token failed. */
@@ -62,8 +65,10 @@ export interface ClientEvents {
 /** Signs in, and resolves when a node has agreed. Without a signal it gives up after 30 s. */
 export async function connect(
   options: Options,
-  { signal = AbortSignal.timeout(30_000) }: CallOptions = {},
+  { signal }: CallOptions = {},
 ): Promise<Client> {
+  if (!signal)
+    return withTimeout(30_000, (signal) => connect(options, { signal }));
   const client = new Client(options);
   try {
     await client.ready({ signal });
@@ -103,7 +108,9 @@ export class Client extends Emitter<ClientEvents> {
       this.emit("refused", error),
     );
     this.#following = new Following(this.#link);
-    this.#connector = new Connector(options, this.#closed.signal);
+    this.#connector = new Connector(options, this.#closed.signal, (error) =>
+      this.emit("connectFailed", error),
+    );
     this.#running = this.#run().catch((error) => this.#end(asError(error)));
   }
 
@@ -140,6 +147,11 @@ export class Client extends Emitter<ClientEvents> {
   /** Why the client has ended; undefined while it lives. */
   get error(): Error | undefined {
     return this.#link.ended;
+  }
+
+  /** Why the client has no node; undefined while it has one, and until the first attempt fails. */
+  get connectionError(): Error | undefined {
+    return this.#stay ? undefined : (this.error ?? this.#connector.lastError);
   }
 
   /** Waits for the first sign-in. If the signal ends the wait, it fails with `unavailable` and says what was in the way. */
@@ -244,11 +256,10 @@ export class Client extends Emitter<ClientEvents> {
   }
 
   async #close(): Promise<void> {
-    this.#closed.abort(closedByCaller());
-    const signal = AbortSignal.timeout(goodbyeMillis);
-    await this.#link
-      .call("closeSession", {}, { bound: true, signal })
-      .catch(() => {});
+    abortWith(this.#closed, closedByCaller());
+    await withTimeout(goodbyeMillis, (signal) =>
+      this.#link.call("closeSession", {}, { bound: true, signal }),
+    ).catch(() => {});
     this.#stay?.session.end(closedByCaller());
     await this.#running;
   }
@@ -359,6 +370,7 @@ export class Client extends Emitter<ClientEvents> {
 
   #lose(reason: Error): void {
     this.#stay = undefined;
+    this.#connector.lastError = reason;
     this.#following.lose();
     this.#link.lose();
     this.emit("disconnected", reason);

@@ -1,3 +1,4 @@
+import { throwIfAborted } from "./abort.js";
 import { Dialer } from "./dialer.js";
 import {
   QuorateError,
@@ -40,7 +41,7 @@ export function final(error: unknown): boolean {
 
 /** Opens sessions, one at a time. */
 export class Connector {
-  /** Why the last attempt has failed. */
+  /** Why the last attempt has failed, or the last session was lost. */
   lastError?: Error;
   /** Whether the next session starts in the background. */
   background: boolean;
@@ -62,6 +63,7 @@ export class Connector {
   constructor(
     private readonly options: Options,
     private readonly closed: AbortSignal,
+    private readonly failed: (error: Error) => void,
   ) {
     this.background = options.background ?? false;
     this.#servers = new Servers(options.servers);
@@ -83,6 +85,7 @@ export class Connector {
         } catch (error) {
           if (final(error) || this.closed.aborted) throw error;
           this.lastError = asError(error);
+          this.failed(this.lastError);
           this.#failures++;
           hintMillis = retryAfter(error);
         }
@@ -131,7 +134,7 @@ export class Connector {
   }
 
   async #signIn(server: string): Promise<Stay> {
-    this.closed.throwIfAborted();
+    throwIfAborted(this.closed);
     const {
       app,
       device,

@@ -1,5 +1,6 @@
 import type { Client } from "./client.js";
 import { draftOf, text, typingType, type Draft } from "./content.js";
+import type { FileSource } from "./file-source.js";
 import {
   download,
   fileLinks,
@@ -92,7 +93,7 @@ export class Conversation {
   }
 
   /** Uploads a file for one message, and returns the element to send within a day. It resumes after a lost connection or node. */
-  upload(file: Blob, options?: UploadOptions): Promise<Element> {
+  upload(file: Blob | FileSource, options?: UploadOptions): Promise<Element> {
     return upload(this, file, options);
   }
 

@@ -13,7 +13,9 @@ export function isDue(message: Message | undefined, client: Client): boolean {
 export function nextDue(messages: readonly (Message | undefined)[]): number {
   return messages.reduce(
     (first, message) =>
-      Math.min(first, Number(message?.disappearsMillis) || Infinity),
+      message?.disappearsMillis
+        ? Math.min(first, Number(message.disappearsMillis))
+        : first,
     Infinity,
   );
 }

@@ -6,6 +6,7 @@ import {
   hasCode,
   retryable,
 } from "./errors.js";
+import { readPart, requireFile, type FileContent } from "./file-source.js";
 import type { Element, FileLinks } from "./gen/quorate_pb.js";
 import { randomHex } from "./ids.js";
 import type { CallOptions } from "./link.js";
@@ -36,11 +37,10 @@ export interface UploadOptions extends TransferOptions {
 /** See `Conversation.upload`. */
 export async function upload(
   conversation: Conversation,
-  file: Blob & { name?: string },
+  file: FileContent,
   { name, key, onProgress, signal }: UploadOptions = {},
 ): Promise<Element> {
-  if (typeof file?.size !== "number" || typeof file.slice !== "function")
-    throw new QuorateError("invalid", "upload takes a File or a Blob");
+  requireFile(file);
   const header = {
     key: key || randomHex(16),
     name: name ?? file.name,
@@ -53,11 +53,17 @@ export async function upload(
     onProgress?.(stored, file.size);
     while (stored < file.size) {
       // Reading first tells a file that is gone from a lost connection.
-      const body = await file
-        .slice(stored, stored + Number(to.partSize))
-        .arrayBuffer();
+      const body = await readPart(file, stored, Number(to.partSize));
       const url = `${conversation.client.httpBase}${to.url}?offset=${stored}`;
-      if (!(await retry.fetch(url, { method: "PUT", body }, body.byteLength)))
+      // React Native on Android sends no body without a type.
+      const headers = { "Content-Type": "application/octet-stream" };
+      if (
+        !(await retry.fetch(
+          url,
+          { method: "PUT", headers, body },
+          body.byteLength,
+        ))
+      )
         break;
       stored += body.byteLength;
       onProgress?.(stored, file.size);

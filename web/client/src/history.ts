@@ -4,26 +4,33 @@ import type { Message } from "./gen/quorate_pb.js";
 import type { CallOptions } from "./link.js";
 
 /** The most messages that a page of history may have. */
-const maxPage = 1000;
+export const maxPage = 1000;
 
-/** The newest messages of a conversation, oldest first. */
-export interface Newest {
-  messages: Message[];
+/** Consecutive messages of a conversation, oldest first. */
+export interface Span {
+  messages: readonly Message[];
+  /** The sequence number at which newer ones begin. Undefined: the span reaches the end. */
+  newerFrom?: bigint;
   /** Whether there may be older ones. */
   more: boolean;
   /** The messages reflect the log at least up to here. */
   offset: bigint;
 }
 
-/** Reads the newest messages with a strong read, page by page, until `enough` is true of them (newest first) or none is left. */
+/** Reads the newest messages, or those before `newerFrom`, with a strong read, page by page, until `enough` is true of them (newest first) or none is left. */
 export async function readNewest(
   conversation: Pick<Conversation, "history">,
   pageSize: number,
   enough: (messages: readonly Message[]) => boolean,
   options?: CallOptions,
-): Promise<Newest> {
+  newerFrom?: bigint,
+): Promise<Span> {
   const limit = Math.min(pageSize, maxPage);
-  let page = await conversation.history({ limit, atLeastOffset: 0n }, options);
+  const fromSeq = newerFrom && newerFrom - 1n;
+  let page = await conversation.history(
+    { limit, fromSeq, atLeastOffset: 0n },
+    options,
+  );
   const { messages, lastOffset: offset } = page;
   while (page.more && page.nextSeq > 0n && !enough(messages)) {
     page = await conversation.history(
@@ -32,7 +39,31 @@ export async function readNewest(
     );
     messages.push(...page.messages);
   }
-  return { messages: messages.reverse(), more: page.more, offset };
+  return { messages: messages.reverse(), more: page.more, offset, newerFrom };
+}
+
+/** Reads a page from a sequence number on, and the page before it. */
+export async function readAround(
+  conversation: Pick<Conversation, "history">,
+  pageSize: number,
+  seq: bigint,
+  options?: CallOptions,
+): Promise<Span> {
+  const limit = Math.min(pageSize, maxPage);
+  const newer = await conversation.history(
+    { limit, fromSeq: seq, oldestFirst: true, atLeastOffset: 0n },
+    options,
+  );
+  const older =
+    seq > 1n
+      ? await conversation.history({ limit, fromSeq: seq - 1n }, options)
+      : { messages: [], more: false };
+  return {
+    messages: [...older.messages.reverse(), ...newer.messages],
+    more: older.more,
+    newerFrom: newer.more ? newer.nextSeq : undefined,
+    offset: newer.lastOffset,
+  };
 }
 
 /** Reports whether an error means that the user may not read the conversation. */

@@ -20,6 +20,7 @@ export {
   type ConversationParams,
 } from "./conversation.js";
 export { QuorateError, codeOf, errorOf, type Code } from "./errors.js";
+export type { FileSource } from "./file-source.js";
 export type { TransferOptions, UploadOptions } from "./files.js";
 export { prepareForward, prepareMerged, readMerged } from "./forward.js";
 export { IndexedDBStore } from "./indexeddb-store.js";
@@ -29,13 +30,25 @@ export { LiveRoom } from "./live-room.js";
 export { LocalTimeline } from "./local-timeline.js";
 export { MemoryStore } from "./memory-store.js";
 export type { Options, Socket, Transport } from "./options.js";
-export { Outbox } from "./outbox.js";
+export { Outbox, type Attachment } from "./outbox.js";
 export { People } from "./people.js";
+export { fromPlain, toPlain, type Plain } from "./plain.js";
 export type { Answer, Name, Params } from "./requests.js";
 export { countMatches } from "./search.js";
-export type { LocalChanges, Store, Tables, Unsent } from "./store.js";
+export type {
+  LocalChanges,
+  Store,
+  Tables,
+  Unsent,
+  UnsentFile,
+} from "./store.js";
 export type { Stream } from "./stream.js";
 export type { Subscription } from "./subscription.js";
 export { communityOf, type ThreadFilter } from "./threads.js";
-export { Timeline } from "./timeline.js";
+export {
+  Timeline,
+  type TimelineOptions,
+  type TimelineSnapshot,
+} from "./timeline.js";
+export type { TimelineTarget } from "./timeline-target.js";
 export { signToken, type TokenRequest } from "./token.js";

@@ -1,16 +1,7 @@
+import { copy } from "./copy.js";
 import type { Store, Tables } from "./store.js";
 
 const tables: (keyof Tables)[] = ["chats", "timelines", "unsent"];
-
-/** Copies bytes out of the frames they came in: of a view the browser stores the whole frame, with all other messages in it. */
-function detached(value: unknown): unknown {
-  if (value instanceof Uint8Array) return new Uint8Array(value);
-  if (Array.isArray(value)) return value.map(detached);
-  if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, field]) => [key, detached(field)]),
-  );
-}
 
 /** A store in the browser's IndexedDB. Several tabs may share it. */
 export class IndexedDBStore implements Store {
@@ -43,9 +34,7 @@ export class IndexedDBStore implements Store {
     key: string,
     record: Tables[T],
   ): Promise<void> {
-    await this.#run(table, "readwrite", (rows) =>
-      rows.put(detached(record), key),
-    );
+    await this.#run(table, "readwrite", (rows) => rows.put(copy(record), key));
   }
 
   async delete(table: keyof Tables, key: string): Promise<void> {

@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { reasonOf, throwIfAborted } from "./abort.js";
 import { QuorateError, asError, errorOf, retryable } from "./errors.js";
 import { encodeRequest, maxPayloadBytes, requestFrame } from "./frames.js";
 import type { RequestSchema, Response } from "./gen/quorate_pb.js";
@@ -87,7 +88,7 @@ export class Link {
     { signal, bound = false }: LinkOptions,
   ): Promise<Response> {
     if (this.ended) throw this.ended;
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     const payload = encodeRequest({
       op: { case: op.name, value: op.params },
     } as MessageInitShape<typeof RequestSchema>);
@@ -114,7 +115,7 @@ export class Link {
       const abort = () => {
         // What waited behind a refused call may be allowed at once.
         if (lane.calls[0] === call) lane.endPause();
-        this.#finish(call, asError(signal?.reason));
+        this.#finish(call, asError(reasonOf(signal)));
       };
       const call: Call = {
         lane,

@@ -1,3 +1,4 @@
+import { abortWith } from "./abort.js";
 import type { Client, ClientEvents } from "./client.js";
 import { Emitter } from "./emitter.js";
 import { asError, closedByCaller } from "./errors.js";
@@ -13,12 +14,23 @@ export interface LiveEvents {
 /** Something that keeps itself current with a client's events, until it is closed. */
 export abstract class Live extends Emitter<LiveEvents> {
   readonly #closed = new AbortController();
+  #version = 0;
   #saving = false;
   #nextSave?: () => Promise<void>;
 
   constructor(protected readonly client: Client) {
     super();
+    this.on("change", () => this.#version++); // before any other listener
   }
+
+  /** Grows with each `change`. */
+  get version(): number {
+    return this.#version;
+  }
+
+  /** Listens to `change` until the returned function is called. It is bound, for React's `useSyncExternalStore`. */
+  readonly subscribe = (listener: () => void): (() => void) =>
+    this.on("change", listener);
 
   /** Aborts at `close`. */
   protected get signal(): AbortSignal {
@@ -27,7 +39,7 @@ export abstract class Live extends Emitter<LiveEvents> {
 
   /** Stops keeping it current. */
   close(): void {
-    this.#closed.abort(closedByCaller());
+    abortWith(this.#closed, closedByCaller());
   }
 
   /** Listens to the client until `close`. */

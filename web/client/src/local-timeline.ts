@@ -43,7 +43,7 @@ export class LocalTimeline extends Live {
       ...draftOf(content, "insert"),
       id: `local-${randomHex(8)}`,
       conversation: this.timeline.conversation.id,
-      seq: this.timeline.messages.at(-1)?.seq,
+      seq: this.timeline.moreNewer ? 0n : this.timeline.messages.at(-1)?.seq,
       timestampMillis: BigInt(Date.now()),
       from,
     });
@@ -107,9 +107,9 @@ export class LocalTimeline extends Live {
 
   #show(): void {
     if (!this.#changes) return;
-    const { messages, more } = this.timeline;
+    const { messages, more, moreNewer } = this.timeline;
     const hidden = new Set(this.#changes.hidden);
-    // One that was inserted into an empty timeline, perhaps before it had loaded, is placed by its time.
+    // One that was inserted while the timeline was empty or not at its end is placed by its time.
     const place = ({ seq, timestampMillis }: Message) =>
       seq ||
       (messages
@@ -117,12 +117,16 @@ export class LocalTimeline extends Live {
         .at(-1)?.seq ??
         0n);
     const oldest = more ? (messages[0]?.seq ?? 0n) : 0n;
-    this.messages = [
-      ...messages.filter(({ id }) => !hidden.has(id)),
-      ...this.#changes.inserted
-        .map((message) => ({ ...message, seq: place(message) }))
-        .filter(({ seq }) => seq >= oldest),
-    ].sort((a, b) => Number(a.seq - b.seq));
+    const newest = moreNewer ? (messages.at(-1)?.seq ?? 0n) : Infinity;
+    const shown =
+      hidden.size > 0 ? messages.filter(({ id }) => !hidden.has(id)) : messages;
+    const inserted = this.#changes.inserted
+      .map((message) => ({ ...message, seq: place(message) }))
+      .filter(({ seq }) => seq >= oldest && seq < newest);
+    this.messages =
+      inserted.length > 0
+        ? shown.concat(inserted).sort((a, b) => Number(a.seq - b.seq))
+        : shown.slice();
     this.emit("change", undefined);
   }
 }

@@ -1,3 +1,4 @@
+import { copy } from "./copy.js";
 import type { Store, Tables } from "./store.js";
 
 /** A store that lasts as long as the program. */
@@ -12,12 +13,12 @@ export class MemoryStore implements Store {
     table: T,
     key: string,
   ): Promise<Tables[T] | undefined> {
-    return Promise.resolve(structuredClone(this.#tables[table].get(key)));
+    return Promise.resolve(copy(this.#tables[table].get(key)));
   }
 
   all<T extends keyof Tables>(table: T): Promise<Tables[T][]> {
     const rows = [...this.#tables[table]].sort(([a], [b]) => (a < b ? -1 : 1));
-    return Promise.resolve(rows.map(([, record]) => structuredClone(record)));
+    return Promise.resolve(rows.map(([, record]) => copy(record)));
   }
 
   put<T extends keyof Tables>(
@@ -25,7 +26,7 @@ export class MemoryStore implements Store {
     key: string,
     record: Tables[T],
   ): Promise<void> {
-    this.#tables[table].set(key, structuredClone(record));
+    this.#tables[table].set(key, copy(record));
     return Promise.resolve();
   }
 

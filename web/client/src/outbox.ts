@@ -1,15 +1,33 @@
+import { abortWith } from "./abort.js";
 import type { Client } from "./client.js";
-import { draftOf, type Draft } from "./content.js";
-import { QuorateError, asError, codeOf } from "./errors.js";
-import type { Sent } from "./gen/quorate_pb.js";
+import { draftOf, textOf, type Draft } from "./content.js";
+import { QuorateError, asError, codeOf, retryAfter } from "./errors.js";
+import { readPart, requireFile, type FileContent } from "./file-source.js";
+import type { Element, Media, Sent } from "./gen/quorate_pb.js";
 import { randomHex } from "./ids.js";
 import { Live } from "./live.js";
+import { Deferred, abortable, sleep } from "./pause.js";
 import { perClient } from "./per-client.js";
-import type { Store, Unsent } from "./store.js";
+import type { Store, Unsent, UnsentFile } from "./store.js";
+import {
+  deleteUnsent,
+  hasUnstoredFiles,
+  openFiles,
+  storeFiles,
+  totalBytes,
+} from "./unsent-files.js";
 import { validateRequest } from "./validation.js";
 
 /** The cluster knows a `clientId` for a day. An hour is left for clocks that differ. */
 const maxAgeMillis = 23 * 3600_000;
+
+/** The cluster's limit for one message. */
+const maxFiles = 20;
+
+/** A file to send, alone or with what the app knows about it. */
+export type Attachment =
+  | FileContent
+  | { file: FileContent; name?: string; media?: UnsentFile["media"] };
 
 const outboxesOf = /* @__PURE__ */ perClient(() => new Set<Outbox>());
 
@@ -26,12 +44,20 @@ export class Outbox extends Live {
   #lastMillis = 0;
   /** What is on its way, and ends that. */
   readonly #sending = new Map<Unsent, AbortController>();
+  /** For each conversation: resolves when its latest message has been passed to the client, or has failed. */
+  readonly #queues = new Map<string, Promise<unknown>>();
+  /** Bytes by `clientId`. */
+  readonly #uploaded = new Map<string, number>();
+  readonly #maxStoredBytes: number;
 
+  /** The files of a message are stored if they have at most `maxStoredBytes` together. Default: 100 MiB. */
   constructor(
     client: Client,
     private readonly store: Store,
+    { maxStoredBytes = 100 * 2 ** 20 }: { maxStoredBytes?: number } = {},
   ) {
     super(client);
+    this.#maxStoredBytes = maxStoredBytes;
     outboxesOf(client).add(this);
     this.#turn = this.attempt(this.#restore());
     // This comes before anything is written to the new session.
@@ -42,10 +68,12 @@ export class Outbox extends Live {
    * Sends a message, and resolves with its acknowledgement. It resolves with undefined if the message
    * stays in `unsent`: with a `failure`, or because the outbox or the client was closed. It does so
    * too if the message is discarded. A malformed draft is rejected with `invalid`, and is not stored.
+   * Files are uploaded first, and later messages to the conversation wait for that.
    */
   async send(
     conversation: string,
     draft: string | Draft,
+    { files = [] }: { files?: Iterable<Attachment> } = {},
   ): Promise<Sent | undefined> {
     const fields = draftOf(draft, "sendMessage");
     validateRequest("sendMessage", { ...fields, conversation });
@@ -58,35 +86,88 @@ export class Outbox extends Live {
       millis,
       draft: fields,
     };
+    const contents = attach(item, [...files]);
     // A store that fails is an event, and the message is sent all the same.
     const stored = this.attempt(this.store.put("unsent", clientId, item));
+    if (item.files)
+      void this.attempt(
+        storeFiles(this.store, item, contents, this.#maxStoredBytes),
+      ).then(() => this.#show([...this.unsent]));
     this.#show([...this.unsent, item]); // after the write has begun, since a listener may discard it
     await (this.#turn = this.#turn.then(() => stored));
     return this.#deliver(item);
   }
 
+  /** Sends a message with a `failure` again, and resolves like `send`. After `too_old`, the conversation may get it twice. */
+  async retry(clientId: string): Promise<Sent | undefined> {
+    const failed = this.#find(clientId);
+    if (!failed?.failure) return undefined;
+    const item = { ...failed, failure: undefined, millis: Date.now() };
+    await this.#replace(item);
+    return this.#deliver(item);
+  }
+
+  /** Returns how much of a message's files is uploaded, and whether they would survive a reload. Each step is a `change`. */
+  progress(
+    clientId: string,
+  ): { bytes: number; total: number; stored: boolean } | undefined {
+    const item = this.#find(clientId);
+    return (
+      item?.files && {
+        bytes: this.#uploaded.get(clientId) ?? 0,
+        total: totalBytes(item),
+        stored: !hasUnstoredFiles(clientId),
+      }
+    );
+  }
+
+  /** Returns a file of an unsent message for a preview, or undefined if it is gone. React Native needs `bytes` instead. */
+  async file(clientId: string, index: number): Promise<Blob | undefined> {
+    const type = this.#find(clientId)?.files?.[index]?.type;
+    const bytes = await this.bytes(clientId, index);
+    return bytes && new Blob([bytes], { type });
+  }
+
+  /** Like `file`, without a `Blob`. */
+  async bytes(
+    clientId: string,
+    index: number,
+  ): Promise<Uint8Array<ArrayBuffer> | undefined> {
+    const item = this.#find(clientId);
+    const file = item && openFiles(this.store, item)[index];
+    try {
+      return file && (await readPart(file, 0, file.size));
+    } catch (error) {
+      if (codeOf(error) !== "not_found") throw error;
+      return undefined;
+    }
+  }
+
   /** Forgets a message, and stops sending it. If it has already reached the cluster, it stays there. */
   async discard(clientId: string): Promise<void> {
+    let item = this.#find(clientId);
     // Another outbox of this client may have restored the message from the same store.
     for (const outbox of new Set([this, ...outboxesOf(this.client)]))
       outbox.#drop(clientId);
-    await this.attempt(this.store.delete("unsent", clientId));
+    item ??= await this.attempt(this.store.get("unsent", clientId));
+    if (item) await this.attempt(deleteUnsent(this.store, item));
   }
 
   override close(): void {
     super.close();
+    for (const sending of this.#sending.values()) sending.abort();
     outboxesOf(this.client).delete(this);
   }
 
   #drop(clientId: string): void {
-    if (!this.#holds(clientId)) return;
+    if (!this.#find(clientId)) return;
     for (const [item, sending] of this.#sending)
       if (item.clientId === clientId) sending.abort();
     this.#show(this.unsent.filter((item) => item.clientId !== clientId));
   }
 
-  #holds(clientId: string): boolean {
-    return this.unsent.some((item) => item.clientId === clientId);
+  #find(clientId: string): Unsent | undefined {
+    return this.unsent.find((item) => item.clientId === clientId);
   }
 
   async #restore(): Promise<void> {
@@ -100,7 +181,8 @@ export class Outbox extends Live {
   #expire(): void {
     for (const [{ millis }, sending] of this.#sending)
       if (Date.now() - millis > maxAgeMillis)
-        sending.abort(
+        abortWith(
+          sending,
           new QuorateError(
             "too_old",
             "whether the message has arrived is not known any more",
@@ -110,41 +192,145 @@ export class Outbox extends Live {
 
   async #deliver(item: Unsent): Promise<Sent | undefined> {
     const { clientId, conversation, draft } = item;
-    if (!this.#holds(clientId)) return undefined;
+    if (this.signal.aborted || !this.#find(clientId)) return undefined;
     const sending = new AbortController();
+    const { signal } = sending;
     this.#sending.set(item, sending);
+    const started = new Deferred<undefined>();
+    const earlier = this.#enqueue(conversation, started.promise);
     try {
-      const sent = await this.client.call(
+      if (earlier) await abortable(earlier, signal);
+      const elements = item.files
+        ? [...(await this.#upload(item, signal)), ...(draft.elements ?? [])]
+        : draft.elements;
+      const call = this.client.call(
         "sendMessage",
-        { ...draft, conversation, clientId },
-        { signal: AbortSignal.any([this.signal, sending.signal]) },
+        { ...draft, elements, conversation, clientId },
+        { signal },
       );
+      started.resolve(undefined);
+      const sent = await call;
       this.#drop(clientId);
-      await this.attempt(this.store.delete("unsent", clientId));
+      await this.attempt(deleteUnsent(this.store, item));
       return sent;
     } catch (error) {
-      if (this.signal.aborted || this.client.error || !this.#holds(clientId))
-        return undefined;
-      const failed = {
-        ...item,
-        failure: {
-          code: codeOf(error) ?? "invalid",
-          message: asError(error).message,
-        },
-      };
-      const stored = this.attempt(this.store.put("unsent", clientId, failed));
-      this.#show(
-        this.unsent.map((one) => (one.clientId === clientId ? failed : one)),
-      );
-      await stored;
+      await this.#fail(item, error);
       return undefined;
     } finally {
+      started.resolve(undefined);
       this.#sending.delete(item);
+      this.#uploaded.delete(clientId);
     }
+  }
+
+  /** Puts a message at the end of its conversation's queue, and returns what it must wait for. */
+  #enqueue(
+    conversation: string,
+    started: Promise<unknown>,
+  ): Promise<unknown> | undefined {
+    const earlier = this.#queues.get(conversation);
+    const mine = Promise.all([earlier, started]).then(() => {
+      if (this.#queues.get(conversation) === mine)
+        this.#queues.delete(conversation);
+    });
+    this.#queues.set(conversation, mine);
+    return earlier;
+  }
+
+  async #upload(item: Unsent, signal: AbortSignal): Promise<Element[]> {
+    const { clientId, millis, files = [] } = item;
+    const conversation = this.client.conversation(item.conversation);
+    const elements: Element[] = [];
+    let done = 0;
+    const onProgress = (bytes: number) => {
+      this.#uploaded.set(clientId, done + bytes);
+      this.#show([...this.unsent]);
+    };
+    while (elements.length < files.length) {
+      const index = elements.length;
+      const { name, size, media } = files[index]!;
+      // The key resumes the upload after a reload. It changes with `retry`, since uploads expire.
+      const key = `${clientId}-${millis}-${index}`;
+      try {
+        const element = await conversation.upload(
+          openFiles(this.store, item)[index]!,
+          { name, key, onProgress, signal },
+        );
+        for (const field of ["width", "height", "seconds"] as const)
+          (element.what.value as Media)[field] ||= media?.[field] ?? 0;
+        elements.push(element);
+        done += size;
+      } catch (error) {
+        if (!retryAfter(error)) throw error;
+        await sleep(retryAfter(error), signal);
+      }
+    }
+    return elements;
+  }
+
+  async #fail(item: Unsent, error: unknown): Promise<void> {
+    const { clientId } = item;
+    // Another tab may have sent or discarded the message, and deleted its files.
+    if (
+      item.files &&
+      !hasUnstoredFiles(clientId) &&
+      !(await this.store.get("unsent", clientId).catch(() => item))
+    )
+      this.#drop(clientId);
+    if (this.signal.aborted || this.client.error || !this.#find(clientId))
+      return;
+    const failure = {
+      code: codeOf(error) ?? "invalid",
+      message: asError(error).message,
+    };
+    await this.#replace({ ...item, failure });
+  }
+
+  async #replace(item: Unsent): Promise<void> {
+    const { clientId } = item;
+    const stored = this.attempt(this.store.put("unsent", clientId, item));
+    this.#show(
+      this.unsent.map((one) => (one.clientId === clientId ? item : one)),
+    );
+    await stored;
   }
 
   #show(unsent: readonly Unsent[]): void {
     this.unsent = unsent;
     this.emit("change", undefined);
   }
+}
+
+/** Adds files to a new message, and returns their content. A text becomes an element, since a body excludes elements. */
+function attach(item: Unsent, attachments: Attachment[]): FileContent[] {
+  if (attachments.length === 0) return [];
+  const { body, contentType, ...draft } = item.draft;
+  const value = textOf({ body, contentType });
+  if (value === undefined || attachments.length > maxFiles)
+    throw new QuorateError(
+      "invalid",
+      `a message can have up to ${maxFiles} files, with a text or elements`,
+    );
+  if (value)
+    draft.elements = [
+      { what: { case: "text", value } },
+      ...(draft.elements ?? []),
+    ];
+  item.draft = draft;
+  return attachments.map((attachment) => {
+    const {
+      file = attachment as FileContent,
+      name,
+      media,
+    } = { ...attachment } as Partial<Exclude<Attachment, FileContent>>;
+    requireFile(file);
+    // The node refuses a file without a name, and a Blob has none.
+    (item.files ??= []).push({
+      name: name || file.name || "file",
+      type: file.type,
+      size: file.size,
+      media,
+    });
+    return file;
+  });
 }

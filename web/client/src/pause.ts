@@ -1,3 +1,4 @@
+import { reasonOf } from "./abort.js";
 import { asError } from "./errors.js";
 
 /** A longer timer would fire at once. */
@@ -35,7 +36,7 @@ export function abortable<T>(
 ): Promise<T> {
   if (!signal) return promise;
   return new Promise((resolve, reject) => {
-    const abort = () => reject(asError(signal.reason));
+    const abort = () => reject(asError(reasonOf(signal)));
     if (signal.aborted) abort();
     signal.addEventListener("abort", abort);
     promise

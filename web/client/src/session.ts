@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { abortWith } from "./abort.js";
 import type { Connection, Dialer } from "./dialer.js";
 import { QuorateError, asError, errorOf, type Code } from "./errors.js";
 import { frame, serverFrames } from "./frames.js";
@@ -124,7 +125,7 @@ export class Session {
     clearInterval(this.#ticker);
     clearTimeout(this.#leave);
     this.#connection.close(this.#pinged !== undefined);
-    this.#ending.abort(reason);
+    abortWith(this.#ending, reason);
     this.welcomed.reject(reason);
     this.ended.resolve(reason);
   }

@@ -1,6 +1,15 @@
 import type { Draft } from "./content.js";
 import type { Code } from "./errors.js";
-import type { Chat, Message, Totals } from "./gen/quorate_pb.js";
+import type { Chat, Media, Message, Totals } from "./gen/quorate_pb.js";
+
+/** Describes a file of an unsent message. */
+export interface UnsentFile {
+  name: string;
+  type: string;
+  size: number;
+  /** Used where the node cannot read these from the content. */
+  media?: Partial<Pick<Media, "width" | "height" | "seconds">>;
+}
 
 /** A message that the cluster has not acknowledged. */
 export interface Unsent {
@@ -8,9 +17,11 @@ export interface Unsent {
   clientId: string;
   conversation: string;
   draft: Draft;
+  /** Their elements go before those of the draft. */
+  files?: UnsentFile[];
   /** When the user sent it. */
   millis: number;
-  /** Why it was refused. It is not sent again. */
+  /** Why it was refused. Only `Outbox.retry` sends it again. */
   failure?: { code: Code; message: string };
 }
 
@@ -25,8 +36,16 @@ export interface LocalChanges {
 
 /** What a store holds: the record of each table. */
 export interface Tables {
-  /** The top of the list of chats, under the key "list". A `LocalTimeline` keeps `local` under "local " and its conversation. */
-  chats: { chats: Chat[]; totals?: Totals; local?: LocalChanges };
+  /**
+   * The top of the list of chats, under the key "list". A `LocalTimeline` keeps `local` under "local " and its conversation,
+   * and an `Outbox` keeps `bytes` under keys that start with "file ". They share the table because apps' own stores have only these three.
+   */
+  chats: {
+    chats: Chat[];
+    totals?: Totals;
+    local?: LocalChanges;
+    bytes?: Uint8Array;
+  };
   /** The newest messages of a conversation, by conversation. They reflect its log up to `offset`. */
   timelines: { messages: Message[]; more: boolean; offset?: bigint };
   /** By `clientId`. */

@@ -50,15 +50,15 @@ export class StoredTimelines extends Live {
     if (client.node) checkAll();
   }
 
-  /** Leaves a conversation's record to a timeline, until the signal aborts. */
-  claim(conversation: string, signal: AbortSignal): void {
+  /** Leaves a conversation's record to a timeline, until the returned function is called. */
+  claim(conversation: string): () => void {
     const count = (change: number) => {
       const open = (this.#open.get(conversation) ?? 0) + change;
       if (open > 0) this.#open.set(conversation, open);
       else this.#open.delete(conversation);
     };
     count(1);
-    signal.addEventListener("abort", () => count(-1));
+    return () => count(-1);
   }
 
   get(conversation: string): Promise<Stored | undefined> {
@@ -81,7 +81,7 @@ export class StoredTimelines extends Live {
       offset,
     });
     this.#offsets.set(conversation, offset);
-    this.#watch(conversation, nextDue(messages));
+    this.#watch(conversation, nextDue(messages.slice(-maxSaved)));
   }
 
   async delete(conversation: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { abortWith, throwIfAborted } from "./abort.js";
 import { QuorateError, asError, closedByCaller, hasCode } from "./errors.js";
 import type { LogBatch, LogEntry } from "./gen/quorate_pb.js";
 import type { CallOptions, Link } from "./link.js";
@@ -53,7 +54,7 @@ export class Feed implements Subscription {
   async next({ signal }: CallOptions = {}): Promise<LogEntry> {
     const { at } = this;
     for (;;) {
-      signal?.throwIfAborted();
+      throwIfAborted(signal);
       const entry = this.#closed ? undefined : at.queue.shift();
       if (entry) {
         const { what } = entry;
@@ -120,7 +121,7 @@ export class Feed implements Subscription {
         ? removed()
         : error;
     this.unfollow();
-    this.#failed.abort(this.#error);
+    abortWith(this.#failed, this.#error);
     this.ready.reject(this.#error);
     this.#changed.resolve(undefined);
   }

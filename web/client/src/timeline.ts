@@ -1,17 +1,19 @@
+import { throwIfAborted } from "./abort.js";
 import { applyEntry } from "./apply.js";
 import type { Conversation } from "./conversation.js";
 import { DueTimer, nextDue, withoutDue } from "./disappearing.js";
 import { asError, hasCode } from "./errors.js";
-import type {
-  LogEntry,
-  Message,
-  MessagePage,
-  Receipt,
-} from "./gen/quorate_pb.js";
-import { isAccessLost, readNewest } from "./history.js";
+import type { LogEntry, Message, Receipt } from "./gen/quorate_pb.js";
+import {
+  isAccessLost,
+  maxPage,
+  readAround,
+  readNewest,
+  type Span,
+} from "./history.js";
 import type { CallOptions } from "./link.js";
 import { Live } from "./live.js";
-import { backoff, sleep } from "./pause.js";
+import { Deferred, abortable, backoff, sleep } from "./pause.js";
 import { Receipts } from "./receipts.js";
 import type { Store } from "./store.js";
 import { storedTimelinesOf, type StoredTimelines } from "./stored-timelines.js";
@@ -23,18 +25,52 @@ import {
   isFilteredOut,
   type ThreadFilter,
 } from "./threads.js";
+import {
+  findTarget,
+  lowerBound,
+  nearest,
+  noSuchMessage,
+  requireTarget,
+  resolveTarget,
+  type TimelineTarget,
+} from "./timeline-target.js";
 
-/** How many messages may come on top of those that were loaded, before the oldest are dropped. */
-const maxGrowth = 1000;
 /** How long a subscription must last for the backoff between subscriptions to start again. */
 const steadyMillis = 1000;
 
+/** What a timeline shows, and where it is kept. */
+export interface TimelineOptions extends ThreadFilter {
+  /** Keeps the newest messages for offline use, except those of a thread. */
+  store?: Store;
+  /** Default: 50. */
+  pageSize?: number;
+  /** Where to open. Default: at the end. An unknown message is an `error` event, and the timeline opens at the end. */
+  at?: TimelineTarget;
+  /** How many messages may arrive on top of those that were loaded, before the oldest are dropped. Default: 1,000. */
+  maxGrowth?: number;
+}
+
+/** The state of a timeline at one moment. It never changes. */
+export type TimelineSnapshot = Readonly<
+  Pick<Timeline, "messages" | "more" | "moreNewer" | "loaded" | "error">
+>;
+
+/** A read of history that runs while the log is followed. */
+interface PendingRead {
+  /** The entries since its start, which its result may not reflect. */
+  missed: LogEntry[];
+  /** Its result no longer fits, and it must be repeated. */
+  outdated?: boolean;
+}
+
 /** The messages of a conversation as they are now. */
 export class Timeline extends Live {
-  /** The newest messages without gaps, oldest first. It is a new array after each change. */
+  /** Messages without gaps, oldest first. It is a new array after each change. */
   messages: readonly Message[] = [];
   /** Whether `loadOlder` has anything to load. */
   more = false;
+  /** Whether the messages have been read from the cluster. Before that, any come from the store. */
+  loaded = false;
   /** Why it is not kept current. If the user has lost access, it is empty, and resumes when they join again. */
   error?: Error;
 
@@ -49,11 +85,23 @@ export class Timeline extends Live {
   );
   /** The messages show the log up to here. Undefined: they must be read. */
   #position?: bigint;
-  #maxMessages = maxGrowth;
-  /** While an older page is asked for: the entries since then, which it may not know, or that it must be read again. */
-  #loading?: { missed: LogEntry[]; outdated: boolean };
+  #newerFrom?: bigint;
+  /** Where the next load opens. */
+  #at?: TimelineTarget;
+  readonly #maxGrowth: number;
+  #maxMessages: number;
+  /** When the first message disappears. */
+  #due = Infinity;
+  readonly #reads = new Map<"older" | "newer" | "jump", PendingRead>();
+  /** Counts the jumps. Only the latest takes effect. */
+  #jumps = 0;
+  /** Counts the times that the newer end of the messages was moved, other than by the log. */
+  #moves = 0;
+  /** Ends the claim on the store's record. */
+  #release?: () => void;
+  #snapshot?: TimelineSnapshot;
+  #changed?: Deferred<undefined>;
 
-  /** `pageSize` is 50 by default. The timeline of a thread is not kept in the store. */
   constructor(
     readonly conversation: Conversation,
     {
@@ -61,17 +109,26 @@ export class Timeline extends Live {
       pageSize = 50,
       thread,
       withoutReplies,
-    }: { store?: Store; pageSize?: number } & ThreadFilter = {},
+      at,
+      maxGrowth = 1000,
+    }: TimelineOptions = {},
   ) {
+    if (at) requireTarget(at);
     super(conversation.client);
+    this.on("change", () => {
+      this.#changed?.resolve(undefined);
+      this.#snapshot = this.#changed = undefined;
+    });
+    this.#at = at;
     this.#filter = { thread, withoutReplies };
     this.#source = filteredHistory(conversation, this.#filter);
     if (store && !thread) {
       this.#stored = storedTimelinesOf(this.client, store);
-      this.#stored.claim(conversation.id, this.signal);
+      this.#release = this.#stored.claim(conversation.id);
       this.forward(this.#stored, "error");
     }
     this.#limit = pageSize;
+    this.#maxMessages = this.#maxGrowth = Math.max(maxGrowth, pageSize);
     this.#receipts = new Receipts(conversation);
     this.forward(this.#receipts, "change");
     this.forward(this.#receipts, "error");
@@ -90,51 +147,221 @@ export class Timeline extends Live {
     return this.#receipts.get(id);
   }
 
-  /** Adds a page of older messages. It does nothing while another is on its way, or before the newest are read. */
+  /** Whether `loadNewer` has anything to load. While it has, new messages are not added. */
+  get moreNewer(): boolean {
+    return this.#newerFrom !== undefined;
+  }
+
+  /** Returns the same object until the next `change`. It is bound, for React's `useSyncExternalStore`. */
+  readonly getSnapshot = (): TimelineSnapshot => {
+    const { messages, more, moreNewer, loaded, error } = this;
+    return (this.#snapshot ??= { messages, more, moreNewer, loaded, error });
+  };
+
+  /** Returns the index in `messages` of the one with a sequence number, or -1. */
+  indexOf(seq: bigint): number {
+    const index = lowerBound(this.messages, seq);
+    return this.messages[index]?.seq === seq ? index : -1;
+  }
+
+  /** Adds a page of older messages. It does nothing while another is on its way, or before the first are read. */
   async loadOlder(options?: CallOptions): Promise<void> {
-    while (this.more && !this.#loading && this.#position !== undefined) {
-      const loading = (this.#loading = { missed: [], outdated: false });
-      try {
-        const page = await this.#source.history(
-          { fromSeq: this.messages[0]?.seq, limit: this.#limit + 1 },
+    if (this.#reads.has("older")) return;
+    const first = () => this.messages[0]?.seq ?? this.#newerFrom;
+    await this.#read(
+      "older",
+      () =>
+        this.more &&
+        this.#source.history(
+          { fromSeq: first(), limit: Math.min(this.#limit + 1, maxPage) },
           options,
+        ),
+      (page, missed) => {
+        const fitting = page.messages.filter(({ seq, offset }) => {
+          const bound = first();
+          return bound === undefined
+            ? offset <= (this.#position ?? 0n)
+            : seq < bound;
+        });
+        const older = this.#catchUp(fitting.reverse(), missed, false);
+        this.more = page.more;
+        this.#showRead(older.concat(this.messages), older);
+      },
+    );
+  }
+
+  /** Adds a page of newer messages. After the last page, new messages are added as they arrive. */
+  async loadNewer(options?: CallOptions): Promise<void> {
+    if (this.#reads.has("newer")) return;
+    await this.#read(
+      "newer",
+      () =>
+        this.moreNewer &&
+        this.#source.history(
+          {
+            fromSeq: this.#newerFrom,
+            oldestFirst: true,
+            limit: Math.min(this.#limit, maxPage),
+          },
+          options,
+        ),
+      (page, missed) => {
+        const newer = this.#catchUp(page.messages, missed, !page.more).filter(
+          ({ seq }) => seq >= this.#newerFrom!,
         );
-        if (loading.outdated) continue;
-        this.#loading = undefined;
-        return this.#prepend(page, loading.missed);
-      } finally {
-        if (this.#loading === loading) this.#loading = undefined;
-      }
-    }
+        this.#newerFrom = page.more ? page.nextSeq : undefined;
+        this.#moves++;
+        this.#showRead(this.messages.concat(newer), newer);
+      },
+    );
+  }
+
+  /**
+   * Makes a message part of `messages`, and returns it. Unless it is loaded, a page on each side of it replaces them.
+   * For a sequence number it is the next message, or else the last. An unknown id fails with `not_found`.
+   * It returns undefined if there are no messages, or if a later jump has overtaken this one.
+   */
+  async jumpTo(
+    target: TimelineTarget,
+    options?: CallOptions,
+  ): Promise<Message | undefined> {
+    requireTarget(target);
+    const held = findTarget(this, target);
+    const isLatest = this.#beginJump(held);
+    if (held) return held;
+    const seq = await resolveTarget(
+      this.conversation,
+      this.#filter,
+      target,
+      options,
+    );
+    if (seq === undefined) throw noSuchMessage();
+    await this.#jump(
+      isLatest,
+      () => readAround(this.#source, this.#limit, seq, options),
+      options,
+    );
+    return isLatest() ? nearest(this.messages, seq) : undefined;
+  }
+
+  /** Shows the newest messages, without loading those in between. */
+  async jumpToLatest(options?: CallOptions): Promise<void> {
+    const isLatest = this.#beginJump();
+    if (this.moreNewer)
+      await this.#jump(
+        isLatest,
+        () =>
+          readNewest(
+            this.#source,
+            this.#limit,
+            ({ length }) => length > 0,
+            options,
+          ),
+        options,
+      );
   }
 
   override close(): void {
     super.close();
     this.#receipts.close();
     this.#streams.close();
+    this.#releaseStore();
+    this.#changed?.resolve(undefined);
   }
 
-  #prepend(page: MessagePage, missed: LogEntry[]): void {
-    const first = this.messages[0]?.seq;
-    const position = this.#position ?? 0n;
-    let older: readonly Message[] = page.messages
-      .filter(
-        ({ seq, offset }) =>
-          offset <= position && (first === undefined || seq < first),
-      )
-      .reverse();
-    for (const entry of missed)
-      if (entry.what.case !== "message")
-        older = applyEntry(older, entry, this.client.user);
-    this.more = page.more;
-    this.#show([...older, ...this.messages]);
-    this.#maxMessages = this.messages.length + maxGrowth;
-    void this.#receipts.refresh(older);
+  /** Overtakes earlier jumps and the option `at`. The returned function tells whether this jump is still the latest. */
+  #beginJump(held?: Message): () => boolean {
+    // A message that came from the store must still be there after the load.
+    if (this.#position === undefined && (held || this.#at)) {
+      this.#at = held && { seq: held.seq };
+      this.#moves++;
+    }
+    const jump = ++this.#jumps;
+    return () => jump === this.#jumps;
+  }
+
+  async #jump(
+    isLatest: () => boolean,
+    read: () => Promise<Span>,
+    options?: CallOptions,
+  ): Promise<void> {
+    let done = false;
+    while (!done && isLatest()) {
+      throwIfAborted(this.signal);
+      if (this.error) throw this.error;
+      if (this.#position === undefined)
+        await abortable(
+          (this.#changed ??= new Deferred()).promise,
+          options?.signal,
+        );
+      await this.#read(
+        "jump",
+        () => isLatest() && read(),
+        (span, missed) => {
+          if (!isLatest()) return;
+          done = true;
+          this.#moves++;
+          this.#outdateReads();
+          this.#receipts.dropBefore(undefined);
+          this.more = span.more;
+          this.#newerFrom = span.newerFrom;
+          const messages = this.#catchUp(
+            span.messages,
+            missed,
+            !this.moreNewer,
+          );
+          this.#showRead(messages, messages);
+        },
+      );
+    }
+  }
+
+  /** Repeats a read until its result fits, or `start` returns false. No entry is applied between the result and `use`. */
+  async #read<T>(
+    kind: "older" | "newer" | "jump",
+    start: () => Promise<T> | false,
+    use: (result: T, missed: LogEntry[]) => void,
+  ): Promise<void> {
+    for (let request; this.#position !== undefined && (request = start());) {
+      const read: PendingRead = { missed: [] };
+      this.#reads.set(kind, read);
+      let result;
+      try {
+        result = await request;
+      } finally {
+        if (this.#reads.get(kind) === read) this.#reads.delete(kind);
+      }
+      if (!read.outdated) return use(result, read.missed);
+    }
+  }
+
+  #outdateReads(): void {
+    for (const read of this.#reads.values()) read.outdated = true;
+  }
+
+  /** Applies entries to messages. New messages are added only if these reach the end. */
+  #catchUp(
+    messages: readonly Message[],
+    entries: LogEntry[],
+    atEnd: boolean,
+  ): readonly Message[] {
+    return entries
+      .filter(({ what }) => atEnd || what.case !== "message")
+      .reduce(
+        (all, entry) => applyEntry(all, entry, this.client.user),
+        messages,
+      );
+  }
+
+  #showRead(all: readonly Message[], added: readonly Message[]): void {
+    this.#maxMessages = all.length + this.#maxGrowth;
+    this.#show(all);
+    void this.#receipts.refresh(added);
   }
 
   async #run(): Promise<void> {
     const saved = await this.attempt(this.#stored?.get(this.conversation.id));
-    if (saved) {
+    if (saved && (!this.#at || findTarget(saved, this.#at))) {
       this.#hold(
         saved.messages.filter(
           ({ thread }) => !thread || !this.#filter.withoutReplies,
@@ -160,12 +387,47 @@ export class Timeline extends Live {
     }
   }
 
-  /** Reads the newest page, and as many more as it takes to replace the messages that were read before. */
+  /** Reads the messages for the first time, or again. No entry is applied meanwhile. */
   async #load(): Promise<void> {
-    const held = () => (this.#position === undefined ? [] : this.messages);
+    let span, moves;
+    do {
+      moves = this.#moves;
+      span =
+        (this.#at && (await this.#readAt(this.#at))) ??
+        (await this.#readHeld());
+    } while (moves !== this.#moves);
+    this.#outdateReads();
+    this.#position = span.offset;
+    this.#receipts.invalidate();
+    if (this.#at) this.#maxMessages = span.messages.length + this.#maxGrowth;
+    this.#at = this.error = undefined;
+    this.loaded = true;
+    this.more = span.more;
+    this.#newerFrom = span.newerFrom;
+    this.#show(span.messages);
+  }
+
+  async #readAt(target: TimelineTarget): Promise<Span | undefined> {
+    const options = { signal: this.signal };
+    const seq = await resolveTarget(
+      this.conversation,
+      this.#filter,
+      target,
+      options,
+    );
+    if (seq !== undefined)
+      return readAround(this.#source, this.#limit, seq, options);
+    this.emit("error", noSuchMessage());
+    return undefined;
+  }
+
+  /** Reads the last page, and as many more as it takes to replace the messages that were read before. */
+  async #readHeld(): Promise<Span> {
+    const held = () =>
+      this.#position === undefined && !this.moreNewer ? [] : this.messages;
     const isNeeded = (message: Message, newer: number) =>
       newer < this.#limit || message.seq >= (held()[0]?.seq ?? Infinity);
-    const { messages, more, offset } = await readNewest(
+    const { messages, more, ...rest } = await readNewest(
       this.#source,
       Math.max(this.#limit, held().length),
       (read) =>
@@ -173,16 +435,16 @@ export class Timeline extends Live {
         (read.length >= this.#limit &&
           (read.at(-1)?.seq ?? 0n) <= (held()[0]?.seq ?? Infinity)),
       { signal: this.signal },
+      this.#newerFrom,
     );
     const needed = messages.filter((message, i) =>
       isNeeded(message, messages.length - 1 - i),
     );
-    if (this.#loading) this.#loading.outdated = true;
-    this.#position = offset;
-    this.#receipts.invalidate();
-    this.error = undefined;
-    this.more = more || needed.length < messages.length;
-    this.#show(needed);
+    return {
+      ...rest,
+      messages: needed,
+      more: more || needed.length < messages.length,
+    };
   }
 
   /** Loads the messages as soon as the user may read them again. */
@@ -252,9 +514,9 @@ export class Timeline extends Live {
     const { what } = entry;
     this.#position = entry.offset;
     if (isFilteredOut(entry, this.#filter)) return;
-    if (this.#loading) {
-      this.#loading.missed.push(entry);
-      this.#loading.outdated ||=
+    for (const read of this.#reads.values()) {
+      read.missed.push(entry);
+      read.outdated ||=
         what.case === "rewritten" ||
         what.case === "trimmed" ||
         what.case === "cleared";
@@ -265,36 +527,66 @@ export class Timeline extends Live {
         what.value.uptoSeq + 1n >= (this.messages[0]?.seq ?? Infinity))
     )
       this.more = false;
+    if (what.case === "message" && this.moreNewer) return;
     const messages = applyEntry(this.messages, entry, this.client.user);
     // An older page that is on its way must join the oldest message.
-    const over = this.#loading ? 0 : messages.length - this.#maxMessages;
+    const over = this.#reads.has("older")
+      ? 0
+      : messages.length - this.#maxMessages;
     if (over > 0) {
       this.more = true;
       this.#receipts.dropBefore(messages[over]?.seq);
     }
-    this.#show(over > 0 ? messages.slice(over) : messages);
+    const kept = over > 0 ? messages.slice(over) : messages;
+    if (what.case === "message" && !what.value.streaming)
+      this.#showAppended(kept);
+    else this.#show(kept);
+  }
+
+  /** Shows messages of which only the last is new, without looking at the others. */
+  #showAppended(messages: readonly Message[]): void {
+    const due = Math.min(this.#due, nextDue(messages.slice(-1)));
+    if (due <= this.client.serverMillis) return this.#show(messages);
+    this.messages = messages;
+    this.#disappearing.set((this.#due = due));
+    this.#publish();
   }
 
   #hold(messages: readonly Message[]): void {
     this.messages = withoutDue(messages, this.client);
-    this.#disappearing.set(nextDue(this.messages));
+    this.#disappearing.set((this.#due = nextDue(this.messages)));
   }
 
   #show(messages: readonly Message[]): void {
-    this.#hold(this.#streams.extend(withoutDue(messages, this.client)));
+    this.#hold(messages);
+    this.messages = this.#streams.extend(this.messages);
+    this.#publish();
+    // An empty list cannot be scrolled to load more.
+    if (this.messages.length === 0)
+      void this.attempt(this.loadNewer({ signal: this.signal }));
+  }
+
+  #publish(): void {
+    const { messages, more, conversation } = this;
     const stored = this.#stored;
-    const record = {
-      messages: this.messages,
-      more: this.more,
-      offset: this.#position,
-    };
-    if (stored) void this.save(() => stored.put(this.conversation.id, record));
+    // The store keeps the newest messages. Away from them, its record is checked like that of a closed timeline.
+    if (this.moreNewer) this.#releaseStore();
+    else if (stored && !this.signal.aborted) {
+      this.#release ??= stored.claim(conversation.id);
+      const record = { messages, more, offset: this.#position };
+      void this.save(() => stored.put(conversation.id, record));
+    }
     this.emit("change", undefined);
+  }
+
+  #releaseStore(): void {
+    this.#release?.();
+    this.#release = undefined;
   }
 
   #forgetPosition(): void {
     this.#position = undefined;
-    if (this.#loading) this.#loading.outdated = true;
+    this.#outdateReads();
   }
 
   #stop(error: Error, accessLost: boolean): void {
@@ -303,6 +595,7 @@ export class Timeline extends Live {
       this.#forgetPosition();
       this.#hold(this.#streams.extend([]));
       this.more = false;
+      this.#newerFrom = undefined;
       this.#receipts.dropBefore(undefined);
       const stored = this.#stored;
       if (stored) void this.save(() => stored.delete(this.conversation.id));

@@ -1,3 +1,4 @@
+import { base64 } from "./base64.js";
 import { randomHex } from "./ids.js";
 
 /** What a token says, and what signs it. */
@@ -51,7 +52,7 @@ export async function signToken({
 }
 
 function base64url(bytes: Uint8Array): string {
-  return btoa(String.fromCharCode(...bytes))
+  return base64(bytes)
     .replaceAll("+", "-")
     .replaceAll("/", "_")
     .replaceAll("=", "");

@@ -32,7 +32,8 @@ export function requireFields(name: string, params: unknown): void {
     );
 }
 
-function isFields(value: unknown): value is Fields {
+/** Reports whether a value is an ordinary object. */
+export function isFields(value: unknown): value is Fields {
   return typeName(value) === "Object";
 }
 
@@ -56,7 +57,8 @@ function firstProblem<T>(
   return undefined;
 }
 
-function checkMessage(
+/** Returns what is wrong with the fields of a message, if anything. */
+export function checkMessage(
   schema: DescMessage,
   value: unknown,
   path: string,
