@@ -32,6 +32,8 @@ type Config struct {
 	Listen    Listen    `toml:"listen"`
 	TLS       TLS       `toml:"tls"`
 	Gossip    Gossip    `toml:"gossip"`
+	Proxy     Proxy     `toml:"proxy,omitempty"`
+	Tracing   Tracing   `toml:"tracing,omitempty"`
 	Storage   Storage   `toml:"storage"`
 	Files     Files     `toml:"files,omitempty"`
 	Backup    Backup    `toml:"backup,omitempty"`
@@ -60,7 +62,7 @@ type Listen struct {
 	Peer       string `toml:"peer" default:"required" help:"The host:port to listen on for other nodes (TCP)."`
 	Gossip     string `toml:"gossip" default:"required" help:"The host:port to listen on for gossip (TCP and UDP)."`
 	Metrics    string `toml:"metrics,omitempty" default:"none" help:"The host:port for Prometheus metrics and profiling. It has neither TLS nor authentication, so use loopback or a private network."`
-	PerAddress int    `toml:"per_address,omitempty" default:"200" help:"How many connections from one address (IPv6: one /64) may be waiting to sign in. The same number again may use HTTP. Further ones are refused. With tls.plain_clients the default is no limit, since a proxy has a single address. Raise it behind a load balancer that passes TLS through, or if your back end opens many connections to the REST API."`
+	PerAddress int    `toml:"per_address,omitempty" default:"200" help:"How many connections from one address (IPv6: one /64) may be waiting to sign in. The same number again may use HTTP. Further ones are refused. The addresses in proxy.trusted have no limit, and their clients are counted instead. With tls.plain_clients and no proxy.trusted the default is no limit. Raise it if your back end opens many connections to the REST API."`
 
 	NoWebTransport bool `toml:"no_webtransport,omitempty" default:"false" help:"Refuse WebTransport, so that browsers use WebSocket, which takes less memory."`
 }
@@ -152,6 +154,7 @@ func (c Config) Validate() error {
 	check(wire.ValidID(string(c.Node)) == nil, "node %v", wire.ValidID(string(c.Node)))
 	check(c.Dir != "", "dir is empty")
 	errs = append(errs, c.Listen.validate()...)
+	errs = append(errs, c.Proxy.validate(), c.Tracing.validate())
 	for _, server := range c.Webhooks {
 		check(server != "" && !strings.ContainsAny(server, "/ "), "webhooks has %q, expected host or host:port", server)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/session"
@@ -62,6 +63,8 @@ type Env struct {
 	Raft func(raftnet.Network) raftnet.Network
 	Listeners
 	Machine
+	// Tracer records the spans of messages. Nil: tracing is off.
+	Tracer *tracing.Tracer
 	// Collect collects garbage, for [sessions]. Nil: the runtime alone decides
 	// when.
 	Collect func()

@@ -16,10 +16,12 @@ import (
 	"syscall"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	"golang.org/x/time/rate"
 
 	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/proxy"
 	"github.com/quorate/quorate/node/internal/webtransport"
 	"github.com/quorate/quorate/transport"
 )
@@ -31,25 +33,30 @@ type sockets struct {
 	certs  *Certificates
 	logger *slog.Logger
 
-	tcp    net.Listener
-	udp    net.PacketConn
-	edge   *transport.Edge
-	server *http.Server
-	served chan error
-	gate   *httpfront.StartupGate
-	serve  atomic.Pointer[func(transport.ClientConn)] // set before a client can come
-	once   sync.Once
+	tcp     net.Listener
+	proxied net.Listener // nil without proxy.listen
+	udp     net.PacketConn
+	edge    *transport.Edge
+	server  *http.Server
+	served  errgroup.Group
+	gate    *httpfront.StartupGate
+	serve   atomic.Pointer[func(transport.ClientConn)] // set before a client can come
+	once    sync.Once
 }
 
 // listen takes the ports, and answers with starting until open is called. It is
 // Env.Ports.
 func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer, error) {
+	proxies, err := proxy.ParseTrusted(s.cfg.Proxy.Trusted)
+	if err != nil {
+		return nil, err
+	}
 	if err := s.take(ctx); err != nil {
 		return nil, err
 	}
 	s.gate = httpfront.NewStartupGate(starting)
-	opts := transport.EdgeOptions{Logger: s.logger, MaxPendingPerPrefix: s.cfg.Listen.PerAddress}
-	if s.cfg.TLS.PlainClients && opts.MaxPendingPerPrefix == 0 {
+	opts := transport.EdgeOptions{Logger: s.logger, MaxPendingPerPrefix: s.cfg.Listen.PerAddress, Proxies: proxies}
+	if s.cfg.TLS.PlainClients && len(proxies) == 0 && opts.MaxPendingPerPrefix == 0 {
 		opts.MaxPendingPerPrefix = math.MaxInt
 	}
 	if !s.cfg.Listen.NoWebTransport {
@@ -57,17 +64,23 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 	}
 	s.edge = transport.NewEdge(func(c transport.ClientConn) { (*s.serve.Load())(c) }, opts)
 	s.server = &http.Server{
-		Handler:  s.gate,
+		Handler:  proxies.Handler(s.gate),
 		ErrorLog: httpfront.ErrorLog(s.logger),
 	}
 	s.edge.GuardHTTP(s.server)
-	l := s.limited()
+	limit := s.socketLimit()
+	s.serveHTTP(limit.Apply(s.tcp))
+	if s.proxied != nil {
+		s.serveHTTP(proxies.Listen(limit.Apply(s.proxied), s.logger)) //nolint:contextcheck // it ends with the server
+	}
+	return s, nil
+}
+
+func (s *sockets) serveHTTP(l net.Listener) {
 	if !s.cfg.TLS.PlainClients {
 		l = tls.NewListener(l, httpsOnly(transport.ServerTLS(s.certs.ClientFacing)))
 	}
-	s.served = make(chan error, 1)
-	go func() { s.served <- s.server.Serve(l) }()
-	return s, nil
+	s.served.Go(func() error { return s.server.Serve(l) })
 }
 
 // take takes the ports. That of the gossip, which opens last, is only tried.
@@ -88,6 +101,11 @@ func (s *sockets) take(ctx context.Context) (err error) {
 	if s.udp, err = lc.ListenPacket(ctx, "udp", s.tcp.Addr().String()); err != nil {
 		return errors.Join(fmt.Errorf("listen for clients: %w", taken(err)), s.tcp.Close())
 	}
+	if s.cfg.Proxy.Listen != "" {
+		if s.proxied, err = lc.Listen(ctx, "tcp", s.cfg.Proxy.Listen); err != nil {
+			return errors.Join(fmt.Errorf("listen for proxies: %w", taken(err)), s.tcp.Close(), s.udp.Close())
+		}
+	}
 	return nil
 }
 
@@ -99,9 +117,9 @@ func taken(err error) error {
 	return err
 }
 
-// limited bounds the sockets of clients by the files that the process may have
+// socketLimit bounds the sockets of clients by the files that the process may have
 // open, so that the stores never go without.
-func (s *sockets) limited() net.Listener {
+func (s *sockets) socketLimit() *transport.SocketLimit {
 	files := oslimit.OpenFiles()
 	most := oslimit.MaxClients(files)
 	s.logger.Info("sockets for clients", "max", most, "open_files", files)
@@ -109,7 +127,7 @@ func (s *sockets) limited() net.Listener {
 		s.logger.Warn("this process may have few files open, and so few clients: raise the limit (ulimit -n; systemd: LimitNOFILE=1048576)", "open_files", files)
 	}
 	told := rate.Sometimes{Interval: time.Minute}
-	return transport.LimitSockets(s.tcp, most, func() {
+	return transport.NewSocketLimit(most, func() {
 		told.Do(func() {
 			s.logger.Warn("clients are refused: all sockets are taken. Raise the limit of open files, or add nodes", "max", most)
 		})
@@ -200,7 +218,7 @@ func (s *sockets) Close() error {
 		if errors.Is(err, context.DeadlineExceeded) {
 			err = s.server.Close()
 		}
-		if served := <-s.served; !errors.Is(served, http.ErrServerClosed) {
+		if served := s.served.Wait(); !errors.Is(served, http.ErrServerClosed) {
 			err = errors.Join(err, served)
 		}
 		err = errors.Join(err, s.edge.Close())

@@ -124,9 +124,11 @@ func TestPerAddress(t *testing.T) {
 		change func(*Config)
 		many   bool // more than 200 may connect
 	}{
-		"as it is":      {func(*Config) {}, false},
-		"raised":        {func(c *Config) { c.Listen.PerAddress = 300 }, true},
-		"plain clients": {func(c *Config) { c.TLS.PlainClients = true }, true},
+		"as it is":        {func(*Config) {}, false},
+		"raised":          {func(c *Config) { c.Listen.PerAddress = 300 }, true},
+		"a trusted proxy": {func(c *Config) { c.Proxy.Trusted = []string{"127.0.0.1"} }, true},
+		"past the proxy":  {func(c *Config) { c.Proxy.Trusted, c.TLS.PlainClients = []string{"10.0.0.1"}, true }, false},
+		"plain clients":   {func(c *Config) { c.TLS.PlainClients = true }, true},
 	} {
 		cfg := tlsConfig(w)
 		tc.change(&cfg)

@@ -28,7 +28,7 @@ import (
 // openEdge opens what serves clients: routing, the followers of logs, sessions, and the dispatcher of requests.
 func (n *Node) openEdge(context.Context) error {
 	routes := func(slot wire.Slot) (cluster.Route, bool) { return n.table().Route(slot) }
-	n.router = route.New(n.cfg.Node, routes, n.shards.ForRouter, n.mux, n.shardQueries(), route.Options{})
+	n.router = route.New(n.cfg.Node, routes, n.shards.ForRouter, n.mux, n.shardQueries(), route.Options{Tracer: n.env.Tracer})
 	n.parts.push("router", func() error {
 		n.router.Close()
 		return nil
@@ -65,6 +65,7 @@ func (n *Node) openTails(incarnation string) {
 	dialer := shardclient.NewTailDialer(incarnation, n.router, n.mux, n.table)
 	n.edge = tail.NewEdge(dialer, tail.Options{
 		Logger: n.env.Logger,
+		Tracer: n.env.Tracer,
 		Reconnected: func(id wire.ShardID) {
 			if n.serving.Load() {
 				n.sessions.Reconnected(id)

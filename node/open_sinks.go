@@ -31,7 +31,7 @@ func (n *Node) newSinks() {
 		Replica: func(id wire.ShardID) *replicas.Replica { return n.shards.Get(id) },
 	}, n.pushServices, logger)
 	n.sinks = sinks.NewManager(sinks.Options{
-		Meta: n.meta, Interceptors: n.interceptors, Pushes: n.pushes,
+		Meta: n.meta, Interceptors: n.interceptors, Pushes: n.pushes, Tracer: n.env.Tracer,
 		Replicas: func() []*replicas.Replica { return n.shards.All() },
 		Router:   func() *route.Router { return n.router },
 		Objects:  host.Objects, HookCall: host.hookCall,

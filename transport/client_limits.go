@@ -8,6 +8,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// Proxies recognises the addresses that stand for many clients.
+type Proxies interface {
+	IsProxy(remote string) bool
+}
+
 // EdgeOptions tune an Edge. The zero value is ready to use.
 type EdgeOptions struct {
 	// MaxConns bounds all connections. More are refused. Default 100,000.
@@ -21,6 +26,9 @@ type EdgeOptions struct {
 	// MaxPendingPerPrefix bounds those of one IPv4 address or IPv6 /64. More
 	// are refused. Default 200.
 	MaxPendingPerPrefix int
+
+	// Proxies are exempt from MaxPendingPerPrefix. Default: none.
+	Proxies Proxies
 
 	// SignInTimeout bounds the time from the first byte to SignedIn. Reads fail
 	// with a deadline after it. Default 10s.

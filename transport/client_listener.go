@@ -81,6 +81,7 @@ func NewEdge(serve func(ClientConn), opts EdgeOptions) *Edge {
 		web:  newGate(opts.MaxPending, opts.MaxPendingPerPrefix),
 		rate: rate.NewLimiter(rate.Limit(opts.HandshakeRate), opts.HandshakeRate),
 	}
+	e.gate.proxies, e.web.proxies = opts.Proxies, opts.Proxies
 	e.mu.conns = make(map[uint64]traveller)
 	return e
 }

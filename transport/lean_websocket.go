@@ -86,6 +86,7 @@ type LeanSocket struct {
 	raw         *websocket.Conn
 	subprotocol string
 	isText      bool   // messages are of base64
+	remote      string // behind a proxy, not the address of the socket
 	origin      string // of the web page; empty: it is none
 	edge        *Edge
 	ticket      *ticket // of a stranger
@@ -131,7 +132,7 @@ func (s *LeanSocket) Subprotocol() string { return s.subprotocol }
 func (s *LeanSocket) Origin() string { return s.origin }
 
 // RemoteAddr returns where the client is, for people.
-func (s *LeanSocket) RemoteAddr() string { return s.raw.RemoteAddr().String() }
+func (s *LeanSocket) RemoteAddr() string { return s.remote }
 
 // SignedIn says that the client is no stranger any more: his place among them is
 // free again.
@@ -505,7 +506,7 @@ func (h *leanHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s := newLeanSocket(h.edge, raw, subprotocol, t)
-	s.origin = r.Header.Get("Origin")
+	s.remote, s.origin = r.RemoteAddr, r.Header.Get("Origin")
 	// In a goroutine of its own, as native ones are.
 	if h.edge.start(func() { h.edge.runLean(s, h.serve) }) != nil {
 		t.leave()

@@ -10,15 +10,27 @@ import (
 // store that gets none ends its process. More are closed at once, and full is
 // told of each.
 func LimitSockets(l net.Listener, most int, full func()) net.Listener {
-	return &limitedListener{Listener: l, most: int64(most), full: full}
+	return NewSocketLimit(most, full).Apply(l)
 }
 
-type limitedListener struct {
-	net.Listener
-
+// SocketLimit is [LimitSockets] for several listeners together.
+type SocketLimit struct {
 	most int64
 	full func()
 	open atomic.Int64
+}
+
+// NewSocketLimit allows most connections, and calls full for each one that it refuses.
+func NewSocketLimit(most int, full func()) *SocketLimit {
+	return &SocketLimit{most: int64(most), full: full}
+}
+
+// Apply returns a listener whose connections count against the limit.
+func (s *SocketLimit) Apply(l net.Listener) net.Listener { return &limitedListener{l, s} }
+
+type limitedListener struct {
+	net.Listener
+	*SocketLimit
 }
 
 // Accept implements net.Listener.

@@ -11,6 +11,7 @@ import (
 // from each address prefix, so that one network can not take all places.
 type gate struct {
 	max, maxPerPrefix int
+	proxies           Proxies // may be nil
 	mu                struct {
 		sync.Mutex
 		total    int
@@ -37,13 +38,13 @@ type ticket struct {
 // enter takes a place for a connection from the address, or says that there is
 // none, which is ErrRefused.
 func (g *gate) enter(remote string) (*ticket, error) {
-	prefix := prefixOf(remote)
+	prefix, exempt := prefixOf(remote), g.proxies != nil && g.proxies.IsProxy(remote)
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	switch {
 	case g.mu.total >= g.max:
 		return nil, fmt.Errorf("%w: %d connections have not signed in", ErrRefused, g.mu.total)
-	case g.mu.byPrefix[prefix] >= g.maxPerPrefix:
+	case g.mu.byPrefix[prefix] >= g.maxPerPrefix && !exempt:
 		return nil, fmt.Errorf("%w: %d connections from %s have not signed in", ErrRefused, g.maxPerPrefix, prefix)
 	}
 	g.mu.total++

@@ -41,6 +41,7 @@ const (
 // whole frames in each.
 type wsConn struct {
 	raw    *websocket.Conn
+	remote string // behind a proxy, not the address of the socket
 	reader frameReader
 	ending ending
 	msg    io.Reader // the message being read; nil between two
@@ -53,7 +54,7 @@ type wsConn struct {
 }
 
 func newWSConn(raw *websocket.Conn, hold int) *wsConn {
-	c := &wsConn{raw: raw}
+	c := &wsConn{raw: raw, remote: raw.RemoteAddr().String()}
 	c.reader.src = wsSource{c}
 	c.reader.hold = hold
 	c.reader.limit.Store(DefaultReadLimit)
@@ -219,7 +220,7 @@ func (c *wsConn) SetWriteDeadline(t time.Time) error {
 
 func (c *wsConn) SetReadLimit(bytes int) { c.reader.limit.Store(int64(bytes)) }
 
-func (c *wsConn) RemoteAddr() string { return c.raw.RemoteAddr().String() }
+func (c *wsConn) RemoteAddr() string { return c.remote }
 
 func (c *wsConn) Close(code CloseCode, reason string) error {
 	if c.ending.closed.Swap(true) {
@@ -300,9 +301,11 @@ func (h *wsHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		t.leave() // Upgrade has answered
 		return
 	}
+	conn := newWSConn(raw, 0)
+	conn.remote = r.RemoteAddr
 	// In a goroutine of its own: this one holds what net/http needed for the
 	// request, which is more than the connection needs from now on.
-	if h.edge.start(func() { h.edge.run(newWSConn(raw, 0), "websocket", t) }) != nil {
+	if h.edge.start(func() { h.edge.run(conn, "websocket", t) }) != nil {
 		t.leave()
 		_ = raw.Close()
 	}

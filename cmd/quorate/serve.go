@@ -77,6 +77,11 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 		return fmt.Errorf("node %s: %w", cfg.Node, err)
 	}
 	env.Version = version()
+	stopTracing, err := startTracing(ctx, cfg, &env)
+	if err != nil {
+		return err
+	}
+	defer stopTracing()
 	setThreads(cfg, env.Processors)
 	defer limitHeap(env.Memory, storesOnHeap)()
 	go reload(ctx, hangup, env.Certificates.Reload)

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -38,6 +39,8 @@ type Execute func(ctx context.Context, s wire.ShardID, q Query) (response []byte
 
 // Options tune a Router. The zero value is ready to use.
 type Options struct {
+	// Tracer records the spans of messages. Nil: tracing is off.
+	Tracer *tracing.Tracer
 	// FirstPause and MaxPause bound the pause before a command is tried again
 	// after there was no leader or no connection to it. It doubles, with
 	// jitter. Default 20ms and 200ms.
@@ -273,6 +276,7 @@ func (t *trip) end(result kernel.Result, err *wire.Error) {
 	defer t.router.done()
 	now := time.Now()
 	t.router.commands.Record(now.Sub(t.began))
+	t.router.opts.Tracer.Sent(t.Encoded, t.began, t.pauses, &result, err)
 	if a := t.admission; a != nil {
 		if err == nil && t.pauses == 0 { // the wait for an election is no queue
 			a.complete(now, now.Sub(t.began))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -37,6 +38,8 @@ type Options struct {
 	// stream, during which the edge may have been taken for dead. It must not
 	// block. Default: nobody is told.
 	Reconnected func(wire.ShardID)
+	// Tracer records the spans of messages. Nil: tracing is off.
+	Tracer *tracing.Tracer
 	// Logger takes the edge's log. Default: nothing is logged.
 	Logger *slog.Logger
 }

@@ -46,6 +46,7 @@ type update struct {
 	delivery delivery
 	tell     func(*Subscription) // replaces delivery if it is set
 	bytes    int
+	done     func() // called when all subscriptions have had it; may be nil
 }
 
 func (b *backlog) end() uint64 { return b.first + uint64(len(b.updates)) }
@@ -83,6 +84,9 @@ func (u *update) absorb(next *update) bool {
 func (b *backlog) trim(before uint64) {
 	for ; b.first < before; b.first++ {
 		b.bytes -= b.updates[0].bytes
+		if done := b.updates[0].done; done != nil {
+			done()
+		}
 		b.updates[0] = update{}
 		b.updates = b.updates[1:]
 	}
@@ -95,13 +99,19 @@ func (f *follow) paced() bool {
 
 // fanOutLocked passes a push to a log's subscriptions.
 func (t *shardTail) fanOutLocked(f *follow, d *delivery) {
+	tracer, log, entries := t.edge.opts.Tracer, d.push.log, d.push.entries
+	start, sessions := tracer.Now(), len(f.subs)
 	if !f.paced() {
 		for _, sub := range slices.Backward(f.subs) { // backwards, since it may remove the one it is at
 			t.deliverLocked(sub, d)
 		}
+		tracer.Delivered(log, entries, start, sessions)
 		return
 	}
 	u := update{delivery: *d}
+	if tracer != nil {
+		u.done = func() { tracer.Delivered(log, entries, start, sessions) }
+	}
 	for _, e := range d.push.entries {
 		u.bytes += e.FrameSize()
 	}

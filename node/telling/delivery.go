@@ -153,5 +153,12 @@ func (t *teller) ask(ctx context.Context, id wire.ConversationID, entries []*sta
 			n, err = 0, fmt.Errorf("%w: a fault of Quorate, see the node's log", ErrRefused)
 		}
 	}()
-	return t.outlet.Tell(ctx, t.key.app, id, entries)
+	tracer, log := t.r.opts.Tracer, state.LogKey{App: t.key.app, Conversation: id}
+	start := tracer.Now()
+	n, err = t.outlet.Tell(ctx, t.key.app, id, entries)
+	tracer.Notified(log, entries[:n], start, t.key.name, nil)
+	if err != nil && n < len(entries) {
+		tracer.Notified(log, entries[n:n+1], start, t.key.name, err)
+	}
+	return n, err
 }

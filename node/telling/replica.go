@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"
 	"github.com/quorate/quorate/shard/state"
@@ -36,6 +37,8 @@ type Options struct {
 	Millis func() int64 // the wall clock
 	Logger *slog.Logger
 	Counts *Counts // nil: its own
+	// Tracer records the spans of messages. Nil: tracing is off.
+	Tracer *tracing.Tracer
 	// Sure returns which outlets the apps have by now, also if this node was not told yet;
 	// nil: that is not known.
 	Sure func(context.Context) (map[wire.AppID][]Outlet, error)

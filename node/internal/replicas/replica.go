@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/internal/hookqueue"
@@ -60,6 +61,7 @@ type Replica struct {
 	Hooks     *hookqueue.Replica // the queue of after-hooks
 	Scrubber  *shard.Scrubber
 
+	tracer   *tracing.Tracer
 	observer Observer
 	stores   *raftlog.Stores
 	wall     clock.Wall
@@ -124,6 +126,9 @@ func (r *Replica) Leader() (wire.NodeID, uint64) { return r.Raft.Leader() }
 func (r *Replica) applied(a state.Applied) {
 	r.Columns.Applied(a)
 	r.Objects.Applied(a)
+	if r.tracer != nil && r.Leads() {
+		r.tracer.Committed(r.ID, &a)
+	}
 	r.Hub.Applied(a)
 	r.observer.Applied(a, r.Leads()) // before the sinks
 	r.Events.Applied(a)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/internal/disk"
@@ -58,6 +59,8 @@ type Options struct {
 	// NewSinks creates the event delivery and the hook queue of a replica that is being opened.
 	NewSinks func(*state.State, *slog.Logger) (*telling.Replica, *hookqueue.Replica)
 	Observer Observer
+	// Tracer records the spans of messages. Nil: tracing is off.
+	Tracer *tracing.Tracer
 	// TimersFired gets the timers that a leader has swept. It must not wait.
 	TimersFired func([]kernel.Timer)
 	// Admission decides what the replicas may write when disks are full.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/events"
@@ -31,6 +32,8 @@ import (
 // Options configure a [Manager].
 type Options struct {
 	Meta *cluster.Meta
+	// Tracer records the spans of messages. Nil: tracing is off.
+	Tracer *tracing.Tracer
 	// Interceptors holds each app's LeanEngine.
 	Interceptors *interceptors.Registry
 	Pushes       *pushes.Manager
@@ -88,7 +91,7 @@ func (m *Manager) Run(ctx context.Context) error {
 
 // NewDelivery creates the event delivery and the hook queue of a replica that is being opened.
 func (m *Manager) NewDelivery(st *state.State, logger *slog.Logger) (*telling.Replica, *hookqueue.Replica) {
-	delivery := telling.New(st, telling.Options{Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts})
+	delivery := telling.New(st, telling.Options{Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer})
 	delivery.Want(m.current())
 	return delivery, m.newHookQueue(st, logger)
 }

@@ -1,0 +1,156 @@
+// Package tracing records the path of a message through the cluster as spans.
+//
+// No trace context travels with a message. Each node derives the trace id and the sampling
+// decision from the message's id, so tracing changes no stored or sent byte, and a trace continues
+// across failovers and retry queues. A nil [Tracer] records nothing and allocates nothing.
+package tracing
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// maxQueuedSpans bounds the spans that wait for the exporter. Further ones are dropped and counted.
+const maxQueuedSpans = 8192
+
+// The names of spans.
+const (
+	Send    = "send"
+	Commit  = "commit"
+	Deliver = "deliver"
+	Notify  = "notify"
+)
+
+// Span is one finished step. It holds no message body and no user id.
+type Span struct {
+	Name  string
+	Trace [16]byte
+	// Root is true for the span that all others of the trace are children of.
+	Root         bool
+	Start, End   time.Time
+	App          wire.AppID
+	Conversation wire.ConversationID
+	Message      wire.MessageID // empty if the send failed
+	// Error is the class of a failure. Error texts may quote users, so they are left out.
+	Error string
+
+	Shard    wire.ShardID // of Commit
+	Retries  int          // of Send
+	Sessions int          // of Deliver
+	Sink     string       // of Notify
+}
+
+// Tracer samples messages and queues their spans. Its methods never block.
+type Tracer struct {
+	ratio   float64
+	spans   chan Span
+	dropped atomic.Uint64
+}
+
+// New returns a tracer that follows a share of all messages, from 0 to 1.
+func New(ratio float64) *Tracer {
+	return &Tracer{ratio: ratio, spans: make(chan Span, maxQueuedSpans)}
+}
+
+// Spans returns the queue of finished spans.
+func (t *Tracer) Spans() <-chan Span { return t.spans }
+
+// TakeDropped returns how many spans found the queue full since the last call.
+func (t *Tracer) TakeDropped() uint64 { return t.dropped.Swap(0) }
+
+// Sent records the outcome of an encoded command, if it sends a message.
+func (t *Tracer) Sent(command []byte, start time.Time, retries int, result *kernel.Result, failure *wire.Error) {
+	if t == nil {
+		return
+	}
+	header, decoded, _ := state.DecodeCommand(command) // nil if it is malformed
+	send, ok := decoded.(*state.SendMessage)
+	if !ok {
+		return
+	}
+	s := Span{Name: Send, Start: start, App: header.App, Conversation: send.Conversation, Message: result.MessageID, Retries: retries}
+	s.Root = s.Message == "" || !result.Again || retries > 0 // a client's repeat joins the first attempt's trace
+	if failure != nil {
+		s.Error = failure.Code.String()
+	} else if result.Refusal != kernel.None {
+		s.Error = result.Refusal.String()
+	}
+	t.record(&s)
+}
+
+// Committed records the messages that a shard's leader has just applied.
+func (t *Tracer) Committed(shard wire.ShardID, a *state.Applied) {
+	if t == nil {
+		return
+	}
+	for i := range a.Appended {
+		t.recordEntry(Span{Name: Commit, Start: time.UnixMilli(a.Stamp), Shard: shard}, a.Appended[i].Log, a.Appended[i].Entry)
+	}
+}
+
+// Now returns the start of a span. Without a tracer it does not read the clock.
+func (t *Tracer) Now() time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return time.Now()
+}
+
+// Delivered records that entries have been offered to a node's sessions.
+func (t *Tracer) Delivered(log state.LogKey, entries []*state.Entry, start time.Time, sessions int) {
+	if t == nil {
+		return
+	}
+	for _, e := range entries {
+		t.recordEntry(Span{Name: Deliver, Start: start, Sessions: sessions}, log, e)
+	}
+}
+
+// Notified records one attempt to pass entries to a sink, such as a webhook.
+func (t *Tracer) Notified(log state.LogKey, entries []*state.Entry, start time.Time, sink string, failure error) {
+	if t == nil {
+		return
+	}
+	s := Span{Name: Notify, Start: start, Sink: sink}
+	if failure != nil {
+		s.Error = "failed"
+	}
+	for _, e := range entries {
+		t.recordEntry(s, log, e)
+	}
+}
+
+func (t *Tracer) recordEntry(s Span, log state.LogKey, e *state.Entry) {
+	if e.Kind == state.EntryMessage && e.Message != nil {
+		s.App, s.Conversation, s.Message = log.App, log.Conversation, e.Message.ID
+		t.record(&s)
+	}
+}
+
+// record ends a span and queues it, if its trace is sampled.
+func (t *Tracer) record(s *Span) {
+	if s.Message == "" {
+		_, _ = rand.Read(s.Trace[:]) // it never fails
+	} else {
+		sum := sha256.Sum256([]byte(string(s.App) + "/" + string(s.Message)))
+		copy(s.Trace[:], sum[:])
+	}
+	if float64(binary.BigEndian.Uint32(s.Trace[:])) >= t.ratio*(1<<32) {
+		return
+	}
+	if s.End = time.Now(); s.Start.After(s.End) { // an earlier leader's clock was ahead
+		s.Start = s.End
+	}
+	select {
+	case t.spans <- *s:
+	default:
+		t.dropped.Add(1)
+	}
+}

@@ -1,0 +1,68 @@
+package proxy
+
+import (
+	"errors"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+)
+
+const (
+	forwardedFor   = "X-Forwarded-For"
+	forwardedHost  = "X-Forwarded-Host"
+	forwardedProto = "X-Forwarded-Proto"
+)
+
+// Handler sets a request's RemoteAddr and Host from the headers of a trusted proxy, and removes
+// those headers from other requests. X-Forwarded-For then has only the client, or is absent if a
+// proxy has not named one.
+//
+// With no trusted address it only removes the headers that come from public addresses. Handlers
+// may read the rest, as they do in earlier releases.
+func (t Trusted) Handler(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch peer := parseAddress(r.RemoteAddr); {
+		case t.IsProxy(r.RemoteAddr):
+			if err := errors.Join(t.applyClient(r), applyHost(r)); err != nil {
+				http.Error(w, err.Error(), http.StatusBadRequest)
+				return
+			}
+		case len(t) > 0 || !peer.IsPrivate() && !peer.IsLoopback():
+			r.Header.Set(forwardedFor, peer.String())
+			r.Header.Del(forwardedHost)
+			r.Header.Del(forwardedProto)
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// applyClient takes the last address that is no proxy's. The client may have written all before it.
+func (t Trusted) applyClient(r *http.Request) error {
+	hops := strings.FieldsFunc(strings.Join(r.Header.Values(forwardedFor), ","), func(c rune) bool { return c == ',' || c == ' ' || c == '\t' })
+	for _, hop := range slices.Backward(hops) {
+		address := parseAddress(hop)
+		if !address.IsValid() {
+			return errors.New("the proxy's X-Forwarded-For has an entry that is no IP address")
+		}
+		r.RemoteAddr = netip.AddrPortFrom(address, 0).String()
+		r.Header.Set(forwardedFor, address.String())
+		if !t.IsProxy(hop) {
+			break
+		}
+	}
+	return nil
+}
+
+func applyHost(r *http.Request) error {
+	host, _, _ := strings.Cut(r.Header.Get(forwardedHost), ",") // each proxy of a chain may append
+	if host = strings.TrimSpace(host); host == "" {
+		return nil
+	}
+	if u, err := url.Parse("//" + host); err != nil || u.Host != host || strings.ContainsAny(host, `<>"`) {
+		return errors.New("the proxy's X-Forwarded-Host is no host or host:port")
+	}
+	r.Host = host
+	return nil
+}
