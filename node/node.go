@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/activity"
 	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/backups"
@@ -111,15 +112,16 @@ type Node struct {
 	pushes       *pushes.Manager
 	sinks        *sinks.Manager
 
-	backupSource   *backups.Source
-	backupSchedule *backups.Scheduler
-	appDeleter     *appdelete.Deleter
-	appDeletion    *appdelete.Server
-	restorer       *backups.Restorer
-	memberReplay   *memberreplay.Replayer
-	eraser         *erasure.Eraser
-	sweeper        *erasure.Sweeper
-	purger         *erasure.Purger
+	backupSource *backups.Source
+	backupJobs   *backups.Jobs
+	activity     activity.History
+	appDeleter   *appdelete.Deleter
+	appDeletion  *appdelete.Server
+	restorer     *backups.Restorer
+	memberReplay *memberreplay.Replayer
+	eraser       *erasure.Eraser
+	sweeper      *erasure.Sweeper
+	purger       *erasure.Purger
 
 	planner     *rebalance.Planner
 	sealer      *rebalance.Sealer
@@ -258,9 +260,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.parts.run("deletion of apps", n.appDeleter.Run)
 	n.runLimiter()
 	n.runScrubs()
-	if n.cfg.Backup.To != "" {
-		n.parts.run("backups", n.backupSchedule.Run)
-	}
+	n.runBackups()
 	n.parts.run("key revocation", n.followKeys)
 	if len(n.cfg.Start.AcceptLoss) > 0 {
 		n.parts.run("replay of memberships", n.memberReplay.Run)

@@ -1,8 +1,6 @@
 package node
 
 import (
-	"cmp"
-
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/backups"
@@ -13,12 +11,10 @@ import (
 
 // newDataJobs creates backup, restore, erasure, the deletion of apps and the replay of memberships. It starts nothing.
 func (n *Node) newDataJobs() {
-	shards, b, logger := n.shardClient, n.cfg.Backup, n.env.Logger
+	shards, logger := n.shardClient, n.env.Logger
 	n.memberReplay = memberreplay.New(n.table, shards.AskSlot, n.router, logger)
 
 	n.backupSource = &backups.Source{Cluster: n.cfg.Cluster, Meta: n.meta, Nodes: n.planner, Mux: n.mux, Files: n.files.Disks, Wall: n.env.Wall}
-	schedule := backups.Schedule{Destination: b.To, Open: b.Open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7)}
-	n.backupSchedule = backups.NewScheduler(schedule, n.backupSource, n.env.Wall, logger)
 	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
 	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
 	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)

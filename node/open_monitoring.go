@@ -39,7 +39,7 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 		Alone: len(n.cfg.Bootstrap.Nodes) == 1 && len(peer.Members(n.table())) > 1 && filepath.Dir(n.cfg.TLS.CA) != n.cfg.Dir,
 	}
 	if !n.cfg.isEdge() {
-		p.Backup = n.backupSchedule.Status()
+		p.Backup, _ = n.backupJobs.Status()
 	}
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()
@@ -53,8 +53,9 @@ func (n *Node) process() *monitor.Process {
 	}
 }
 
-// openMetrics serves metrics and profiles, if the configuration has an address for them.
+// openMetrics records the node's activity. It serves metrics and profiles, if the configuration has an address for them.
 func (n *Node) openMetrics(ctx context.Context) error {
+	n.runActivity()
 	if n.cfg.Listen.Metrics == "" {
 		return nil
 	}
@@ -79,7 +80,8 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 		return
 	}
 	monitor.CollectCluster(v, n.meta)
-	monitor.CollectBackups(v, n.backupSchedule.Status(), n.cfg.Backup.every())
+	lastBackup, interval := n.backupJobs.Status()
+	monitor.CollectBackups(v, lastBackup, interval)
 	monitor.CollectEdges(v, n.table(), n.edges)
 	monitor.CollectDisk(v, n.disk, len(identity.Aside(n.env.FS, n.cfg.Dir)))
 	monitor.CollectFiles(v, n.local.Files.Health())

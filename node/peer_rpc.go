@@ -29,6 +29,7 @@ func (n *Node) peerServer() *peer.Server {
 		served := []uint8{route.MethodStatus, route.MethodVitals, route.MethodConnections, route.MethodIsThere, route.MethodLimits, route.MethodEdgeLoad}
 		maps.DeleteFunc(methods, func(method uint8, _ peer.Method) bool { return !slices.Contains(served, method) })
 	}
+	maps.Copy(methods, n.reportCalls())
 	guard := edges.Guard{Table: n.table, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) }}
 	return &peer.Server{
 		Authorize: guard.Authorize,

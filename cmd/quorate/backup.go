@@ -17,12 +17,13 @@ import (
 )
 
 type backupCmd struct {
-	Create  backupCreateCmd  `cmd:"" help:"Back up all apps of a running cluster, or of stopped nodes."`
-	List    backupListCmd    `cmd:"" help:"List the backups in a location."`
-	Verify  backupVerifyCmd  `cmd:"" help:"Read all backups in a location and report any damage."`
-	Restore backupRestoreCmd `cmd:"" help:"Restore a backup into a cluster in which its apps are absent or empty."`
-	Find    backupFindCmd    `cmd:"" help:"Find the backups that contain data of a user or a conversation."`
-	Prune   backupPruneCmd   `cmd:"" help:"Delete all but the newest backups."`
+	Create   backupCreateCmd   `cmd:"" help:"Back up all apps of a running cluster, or of stopped nodes."`
+	Schedule backupScheduleCmd `cmd:"" help:"Show or set the cluster's backup schedule."`
+	List     backupListCmd     `cmd:"" help:"List the backups in a location."`
+	Verify   backupVerifyCmd   `cmd:"" help:"Read all backups in a location and report any damage."`
+	Restore  backupRestoreCmd  `cmd:"" help:"Restore a backup into a cluster in which its apps are absent or empty."`
+	Find     backupFindCmd     `cmd:"" help:"Find the backups that contain data of a user or a conversation."`
+	Prune    backupPruneCmd    `cmd:"" help:"Delete all but the newest backups."`
 }
 
 // archived is the flags that name a place with backups.

@@ -108,3 +108,12 @@ func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
 	}
 	return old, err
 }
+
+// CheckWritable writes a small file to the location, and deletes it.
+func (a *Archive) CheckWritable(ctx context.Context) error {
+	name := "running/check/" + rand.Text()
+	if err := a.place.Put(ctx, name, []byte(name)); err != nil {
+		return err
+	}
+	return a.place.Delete(ctx, name)
+}

@@ -43,6 +43,13 @@ const (
 	MethodEdgeLoad    uint8 = 27 // an edge reports how many clients it has
 )
 
+// The methods with which the admin API collects reports, from format level 14.
+const (
+	MethodActivity    uint8 = 41 // recent rates and latencies
+	MethodBackups     uint8 = 42 // scheduled backups
+	MethodAppSessions uint8 = 43 // the number of an app's sessions
+)
+
 const (
 	// messageVersion is the first byte of every request and answer, but of a query.
 	messageVersion = 1

@@ -166,3 +166,8 @@ func (h *Apps) chooseOperator(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Write(rw, http.StatusOK, h.describe(app))
 	}
 }
+
+// explainSettings lists the settings that an app can have.
+func explainSettings(rw http.ResponseWriter, _ *http.Request) {
+	httpjson.Write(rw, http.StatusOK, map[string][]door.Setting{"settings": door.SettingsList()})
+}

@@ -12,10 +12,25 @@ import (
 )
 
 // Bans bans users from an app. A banned user cannot sign in.
-type Bans struct{ shards Proposer }
+type Bans struct {
+	shards Proposer
+	banned func(context.Context, wire.AppID, wire.UserID) (bool, error)
+}
 
 // NewBans returns the handler.
-func NewBans(shards Proposer) *Bans { return &Bans{shards: shards} }
+func NewBans(shards Proposer, banned func(context.Context, wire.AppID, wire.UserID) (bool, error)) *Bans {
+	return &Bans{shards: shards, banned: banned}
+}
+
+func (h *Bans) get(rw http.ResponseWriter, r *http.Request) {
+	user := wire.UserID(r.PathValue("user"))
+	if err := wire.ValidID(string(user)); err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, wire.Errorf(wire.CodeInvalid, "", "user %v", err))
+		return
+	}
+	banned, err := h.banned(r.Context(), callerID(r), user)
+	respondIdempotent(rw, adminapi.UserInfo{ID: user, Banned: banned}, err)
+}
 
 // set bans a user and closes their sessions (PUT), or lifts the ban (DELETE).
 func (h *Bans) set(rw http.ResponseWriter, r *http.Request) {

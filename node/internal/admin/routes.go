@@ -50,6 +50,8 @@ type Handlers struct {
 	WordLists   *WordLists
 	Reports     *Reports
 	Bans        *Bans
+	Activity    *Activity
+	Schedule    *BackupSchedule
 	Push        *Push
 	Mail        *Mail
 	Erasure     *Erasure
@@ -110,5 +112,14 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "PUT /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
 		{Pattern: "DELETE /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
 		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Handle: h.Retention.set, AfterUpgrade: true},
+		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.get},
+		{Pattern: "GET /v1/app/settings", Access: MasterKey, Handle: explainSettings},
+		{Pattern: "GET /v1/app/usage", Access: MasterKey, Handle: h.Activity.appUsage},
+
+		{Pattern: "GET /v1/cluster/activity", Access: Operator, Handle: h.Activity.history},
+		{Pattern: "GET /v1/cluster/backups", Access: Operator, Handle: h.Schedule.list},
+		{Pattern: "POST /v1/cluster/backups", Access: Operator, Handle: h.Schedule.start},
+		{Pattern: "PUT /v1/cluster/backups/schedule", Access: Operator, Handle: h.Schedule.set},
+		{Pattern: "DELETE /v1/cluster/backups/schedule", Access: Operator, Handle: h.Schedule.remove},
 	}
 }

@@ -185,6 +185,6 @@ func (e *examination) checkBackups() {
 		}
 	}
 	if !scheduled {
-		e.warn("backups", "", "no node makes backups", `add [backup] to a node's configuration, unless you run "quorate backup create" yourself`)
+		e.warn("backups", "", "no node makes backups", `set a schedule in the console or with "quorate backup schedule", unless you run "quorate backup create" yourself`)
 	}
 }

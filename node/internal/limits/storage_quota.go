@@ -80,6 +80,11 @@ func (s *storageSizes) own() []shardSize {
 	return slices.DeleteFunc(all, func(size shardSize) bool { return size.valid == nil || !size.valid() })
 }
 
+// Storage returns the size of an app as of the last scans. Only apps with a quota are measured.
+func (l *Limiter) Storage(app wire.AppID) (size int64, measured bool) {
+	return l.storage.of(app), l.current().storageQuotas[app]
+}
+
 // RunStorageScans measures the shards that this node leads while some app has a storage quota,
 // until ctx is done. Counting in apply would be exact, but every write of every app would pay for it.
 func (l *Limiter) RunStorageScans(ctx context.Context) error {

@@ -8,6 +8,12 @@ import (
 	"time"
 )
 
+// Resources returns the CPU time that the process has used, and its resident set size.
+func Resources() (cpu time.Duration, rss uint64) {
+	rss, _ = residentBytes()
+	return cpuTime(), rss
+}
+
 // cpuTime returns the CPU time that the process has used.
 func cpuTime() time.Duration {
 	var u syscall.Rusage

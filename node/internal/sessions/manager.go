@@ -103,6 +103,9 @@ func (m *Manager) Len() int { return m.registry.len() }
 // Count returns how many sessions of either protocol a user has on this node.
 func (m *Manager) Count(app wire.AppID, user wire.UserID) int { return m.registry.count(app, user) }
 
+// CountApp returns how many sessions an app's users have on this node.
+func (m *Manager) CountApp(app wire.AppID) int { return m.registry.countApp(app) }
+
 // Started implements [session.Backend].
 func (m *Manager) Started(s *session.Session) {
 	m.registry.add(s)

@@ -130,6 +130,17 @@ func (l *registry) count(app wire.AppID, user wire.UserID) int {
 	return len(l.user[userKey{app, user}])
 }
 
+func (l *registry) countApp(app wire.AppID) (n int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for key, open := range l.user {
+		if key.app == app && key.user != "" {
+			n += len(open)
+		}
+	}
+	return n
+}
+
 // connections returns the sessions of some users. LeanCloud's SDKs disconnect in the background.
 func (l *registry) connections(app wire.AppID, users []wire.UserID) (all []presence.Connection) {
 	l.mu.Lock()

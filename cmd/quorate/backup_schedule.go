@@ -1,0 +1,76 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
+)
+
+type backupScheduleCmd struct {
+	asking
+	Location       string        `arg:"" optional:"" help:"An absolute directory on the nodes, or s3://bucket/prefix. Without it, the schedule is shown."`
+	Every          *string       `placeholder:"DURATION" help:"The interval between backups. Default: 24h."`
+	Keep           *int          `placeholder:"N" help:"How many backups to keep. Older ones in the location are deleted. Default: 7."`
+	PassphraseFile string        `placeholder:"FILE" help:"A file on the nodes with the passphrase that encrypts the backups."`
+	Nodes          []wire.NodeID `placeholder:"NODE" help:"The nodes that write backups. Default: the first three by name."`
+	Off            bool          `help:"Remove the schedule. The backups stay."`
+	JSON           bool          `name:"json" help:"Print JSON."`
+}
+
+// Help is what --help adds.
+func (backupScheduleCmd) Help() string {
+	return "A new schedule replaces the old one.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
+}
+
+func (c *backupScheduleCmd) request() (question, error) {
+	const path = "/v1/cluster/backups/schedule"
+	switch {
+	case c.Location != "" && c.Off:
+		return question{}, misused("give a location or --off, not both")
+	case c.Location != "":
+		return question{method: http.MethodPut, path: path, body: node.BackupSchedule{
+			To: c.Location, Every: *cmp.Or(c.Every, new("24h")), Keep: *cmp.Or(c.Keep, new(7)), PassphraseFile: c.PassphraseFile, Nodes: c.Nodes,
+		}}, nil
+	case c.Every != nil || c.Keep != nil || c.PassphraseFile != "" || len(c.Nodes) > 0:
+		return question{}, misused("give the location too: a new schedule replaces the old one")
+	case c.Off:
+		return question{method: http.MethodDelete, path: path}, nil
+	default:
+		return question{method: http.MethodGet, path: "/v1/cluster/backups"}, nil
+	}
+}
+
+// Run shows, sets or removes the schedule.
+func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
+	q, err := c.request()
+	if err != nil {
+		return err
+	}
+	var all node.Backups
+	switch err := c.operate(ctx, e, q, &all); {
+	case err != nil:
+		return err
+	case c.JSON:
+		return e.printJSON(all)
+	case all.Schedule == nil:
+		e.say("the cluster has no backup schedule")
+	default:
+		e.say("the cluster is backed up to %s every %s, and keeps %d backups", oneLine(all.Schedule.To), all.Schedule.Every, all.Schedule.Keep)
+	}
+	if len(all.Missing) > 0 {
+		e.say("no answer from %s", joined(all.Missing))
+	}
+	if q.method != http.MethodGet || len(all.Jobs) == 0 { // after a change, the nodes have yet to follow it
+		return nil
+	}
+	return printList(e, false, all.Jobs, "NODE\tLOCATION\tNEWEST BACKUP\tERROR", func(j node.BackupJob) []any {
+		newest := "none yet"
+		if len(j.Backups) > 0 {
+			newest = j.Backups[0].ID
+		}
+		return []any{j.Node, oneLine(j.To), newest, oneLine(j.Error)}
+	})
+}

@@ -1,0 +1,73 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/activity"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// consoleLevel is the format level at which nodes report their activity and backups, and follow the
+// cluster's backup schedule.
+const consoleLevel = 14
+
+// needLevel responds with 409 and returns false until all nodes have reached a format level.
+func needLevel(rw http.ResponseWriter, table *cluster.Table, level uint32) bool {
+	reached := cluster.Knows(table, level)
+	if !reached {
+		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+	}
+	return reached
+}
+
+// Activity reports the rates and latencies of the nodes, and the usage of an app.
+type Activity struct {
+	table   func() *cluster.Table
+	send    peer.Transport
+	storage func(wire.AppID) (bytes int64, measured bool)
+	wall    clock.Wall
+}
+
+// NewActivity returns the handler. send must also reach this node.
+func NewActivity(table func() *cluster.Table, send peer.Transport, storage func(wire.AppID) (int64, bool), wall clock.Wall) *Activity {
+	return &Activity{table: table, send: send, storage: storage, wall: wall}
+}
+
+func (h *Activity) history(rw http.ResponseWriter, r *http.Request) {
+	window, only := cmp.Or(r.URL.Query().Get("window"), "10m"), wire.NodeID(r.URL.Query().Get("node"))
+	nodes := slices.DeleteFunc(peer.MembersAndEdges(h.table()), func(n cluster.Node) bool { return only != "" && n.ID != only })
+	switch step := activity.Steps()[window]; {
+	case step == 0:
+		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("window is %q, expected 10m, 1h or 24h", window))
+	case len(nodes) == 0:
+		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf("there is no node %q", only))
+	case needLevel(rw, h.table(), consoleLevel):
+		now := h.wall()
+		samples, missing := peer.Gather[[]adminapi.Sample](r.Context(), h.send, nodes, route.MethodActivity, window)
+		httpjson.Write(rw, http.StatusOK, adminapi.Activity{StepSeconds: int64(step.Seconds()), Samples: activity.Merge(samples, now), Missing: missing})
+	}
+}
+
+func (h *Activity) appUsage(rw http.ResponseWriter, r *http.Request) {
+	if !needLevel(rw, h.table(), consoleLevel) {
+		return
+	}
+	counts, missing := peer.Gather[int](r.Context(), h.send, peer.MembersAndEdges(h.table()), route.MethodAppSessions, callerID(r))
+	usage := adminapi.AppUsage{Missing: missing}
+	for _, n := range counts {
+		usage.Sessions += n
+	}
+	if size, measured := h.storage(callerID(r)); measured {
+		usage.StorageBytes = &size
+	}
+	httpjson.Write(rw, http.StatusOK, usage)
+}

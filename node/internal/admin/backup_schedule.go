@@ -1,0 +1,97 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/backups"
+	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// BackupSchedule reads and changes the cluster's backup schedule.
+type BackupSchedule struct {
+	meta *cluster.Meta
+	send peer.Transport
+}
+
+// NewBackupSchedule returns the handler. send must also reach this node.
+func NewBackupSchedule(meta *cluster.Meta, send peer.Transport) *BackupSchedule {
+	return &BackupSchedule{meta: meta, send: send}
+}
+
+func (h *BackupSchedule) collect(ctx context.Context) adminapi.Backups {
+	table := h.meta.Table()
+	responses, missing := peer.Gather[backups.Response](ctx, h.send, peer.Members(table), route.MethodBackups, backups.Request{})
+	all := adminapi.Backups{Schedule: backups.StoredSchedule(table), Jobs: []adminapi.BackupJob{}, Missing: missing}
+	for _, response := range responses {
+		all.Jobs = append(all.Jobs, response.Jobs...)
+	}
+	return all
+}
+
+func (h *BackupSchedule) list(rw http.ResponseWriter, r *http.Request) {
+	if needLevel(rw, h.meta.Table(), consoleLevel) {
+		httpjson.Write(rw, http.StatusOK, h.collect(r.Context()))
+	}
+}
+
+// start has one node begin a backup, preferably one whose last attempt succeeded.
+func (h *BackupSchedule) start(rw http.ResponseWriter, r *http.Request) {
+	if !needLevel(rw, h.meta.Table(), consoleLevel) {
+		return
+	}
+	jobs := h.collect(r.Context()).Jobs
+	if len(jobs) == 0 {
+		httpjson.Error(rw, http.StatusConflict, errors.New("no running node has a backup schedule: set one first"))
+		return
+	}
+	job := jobs[max(0, slices.IndexFunc(jobs, func(j adminapi.BackupJob) bool { return j.Error == "" }))]
+	_, err := h.call(r.Context(), job.Node, backups.Request{Start: true})
+	respondIdempotent(rw, map[string]wire.NodeID{"node": job.Node}, err)
+}
+
+func (h *BackupSchedule) call(ctx context.Context, to wire.NodeID, request backups.Request) (backups.Response, error) {
+	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
+	defer cancel()
+	return peer.Call[backups.Response](ctx, h.send, to, route.MethodBackups, request)
+}
+
+func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
+	schedule := adminapi.BackupSchedule{Every: "24h", Keep: 7}
+	if !httpjson.Read(rw, r, &schedule) || !needLevel(rw, h.meta.Table(), consoleLevel) {
+		return
+	}
+	command, err := backups.StoreSchedule(h.meta.Table(), &schedule)
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
+	}
+	// One node after the other, so that only one creates the key of a shared location.
+	for _, id := range backups.Writers(h.meta.Table(), &schedule) {
+		switch response, err := h.call(r.Context(), id, backups.Request{Check: &schedule}); {
+		case err != nil:
+			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s did not check the location: try again, or name other nodes (%w)", id, err))
+			return
+		case response.Error != "":
+			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s cannot use the location: %s", id, response.Error))
+			return
+		}
+	}
+	if proposeMeta(rw, r, h.meta, command) {
+		h.list(rw, r)
+	}
+}
+
+func (h *BackupSchedule) remove(rw http.ResponseWriter, r *http.Request) {
+	if needLevel(rw, h.meta.Table(), consoleLevel) && proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: backups.SettingSchedule}) {
+		h.list(rw, r)
+	}
+}

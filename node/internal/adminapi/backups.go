@@ -1,0 +1,46 @@
+package adminapi
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// BackupSchedule says where and how often backups are made. The meta group stores it in this form.
+type BackupSchedule struct {
+	To             string        `json:"to"`    // an absolute directory on the nodes, or s3://bucket/prefix
+	Every          string        `json:"every"` // a duration such as 6h
+	Keep           int           `json:"keep"`
+	PassphraseFile string        `json:"passphrase_file,omitempty"` // on the nodes
+	Nodes          []wire.NodeID `json:"nodes,omitempty"`           // default: the first three by name
+}
+
+// Backups is the state of a cluster's scheduled backups.
+type Backups struct {
+	Schedule *BackupSchedule `json:"schedule,omitempty"`
+	Jobs     []BackupJob     `json:"jobs"`
+	Missing  []wire.NodeID   `json:"missing,omitempty"` // the nodes that did not answer
+}
+
+// BackupJob is one node's work on one schedule.
+type BackupJob struct {
+	Node wire.NodeID `json:"node"`
+	// FromConfig is true if the schedule is in the node's configuration, and not the cluster's.
+	FromConfig   bool   `json:"from_config,omitempty"`
+	To           string `json:"to"`
+	EverySeconds int64  `json:"every_seconds"`
+	Keep         int    `json:"keep"`
+	Running      bool   `json:"running,omitempty"`
+	Error        string `json:"error,omitempty"` // of the last attempt
+	// Backups are the newest 100 in the location as of that attempt, newest first.
+	Backups []BackupInfo `json:"backups,omitempty"`
+}
+
+// BackupInfo describes one backup.
+type BackupInfo struct {
+	ID    string    `json:"id"`
+	Time  time.Time `json:"time"`
+	Bytes int64     `json:"bytes"`
+	Added int64     `json:"added_bytes"`
+	Error string    `json:"error,omitempty"` // why it is unreadable or incomplete
+}

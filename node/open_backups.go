@@ -1,0 +1,65 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/backups"
+)
+
+// The types of the admin API for scheduled backups.
+type (
+	// BackupSchedule says where and how often the cluster makes backups.
+	BackupSchedule = adminapi.BackupSchedule
+	// Backups is the state of a cluster's scheduled backups.
+	Backups = adminapi.Backups
+	// BackupJob is one node's work on one schedule.
+	BackupJob = adminapi.BackupJob
+)
+
+// maxPassphraseBytes bounds a passphrase file that was named through the admin API.
+const maxPassphraseBytes = 64 << 10
+
+// runBackups starts the schedule in the node's configuration, and follows the cluster's.
+func (n *Node) runBackups() {
+	n.backupJobs = &backups.Jobs{Self: n.cfg.Node, Cluster: n.cfg.Cluster, Meta: n.meta, New: n.clusterScheduler}
+	if b := n.cfg.Backup; b.To != "" {
+		schedule := backups.Schedule{Destination: b.To, Open: b.Open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7)}
+		n.backupJobs.Configured = backups.NewScheduler(schedule, n.backupSource, n.env.Wall, n.env.Logger)
+		n.parts.run("backups", n.backupJobs.Configured.Run)
+	}
+	n.parts.run("backup schedule", n.backupJobs.Run)
+}
+
+func (n *Node) clusterScheduler(s *BackupSchedule) *backups.Scheduler {
+	every, _ := time.ParseDuration(s.Every) // the admin API has validated it
+	b := Backup{To: s.To, Every: every, PassphraseFile: s.PassphraseFile}
+	open := func(ctx context.Context, opts backup.Options) (*backup.Archive, error) {
+		if err := b.checkPaths(n.cfg.Dir); err != nil {
+			return nil, err
+		}
+		return b.Open(ctx, opts)
+	}
+	return backups.NewScheduler(backups.Schedule{Destination: b.To, Open: open, Interval: b.every(), Keep: s.Keep}, n.backupSource, n.env.Wall, n.env.Logger)
+}
+
+// checkPaths refuses paths that would harm the node.
+func (b Backup) checkPaths(dataDir string) error {
+	dataDir, err := filepath.Abs(dataDir)
+	if err != nil {
+		return err
+	}
+	if within, err := filepath.Rel(dataDir, b.To); err == nil && filepath.IsLocal(within) {
+		return fmt.Errorf("%s is inside the node's data directory", b.To)
+	}
+	if info, err := os.Stat(b.PassphraseFile); err == nil && (!info.Mode().IsRegular() || info.Size() > maxPassphraseBytes) {
+		return fmt.Errorf("%s is not a regular file of at most %d KiB", b.PassphraseFile, maxPassphraseBytes>>10)
+	}
+	return nil
+}
