@@ -8,13 +8,17 @@ const web = path.resolve(import.meta.dirname, "..");
 await build({
   absWorkingDir: web,
   entryPoints: {
-    app: "demo/src/main.ts",
+    app: "demo/src/main.tsx",
     style: "demo/src/style.css",
     index: "demo/src/index.html",
   },
   outdir: process.argv[2] ?? "demo/page",
-  // From the source, so that a stale client/dist cannot get in.
-  alias: { "@quorate/client": "./client/src/index.ts" },
+  // From the source, so that a stale dist cannot get in.
+  alias: {
+    "@quorate/client": "./client/src/index.ts",
+    "@quorate/react": "./react/src/index.ts",
+    "@quorate/react/style.css": "./react/src/styles/index.css",
+  },
   loader: { ".html": "copy" },
   bundle: true,
   minify: true,
@@ -22,6 +26,6 @@ await build({
   target: "es2022",
   lineLimit: 200,
   banner: {
-    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause).',
+    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), and React, virtua, react-markdown and their dependencies (MIT and ISC).',
   },
 });

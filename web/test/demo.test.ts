@@ -1,9 +1,16 @@
 // People use the page that "quorate dev" serves. SCREENSHOTS=DIR keeps pictures of it.
-import path from "node:path";
 import type { BrowserContext, Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
+import {
+  photograph,
+  pictures,
+  sendPicture,
+  shows,
+  stored,
+  violations,
+} from "./react/page.js";
 
 describe.runIf(hasChromium)("the demo chat", () => {
   const cluster = Cluster.forTests();
@@ -27,7 +34,10 @@ describe.runIf(hasChromium)("the demo chat", () => {
     const page = await context.newPage();
     await page.goto(cluster.chat);
     await page.locator("input:focus").waitFor();
-    if (user === "tom") await photograph(page, "sign-in");
+    if (user === "tom") {
+      expect(await violations(page)).toEqual([]);
+      await photograph(page, "sign-in");
+    }
     await enter(page, user);
     await page.getByText("On node").waitFor();
     return page;
@@ -40,7 +50,7 @@ describe.runIf(hasChromium)("the demo chat", () => {
   }
 
   async function say(page: Page, text: string): Promise<void> {
-    await page.locator("#text").focus();
+    await page.locator("textarea").focus();
     await enter(page, text);
   }
 
@@ -53,99 +63,42 @@ describe.runIf(hasChromium)("the demo chat", () => {
     await page.keyboard.insertText(users);
     await page.keyboard.press("Tab");
     await enter(page, title);
-    await shows(page, "#title").toEqual([title || users]);
+    await shows(page, ".qr-title").toEqual([title || users]);
   }
 
   async function openChat(page: Page, title: string): Promise<void> {
     await page
-      .locator("#chats a", { has: page.locator("b", { hasText: title }) })
+      .locator(".qr-chat-row", { has: page.locator("b", { hasText: title }) })
       .press("Enter");
-    await shows(page, "#title").toEqual([title]);
-  }
-
-  async function sendPicture(page: Page): Promise<void> {
-    const url = await page.evaluate(() => {
-      const canvas = Object.assign(document.createElement("canvas"), {
-        width: 280,
-        height: 130,
-      });
-      const pen = canvas.getContext("2d")!;
-      for (const [colour, x, y, radius] of [
-        ["#ffd9a8", 0, 0, 400],
-        ["#ff9d5c", 200, 55, 26],
-        ["#7fb685", 60, 230, 165],
-        ["#426a5a", 240, 260, 165],
-      ] as const) {
-        pen.fillStyle = colour;
-        pen.fill(
-          new Path2D(`M${x - radius} ${y}a${radius} ${radius} 0 1 0 0 -0.01z`),
-        );
-      }
-      return canvas.toDataURL();
-    });
-    const buffer = Buffer.from(url.split(",")[1]!, "base64");
-    await page
-      .locator("#picture")
-      .setInputFiles({ name: "hills.png", mimeType: "image/png", buffer });
-  }
-
-  const shows = (page: Page, selector: string) =>
-    expect.poll(() => page.locator(selector).allTextContents());
-  const pictures = (page: Page) =>
-    expect.poll(() =>
-      page
-        .locator("li:not(.unsent) img")
-        .evaluateAll((all: HTMLImageElement[]) =>
-          all.map((img) => img.naturalWidth),
-        ),
-    );
-  const stored = "li:not(.unsent) .bubble p";
-
-  async function photograph(page: Page, name: string): Promise<void> {
-    const dir = process.env.SCREENSHOTS;
-    if (!dir) return;
-    const before = page.viewportSize()!;
-    for (const [device, width, height] of [
-      ["desk", 1000, 660],
-      ["phone", 390, 760],
-    ] as const) {
-      await page.setViewportSize({ width, height });
-      for (const colorScheme of ["dark", "light"] as const) {
-        await page.emulateMedia({ colorScheme });
-        await page.screenshot({
-          path: path.join(dir, `${name}-${device}-${colorScheme}.png`),
-        });
-      }
-    }
-    await page.setViewportSize(before);
+    await shows(page, ".qr-title").toEqual([title]);
   }
 
   test("two tabs chat as a pair, by keyboard: presence, unread, typing, receipts", async () => {
     tom = await signIn("tom");
     jerry = await signIn("jerry");
     await startChat(tom, "jerry");
-    await shows(tom, "#subtitle").toEqual(["Online"]);
+    await shows(tom, ".qr-subtitle").toEqual(["Online"]);
     await enter(tom, "Hello!");
-    await shows(jerry, "#chats .badge").toEqual(["1"]);
-    await shows(tom, ".own small").toEqual([expect.stringMatching(/Sent$/)]);
+    await shows(jerry, ".qr-badge").toEqual(["1"]);
+    await shows(tom, ".qr-status").toEqual([expect.stringMatching(/Sent$/)]);
     await openChat(jerry, "tom");
     await shows(jerry, stored).toEqual(["Hello!"]);
-    await shows(jerry, "#chats .badge").toEqual([]);
-    await shows(tom, ".own small").toEqual([expect.stringMatching(/Seen$/)]);
+    await shows(jerry, ".qr-badge").toEqual([]);
+    await shows(tom, ".qr-status").toEqual([expect.stringMatching(/Seen$/)]);
     await expect
       .poll(async () => {
-        await jerry.locator("#text").fill(`${Math.random()}`);
-        return tom.locator("#subtitle").textContent();
+        await jerry.locator("textarea").fill(`${Math.random()}`);
+        return tom.locator(".qr-subtitle").textContent();
       })
       .toBe("jerry is typing…");
-    await jerry.locator("#text").clear();
+    await jerry.locator("textarea").clear();
   });
 
   test("what users write stays text", async () => {
     const markup = `<img src=x onerror="document.title='x'"><b>bold</b>`;
     await say(jerry, markup);
     await shows(tom, stored).toEqual(["Hello!", markup]);
-    await shows(tom, "#chats .last").toEqual([markup]);
+    await shows(tom, ".qr-preview").toEqual([markup]);
     expect(await tom.locator("img").count()).toBe(0);
     await say(jerry, "See you in the group");
   });
@@ -154,7 +107,7 @@ describe.runIf(hasChromium)("the demo chat", () => {
     await startChat(tom, "jerry, spike", "Sunday walk");
     await enter(tom, "Who is coming on Sunday?");
     await openChat(jerry, "Sunday walk");
-    await shows(tom, ".own small").toEqual([
+    await shows(tom, ".qr-status").toEqual([
       expect.stringMatching(/Seen by 1 of 2$/),
     ]);
     await say(jerry, "I am. We could go up here:");
@@ -162,14 +115,15 @@ describe.runIf(hasChromium)("the demo chat", () => {
     await pictures(tom).toEqual([280]);
     await jerry.getByRole("button", { name: "React" }).first().press("Enter");
     await jerry.keyboard.press("Enter");
-    await shows(tom, ".reactions button").toEqual(["👍 1"]);
+    await shows(tom, ".qr-reaction").toEqual(["👍 1"]);
     await tom.getByRole("button", { name: "👍 1" }).press("Enter");
-    await shows(tom, ".reactions [aria-pressed=true]:focus").toEqual(["👍 2"]);
+    await shows(tom, ".qr-reaction[aria-pressed=true]:focus").toEqual(["👍 2"]);
     await say(tom, "Good. I will bring tea and cheese.");
-    await shows(tom, ".own small").toEqual([
+    await shows(tom, ".qr-status").toEqual([
       expect.any(String),
       expect.stringMatching(/Seen by 1 of 2$/),
     ]);
+    expect(await violations(tom)).toEqual([]);
     await photograph(tom, "group");
   });
 
@@ -191,10 +145,10 @@ describe.runIf(hasChromium)("the demo chat", () => {
     ]);
     await openChat(tom, "jerry");
     await say(tom, "three");
-    await shows(jerry, "#chats .last").toEqual(["three", "tom: Attachment"]);
+    await shows(jerry, ".qr-preview").toEqual(["three", "tom: Photo"]);
     await jerry.reload();
     await shows(jerry, stored).toEqual([...before, "one", "two"]);
-    await shows(jerry, "#chats .badge").toEqual(["1"]);
+    await shows(jerry, ".qr-badge").toEqual(["1"]);
   });
 
   test("a phone shows the list or the chat, and nothing is too wide", async () => {
@@ -204,19 +158,19 @@ describe.runIf(hasChromium)("the demo chat", () => {
     expect(await jerry.locator("nav").isVisible()).toBe(false);
     expect(
       await jerry
-        .locator("html, #scroller")
+        .locator("html, .qr-scroller")
         .evaluateAll((all) =>
           all.every((one) => one.scrollWidth <= one.clientWidth),
         ),
     ).toBe(true);
     await jerry.keyboard.press("Escape");
-    await shows(jerry, "#chats a:focus b").toEqual(["Sunday walk"]);
+    await shows(jerry, ".qr-chat-row:focus b").toEqual(["Sunday walk"]);
     await photograph(jerry, "list");
   });
 
   test("who closes the tab is shown as gone", async () => {
     await jerry.close();
-    await shows(tom, "#subtitle").toEqual([
+    await shows(tom, ".qr-subtitle").toEqual([
       expect.stringMatching(/^Last seen/),
     ]);
     expect(errors).toEqual([]);

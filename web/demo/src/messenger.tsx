@@ -1,0 +1,135 @@
+import { IndexedDBStore, type Store } from "@quorate/client";
+import {
+  Avatar,
+  Chat,
+  QuorateProvider,
+  useChats,
+  useClient,
+  useConnection,
+  useName,
+  useStrings,
+  useUser,
+} from "@quorate/react";
+import {
+  useState,
+  useSyncExternalStore,
+  useEffect,
+  type ReactNode,
+} from "react";
+import { forgetAccount, needsLink, type Account } from "./account.js";
+import type { Preferences } from "./preferences.js";
+import { SignIn } from "./sign-in.js";
+
+/** The page of a signed-in user. */
+export function Messenger({
+  account,
+  preferences,
+}: {
+  account: Account;
+  preferences: Preferences;
+}): ReactNode {
+  const [store] = useState(
+    () => new IndexedDBStore(`quorate ${account.options.app} ${account.user}`),
+  );
+  return (
+    <QuorateProvider {...account} store={store} locale={preferences.locale}>
+      <RoutedChat store={store} preferences={preferences} />
+    </QuorateProvider>
+  );
+}
+
+interface Props {
+  store: Store;
+  preferences: Preferences;
+}
+
+function onHashChange(listener: () => void): () => void {
+  addEventListener("hashchange", listener);
+  return () => removeEventListener("hashchange", listener);
+}
+
+/** Allows the app's LeanCloud files. Only the path counts, so no other host learns who reads a message. */
+function mediaUrl(url: string): string | undefined {
+  const path = URL.canParse(url) ? new URL(url).pathname : "";
+  return path.startsWith("/files/") ? path : undefined;
+}
+
+/** The address says which chat is open, so reloading and going back work. */
+function RoutedChat(props: Props): ReactNode {
+  const hash = useSyncExternalStore(onHashChange, () => location.hash);
+  const { status, error } = useConnection();
+  if (needsLink && status === "ended")
+    return <SignIn preferences={props.preferences} error={error} />;
+  return (
+    <Chat
+      conversation={new URLSearchParams(hash.slice(1)).get("chat") ?? ""}
+      onConversationChange={(id) =>
+        (location.hash = id && `chat=${encodeURIComponent(id)}`)
+      }
+      theme={props.preferences.theme}
+      mediaUrl={mediaUrl}
+      footer={<AccountBar {...props} />}
+    />
+  );
+}
+
+function AccountBar({
+  store,
+  preferences: { texts, switchLanguage, switchTheme },
+}: Props): ReactNode {
+  const strings = useStrings();
+  const client = useClient();
+  const user = useUser();
+  const name = useName(user);
+  const { node, status } = useConnection();
+  const unread = useChats().totals?.loud;
+  useEffect(() => {
+    document.title = `${unread ? `(${unread}) ` : ""}${name} · Quorate chat`;
+  }, [unread, name]);
+  const signOut = () =>
+    void client
+      .close()
+      .then(() => store.clear())
+      .finally(forgetAccount);
+  const button = (label: string, onClick: () => void, content: ReactNode) => (
+    <button
+      className="qr-icon-button"
+      aria-label={label}
+      title={label}
+      onClick={onClick}
+    >
+      {content}
+    </button>
+  );
+  const icon = (path: string) => (
+    <svg className="qr-icon" viewBox="0 0 24 24" aria-hidden>
+      <path d={path} />
+    </svg>
+  );
+  return (
+    <div className="account">
+      <Avatar id={user} name={name} online={!!node} />
+      <div className="qr-row-body">
+        <h1 dir="auto">{name}</h1>
+        <small id="connection">
+          {node
+            ? `${texts.onNode} ${node}`
+            : status === "ended"
+              ? strings.offline
+              : strings.connecting}
+        </small>
+      </div>
+      {button(texts.otherLanguage, switchLanguage, texts.otherLanguageShort)}
+      {button(
+        texts.theme,
+        switchTheme,
+        icon("M20 14.5A8.5 8.5 0 1 1 9.5 4a8 8 0 0 0 10.5 10.5z"),
+      )}
+      {button(
+        texts.signOut,
+        signOut,
+        icon("M10 4H5v16h5M10 12h10M16 8l4 4-4 4"),
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,69 @@
+import { useState, type ReactNode } from "react";
+import { needsLink, signIn, type Account } from "./account.js";
+import type { Preferences } from "./preferences.js";
+
+interface Props {
+  preferences: Preferences;
+  error?: Error;
+  onSignedIn?: (account: Account) => void;
+}
+
+/** Asks for a name, or says how to get a sign-in link. */
+export function SignIn({
+  preferences,
+  error: initialError,
+  onSignedIn,
+}: Props): ReactNode {
+  const { texts, theme, switchLanguage } = preferences;
+  const [name, setName] = useState("");
+  const [error, setError] = useState(initialError);
+  return (
+    <div className="qr-root sign-in" data-theme={theme}>
+      <form
+        className="qr-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          signIn(name.trim()).then(onSignedIn, setError);
+        }}
+      >
+        <svg className="logo" viewBox="0 0 24 24" aria-hidden>
+          <path d="M12 6a6 6 0 1 0 0 12h6v-6a6 6 0 0 0-6-6z" />
+        </svg>
+        <h1>{texts.welcome}</h1>
+        {needsLink ? (
+          <p>
+            {texts.askForLink} <code>quorate user link NAME</code>
+          </p>
+        ) : (
+          <>
+            <p>{texts.anyName}</p>
+            <label className="qr-field">
+              {texts.name}
+              <input
+                value={name}
+                onChange={({ target }) => setName(target.value)}
+                required
+                maxLength={32}
+                pattern="[^,，、،]*[^,，、،\s][^,，、،]*"
+                title={texts.nameRule}
+                placeholder="tom"
+                autoComplete="off"
+                autoCapitalize="none"
+                autoFocus
+              />
+            </label>
+            <button className="qr-button qr-primary">{texts.signIn}</button>
+          </>
+        )}
+        {error && (
+          <div className="qr-danger" role="alert">
+            {error.message}
+          </div>
+        )}
+      </form>
+      <button lang={texts.otherLocale} onClick={switchLanguage}>
+        {texts.otherLanguage}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+import { useState, type ReactNode } from "react";
+import { useConfig } from "./config.js";
+
+/** The props of `Avatar`. */
+export interface AvatarProps {
+  /** The user's or the group's id. It decides the colour. */
+  id: string;
+  name: string;
+  /** Loaded only if the root's `mediaUrl` allows it. */
+  url?: string;
+  group?: boolean;
+  online?: boolean;
+}
+
+/** Returns the class that gives an id its colour. */
+export function hueOf(id: string): string {
+  return `qr-hue-${[...id].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)!) % 997, 0) % 6}`;
+}
+
+/** The picture or the initial of a user or a group. */
+export function Avatar({
+  id,
+  name,
+  url,
+  group,
+  online,
+}: AvatarProps): ReactNode {
+  const { strings, mediaUrl } = useConfig();
+  const [broken, setBroken] = useState<string>();
+  const src = url && mediaUrl?.(url);
+  return (
+    <span className={`qr-avatar ${hueOf(id)}`} data-group={group || undefined}>
+      {src && src !== broken ? (
+        <img
+          src={src}
+          alt=""
+          referrerPolicy="no-referrer"
+          onError={() => setBroken(src)}
+        />
+      ) : (
+        <span aria-hidden>{[...name.trim()][0]}</span>
+      )}
+      {online && (
+        <span className="qr-online" role="img" aria-label={strings.online} />
+      )}
+    </span>
+  );
+}

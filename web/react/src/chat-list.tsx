@@ -1,0 +1,144 @@
+import { Notify, Online, type Chat } from "@quorate/client";
+import { memo, type ReactNode } from "react";
+import { useConfig } from "./config.js";
+import { useChats, useDraft, usePerson, useUser } from "./hooks/index.js";
+import { useStable } from "./hooks/resource.js";
+import { Icon } from "./icon.js";
+import { previewOf, senderOf } from "./message/preview.js";
+import { PagedList } from "./paged-list.js";
+
+/** The props of `ChatList`. */
+export interface ChatListProps {
+  /** The id of the open conversation. */
+  selected?: string;
+  onSelect: (conversation: string) => void;
+}
+
+/** The user's chats, with previews, presence and unread counts. */
+export function ChatList({ selected, onSelect }: ChatListProps): ReactNode {
+  const { strings, ChatRow } = useConfig();
+  const { chats, current, more, loadMore } = useChats();
+  const select = useStable(onSelect);
+  return (
+    <PagedList
+      label={strings.chats}
+      items={chats}
+      loading={!current}
+      more={more}
+      loadMore={loadMore}
+      empty={strings.noChats}
+      keyOf={(chat) => chat.conversation}
+    >
+      {(chat) => (
+        <ChatRow
+          chat={chat}
+          selected={chat.conversation === selected}
+          onSelect={select}
+        />
+      )}
+    </PagedList>
+  );
+}
+
+/** The props of `ChatRow`. */
+export interface ChatRowProps {
+  chat: Chat;
+  selected: boolean;
+  onSelect: (conversation: string) => void;
+}
+
+/** Reports whether the user has turned a chat's notifications off. */
+export function isMuted({ notify }: Chat): boolean {
+  return notify === Notify.QUIET || notify === Notify.NOTHING;
+}
+
+/** The avatar of a chat, with the peer's presence. */
+export function ChatAvatar({ chat }: { chat: Chat }): ReactNode {
+  const { Avatar } = useConfig();
+  const online = usePerson(chat.peer)?.presence?.online === Online.YES;
+  return (
+    <Avatar
+      id={chat.peer || chat.conversation}
+      name={chat.title}
+      url={chat.avatar}
+      group={!chat.peer}
+      online={online}
+    />
+  );
+}
+
+/** One row of the chat list. */
+export const ChatRow = memo(function ChatRow({
+  chat,
+  selected,
+  onSelect,
+}: ChatRowProps): ReactNode {
+  const { strings, formats } = useConfig();
+  const { conversation, last } = chat;
+  const user = useUser();
+  const draft = useDraft(conversation).text.trim();
+  const sender =
+    last?.from === user ? strings.you : last && !chat.peer && senderOf(last);
+  const unread = Number(chat.unread);
+  return (
+    <button
+      type="button"
+      className="qr-row qr-chat-row"
+      data-conversation={conversation}
+      aria-current={selected}
+      onClick={() => onSelect(conversation)}
+    >
+      <ChatAvatar chat={chat} />
+      <span className="qr-row-body">
+        <span className="qr-line">
+          <b className="qr-chat-title" dir="auto">
+            {chat.title}
+          </b>
+          {isMuted(chat) && <Icon name="muted" label={strings.muted} />}
+          {chat.pinned && <Icon name="pin" label={strings.pinned} />}
+          {chat.activeMillis > 0n && (
+            <small>{formats.recent(chat.activeMillis)}</small>
+          )}
+        </span>
+        <span className="qr-line">
+          <span className="qr-preview" dir="auto">
+            {draft && !selected ? (
+              <>
+                <bdi className="qr-danger">{strings.draft}</bdi>:{" "}
+                {draft.slice(0, 200)}
+              </>
+            ) : (
+              <>
+                {sender && (
+                  <>
+                    <bdi>{sender}</bdi>:{" "}
+                  </>
+                )}
+                {last ? previewOf(last, strings) : strings.noMessages}
+              </>
+            )}
+          </span>
+          {chat.mentions.length > 0 && (
+            <span
+              className="qr-mention"
+              role="img"
+              aria-label={strings.mentioned}
+            >
+              @
+            </span>
+          )}
+          {unread > 0 && (
+            <span
+              className="qr-badge"
+              data-muted={isMuted(chat) || undefined}
+              role="img"
+              aria-label={strings.unread(unread)}
+            >
+              {unread > 999 ? "999+" : unread}
+            </span>
+          )}
+        </span>
+      </span>
+    </button>
+  );
+});

@@ -1,0 +1,172 @@
+import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { useStrings } from "./config.js";
+import { Icon, IconButton, type IconName } from "./icon.js";
+import { moveFocus } from "./keyboard.js";
+
+interface DialogProps {
+  label: string;
+  /** Makes it a popup next to this element, without a heading. */
+  anchor?: HTMLElement;
+  className?: string;
+  onClose: () => void;
+  children: ReactNode;
+}
+
+/** A modal dialog, open while it is mounted. The browser traps the focus and gives it back. */
+export function Dialog({
+  label,
+  anchor,
+  className = "",
+  onClose,
+  children,
+}: DialogProps): ReactNode {
+  const strings = useStrings();
+  const ref = useRef<HTMLDialogElement>(null);
+  const pressedBackdrop = useRef(false);
+  useLayoutEffect(() => {
+    const dialog = ref.current!;
+    dialog.showModal();
+    dialog.querySelector<HTMLElement>(".qr-field input")?.focus();
+    if (anchor) place(dialog, anchor);
+    return () => dialog.close();
+  }, [anchor]);
+  return (
+    <dialog
+      ref={ref}
+      className={`${anchor ? "qr-popup" : "qr-dialog"} ${className}`}
+      aria-label={label}
+      onCancel={(event) => {
+        event.stopPropagation();
+        onClose();
+      }}
+      onKeyDown={(event) => {
+        event.stopPropagation();
+        if (anchor) moveFocus(event, "button");
+      }}
+      onPointerDown={({ target }) =>
+        (pressedBackdrop.current = target === ref.current)
+      }
+      onClick={({ target }) =>
+        (anchor || (pressedBackdrop.current && target === ref.current)) &&
+        onClose()
+      }
+    >
+      <div>
+        {!anchor && (
+          <div className="qr-dialog-header">
+            <h2 dir="auto">{label}</h2>
+            <IconButton icon="close" label={strings.close} onClick={onClose} />
+          </div>
+        )}
+        {children}
+      </div>
+    </dialog>
+  );
+}
+
+function place(popup: HTMLElement, anchor: HTMLElement): void {
+  const gap = 6;
+  const { left, width, top, bottom } = anchor.getBoundingClientRect();
+  const { offsetWidth, offsetHeight } = popup;
+  const fitsBelow = bottom + offsetHeight + 2 * gap < innerHeight;
+  popup.style.left = `${Math.max(gap, Math.min(left + (width - offsetWidth) / 2, innerWidth - offsetWidth - gap))}px`;
+  popup.style.top = `${fitsBelow ? bottom + gap : Math.max(gap, top - offsetHeight - gap)}px`;
+}
+
+/** A button that opens a popup of buttons. Any click closes it. */
+export function Menu({
+  icon,
+  label,
+  className,
+  tabIndex,
+  children,
+}: {
+  icon: IconName;
+  label: string;
+  className?: string;
+  tabIndex?: number;
+  children: ReactNode;
+}): ReactNode {
+  const [anchor, setAnchor] = useState<HTMLElement>();
+  return (
+    <>
+      <IconButton
+        icon={icon}
+        label={label}
+        tabIndex={tabIndex}
+        aria-haspopup="dialog"
+        aria-expanded={!!anchor}
+        onClick={({ currentTarget }) => setAnchor(currentTarget)}
+      />
+      {anchor && (
+        <Dialog
+          label={label}
+          anchor={anchor}
+          className={className}
+          onClose={() => setAnchor(undefined)}
+        >
+          {children}
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** An entry of a `Menu`. */
+export function MenuItem({
+  icon,
+  label,
+  danger,
+  onClick,
+}: {
+  icon: IconName;
+  label: string;
+  danger?: boolean;
+  onClick: () => void;
+}): ReactNode {
+  return (
+    <button
+      type="button"
+      className={danger ? "qr-menu-item qr-danger" : "qr-menu-item"}
+      onClick={onClick}
+    >
+      <Icon name={icon} />
+      {label}
+    </button>
+  );
+}
+
+/** Asks before an action that cannot be undone. */
+export function Confirm({
+  action,
+  question,
+  onConfirm,
+  onClose,
+}: {
+  action: string;
+  question: string;
+  onConfirm: () => void;
+  onClose: () => void;
+}): ReactNode {
+  const strings = useStrings();
+  return (
+    <Dialog label={action} onClose={onClose}>
+      <p>{question}</p>
+      <div className="qr-buttons">
+        <button type="button" className="qr-button" onClick={onClose}>
+          {strings.cancel}
+        </button>
+        <button
+          type="button"
+          className="qr-button qr-danger"
+          onClick={() => {
+            onConfirm();
+            onClose();
+          }}
+        >
+          {action}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,183 @@
+import {
+  text as textDraft,
+  textOf,
+  type Draft,
+  type Message,
+  type Attachment,
+} from "@quorate/client";
+import { useCallback, useEffect, useRef, useSyncExternalStore } from "react";
+import { useConversationInfo } from "./chats.js";
+import type { DraftState } from "./drafts.js";
+import { useSession } from "./provider.js";
+import { typingEveryMillis } from "./typing.js";
+import { allowsReceipts } from "./unsent.js";
+
+/** The largest text that a message can have, in bytes of UTF-8. */
+export const maxTextBytes = 5 << 10;
+/** So many characters always fit into the 512 bytes of a quote. */
+const quoteLength = 128;
+
+type Files = readonly Attachment[];
+
+/** The state and the actions of a message input. */
+export interface ComposerState {
+  text: string;
+  /** Changes the text, and tells the others that the user is typing. */
+  setText: (text: string) => void;
+  /** How many characters do not fit into a message. The text is never cut. */
+  excess: number;
+  /** False if the text is blank or too long. */
+  canSubmit: boolean;
+  /** Sends the text through the outbox, or saves the edit. */
+  submit: () => void;
+  /** Sends each file as a message, through the outbox. */
+  sendFiles: (files: Files) => void;
+  replyTo?: Message;
+  editing?: Message;
+  /** Ends the edit, or else the reply. */
+  cancel: () => void;
+  /** Saves the draft for the user's other devices. This also happens on unmount. */
+  saveDraft: () => void;
+}
+
+/** Follows the draft of a conversation or thread: this device's, or else the one that the cluster has. */
+export function useDraft(
+  conversation: string,
+  thread = "",
+): DraftState & { text: string } {
+  const { drafts, chats } = useSession();
+  const local = useSyncExternalStore(drafts.subscribe, () =>
+    drafts.get(conversation, thread),
+  );
+  const saved = useSyncExternalStore(chats.subscribe, () =>
+    thread ? "" : chats.get(conversation)?.draft,
+  );
+  return { ...local, text: local?.text ?? saved ?? "" };
+}
+
+/** Holds what the user writes in a conversation, or in one of its threads. */
+export function useComposer(conversation: string, thread = ""): ComposerState {
+  const { client, chats, drafts, outbox, report } = useSession();
+  const { info } = useConversationInfo(conversation);
+  const draft = useDraft(conversation, thread);
+  const typedAt = useRef(0);
+  const saving = useRef(false);
+  const saveDraft = useSaveDraft(conversation, thread);
+  // Actions read the store, so that `setText` and `submit` can be called in one event.
+  const current = () => ({ ...draft, ...drafts.get(conversation, thread) });
+  const update = (change: DraftState) =>
+    drafts.update(conversation, thread, change);
+  const send = (content: Draft, files?: Files) => {
+    // Receipts are on by default in all conversations that have members.
+    const askReceipts = info ? allowsReceipts(info) : !!chats.get(conversation);
+    const fields = {
+      ...content,
+      ...replyFields(current().replyTo),
+      thread,
+      askReceipts,
+    };
+    update({ replyTo: undefined });
+    return outbox.send(conversation, fields, { files }).catch(report);
+  };
+  const saveEdit = (edit: NonNullable<DraftState["edit"]>) => {
+    if (saving.current) return;
+    saving.current = true;
+    void client
+      .conversation(conversation)
+      .edit(edit.message, withText(edit.message, edit.text.trim()))
+      .then(
+        () =>
+          current().edit?.message === edit.message &&
+          update({ edit: undefined }),
+        report,
+      )
+      .finally(() => (saving.current = false));
+  };
+  const text = draft.edit?.text ?? draft.text;
+  return {
+    text,
+    excess: excessOf(text.trim()),
+    canSubmit: isSendable(text),
+    replyTo: draft.edit ? undefined : draft.replyTo,
+    editing: draft.edit?.message,
+    saveDraft,
+    setText(text) {
+      const { edit } = current();
+      update(edit ? { edit: { ...edit, text } } : { text });
+      if (edit || !text || Date.now() - typedAt.current < typingEveryMillis)
+        return;
+      typedAt.current = Date.now();
+      client.conversation(conversation).typing();
+    },
+    submit() {
+      const { edit, text } = current();
+      if (!isSendable(edit?.text ?? text)) return;
+      if (edit) return saveEdit(edit);
+      void send(textDraft(text.trim()));
+      update({ text: "" });
+      typedAt.current = 0;
+      saveDraft();
+    },
+    sendFiles: (files) => files.forEach((file) => void send({}, [file])),
+    cancel: () =>
+      update(current().edit ? { edit: undefined } : { replyTo: undefined }),
+  };
+}
+
+function useSaveDraft(conversation: string, thread: string): () => void {
+  const { client, chats, drafts, report } = useSession();
+  const save = useCallback(() => {
+    const { text, saved } = drafts.get(conversation, thread) ?? {};
+    const chat = chats.get(conversation);
+    if (
+      thread ||
+      !chat ||
+      text === undefined ||
+      text === (saved ?? chat.draft) ||
+      excessOf(text) > 0
+    )
+      return;
+    drafts.update(conversation, thread, { saved: text });
+    client
+      .call("setChats", { conversations: [conversation], draft: text })
+      .catch(report);
+  }, [client, chats, drafts, report, conversation, thread]);
+  useEffect(() => save, [save]);
+  return save;
+}
+
+function replyFields(to?: Message): Draft {
+  if (!to) return {};
+  // A quote would show a targeted message to everyone.
+  const text = to.targets.length > 0 ? "" : (textOf(to) ?? "");
+  return { replyTo: to.id, quote: [...text].slice(0, quoteLength).join("") };
+}
+
+/** Returns the content of a message with another text, and with its attachments, mentions and type. */
+function withText(
+  { elements, contentType, mentions, mentionAll }: Message,
+  text: string,
+) {
+  const attachments = elements.filter(({ what }) => what.case !== "text");
+  const content: Pick<Draft, "body" | "elements" | "contentType"> =
+    attachments.length > 0
+      ? { elements: [...attachments, { what: { case: "text", value: text } }] }
+      : textDraft(text);
+  if (content.body && elements.length === 0) content.contentType = contentType;
+  return { ...content, mentions, mentionAll };
+}
+
+function isSendable(text: string): boolean {
+  return text.trim() !== "" && excessOf(text.trim()) === 0;
+}
+
+function excessOf(text: string): number {
+  let bytes = 0;
+  let excess = 0;
+  for (const character of text) {
+    const code = character.codePointAt(0)!;
+    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+    if (bytes > maxTextBytes) excess++;
+  }
+  return excess;
+}

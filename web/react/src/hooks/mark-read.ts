@@ -1,0 +1,55 @@
+import { codeOf, type Message } from "@quorate/client";
+import { useMemo } from "react";
+import { useSession } from "./provider.js";
+
+const idsPerRequest = 100;
+/** Past this many remembered receipts, some may be sent twice, which is harmless. */
+const maxRemembered = 10_000;
+
+/**
+ * Returns a function to call with the messages that are on screen. It sends a read receipt for each
+ * that asks for one, and moves the user's read cursor to the newest. Repeated calls cost nothing.
+ */
+export function useMarkRead(
+  conversation: string,
+  thread?: string,
+): (messages: readonly Message[]) => void {
+  const { client, user, report } = useSession();
+  return useMemo(() => {
+    const to = client.conversation(conversation);
+    const sent = new Set<string>();
+    let readSeq = 0n;
+    // Visitors and viewers of a room have no cursor, and a policy can turn receipts off.
+    const fail = (error: unknown) =>
+      ["not_member", "forbidden"].includes(codeOf(error) ?? "") ||
+      report(error);
+    return (messages) => {
+      const newest = messages.reduce(
+        (max, { seq }) => (seq > max ? seq : max),
+        readSeq,
+      );
+      if (newest > readSeq) {
+        readSeq = newest;
+        (thread
+          ? to.call("markThreadRead", { thread, readSeq })
+          : to.markRead(readSeq)
+        ).catch(fail);
+      }
+      if (sent.size > maxRemembered) sent.clear();
+      const ids = messages
+        .filter(
+          (one) =>
+            one.asksReceipts &&
+            !one.recalled &&
+            one.from !== user &&
+            !sent.has(one.id),
+        )
+        .map(({ id }) => id);
+      for (const id of ids) sent.add(id);
+      while (ids.length > 0)
+        to.call("sendReceipts", { ids: ids.splice(0, idsPerRequest) }).catch(
+          fail,
+        );
+    };
+  }, [client, user, report, conversation, thread]);
+}

@@ -1,0 +1,55 @@
+import type { Message } from "@quorate/client";
+import { useSession } from "./provider.js";
+import { sourceOf } from "./text.js";
+
+/** What a user can do with a message. Refusals go to the provider's `onError`. */
+export interface MessageActions {
+  /** Adds the user's reaction, or removes it if it is there. */
+  toggleReaction: (emoji: string) => void;
+  /** Makes the composer reply to the message. */
+  reply: () => void;
+  /** Makes the composer edit the message. */
+  edit: () => void;
+  /** Takes the message back for everyone. */
+  recall: () => void;
+  /** Deletes the message for this user. */
+  hide: () => void;
+  /** Replaces the user's vote in a poll. */
+  vote: (options: number[]) => void;
+  /** Ends a streaming message. */
+  stop: () => void;
+}
+
+/** Returns the actions on a message. */
+export function useMessageActions(
+  conversation: string,
+  message: Message,
+): MessageActions {
+  const { client, drafts, report } = useSession();
+  const { id, thread, reactions } = message;
+  const to = client.conversation(conversation);
+  const run = (request: Promise<unknown>) => void request.catch(report);
+  return {
+    toggleReaction: (emoji) =>
+      run(
+        to.call("react", {
+          id,
+          emoji,
+          remove: reactions.some((one) => one.own && one.emoji === emoji),
+        }),
+      ),
+    reply: () =>
+      drafts.update(conversation, thread, {
+        replyTo: message,
+        edit: undefined,
+      }),
+    edit: () =>
+      drafts.update(conversation, thread, {
+        edit: { message, text: sourceOf(message) ?? "" },
+      }),
+    recall: () => run(to.recall(id)),
+    hide: () => run(to.call("hideMessages", { ids: [id] })),
+    vote: (options) => run(to.vote(id, options)),
+    stop: () => run(to.stop(id)),
+  };
+}

@@ -1,0 +1,52 @@
+import {
+  ChatList,
+  Outbox,
+  People,
+  type Client,
+  type Store,
+} from "@quorate/client";
+import { Cell } from "./cell.js";
+import { Drafts } from "./drafts.js";
+import { LinkCache } from "./link-cache.js";
+import { PeopleWatcher } from "./people-watcher.js";
+
+/** What all hooks under one provider share. */
+export class Session {
+  readonly chats: ChatList;
+  readonly outbox: Outbox;
+  readonly people: PeopleWatcher;
+  readonly links: LinkCache;
+  readonly drafts = new Drafts();
+  /** The latest failure of an action or of background work. */
+  readonly error = new Cell<Error | undefined>(undefined);
+  /** The `clientId` of the message that the user has discarded last. */
+  discarded = "";
+  #closed = false;
+
+  constructor(
+    readonly client: Client,
+    readonly user: string,
+    readonly store: Store,
+    private readonly onError: (error: Error) => void,
+  ) {
+    this.chats = new ChatList(client, { store });
+    this.outbox = new Outbox(client, store);
+    this.people = new PeopleWatcher(new People(client));
+    this.links = new LinkCache(client);
+    for (const view of [this.chats, this.outbox, this.people.view])
+      view.on("error", this.report);
+  }
+
+  /** Reports a failure that no caller handles. Calls fail in bulk when the client ends, which `useConnection` reports once. */
+  readonly report = (cause: unknown): void => {
+    if (this.#closed || this.client.error) return;
+    const error = cause instanceof Error ? cause : new Error(String(cause));
+    this.error.set(error);
+    this.onError(error);
+  };
+
+  close(): void {
+    this.#closed = true;
+    for (const view of [this.chats, this.outbox, this.people]) view.close();
+  }
+}

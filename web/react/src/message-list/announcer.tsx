@@ -1,0 +1,43 @@
+import { useState, type ReactNode } from "react";
+import { useStrings } from "../config.js";
+import { useUser, type Messages } from "../hooks/index.js";
+import { previewOf, senderOf } from "../message/preview.js";
+
+/** Of a burst of messages, only the newest are read out. */
+const maxAnnounced = 3;
+
+/** Reads new messages to screen readers. The list cannot be the live region, because scrolling also adds rows to it. */
+export function Announcer({
+  timeline: { messages, loaded, moreNewer },
+}: {
+  timeline: Messages;
+}): ReactNode {
+  const strings = useStrings();
+  const user = useUser();
+  const live = loaded && !moreNewer;
+  const [after, setAfter] = useState<bigint>();
+  if (live !== (after !== undefined))
+    setAfter(live ? (messages.at(-1)?.seq ?? 0n) : undefined);
+  const fresh = messages
+    .slice(-maxAnnounced)
+    .filter(
+      ({ seq, from, streaming }) =>
+        after !== undefined && seq > after && from !== user && !streaming,
+    );
+  return (
+    <div
+      className="qr-sr-only"
+      role="log"
+      aria-live="polite"
+      aria-label={strings.newMessages}
+    >
+      {fresh.map((message) => (
+        <p key={message.id}>
+          {[senderOf(message), previewOf(message, strings)]
+            .filter(Boolean)
+            .join(": ")}
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,250 @@
+import type { TimelineTarget } from "@quorate/client";
+import {
+  useCallback,
+  useEffect,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type KeyboardEvent,
+  type ReactNode,
+} from "react";
+import { Virtualizer } from "virtua";
+import { useStrings } from "../config.js";
+import { useChat, useMarkRead, useMessages } from "../hooks/index.js";
+import { useSession } from "../hooks/provider.js";
+import { useResource, useStable } from "../hooks/resource.js";
+import { IconButton } from "../icon.js";
+import { moveFocus } from "../keyboard.js";
+import { Announcer } from "./announcer.js";
+import { ListRow } from "./row.js";
+import { indexAt, isUnsent, keyOf, messageAt } from "./rows.js";
+import { useScroll } from "./scroll.js";
+import { VisibilityTracker } from "./visibility.js";
+
+/** The props of `MessageList`. */
+export interface MessageListProps {
+  conversation: string;
+  /** Shows the replies to the message with this id. */
+  thread?: string;
+  /** A message to scroll to. Each new object scrolls there again. Default: the first unread message, or the end. */
+  at?: TimelineTarget;
+  /** How many messages are loaded at a time, at most 999. Default: 50. */
+  pageSize?: number;
+  /** Without it, the list offers no threads. */
+  onOpenThread?: (id: string) => void;
+}
+
+const highlightMillis = 2500;
+
+/** A virtualised list of messages. It loads pages as the user scrolls, and marks as read what was on screen. */
+export function MessageList(props: MessageListProps): ReactNode {
+  return (
+    <FromFirstUnread key={`${props.thread} ${props.conversation}`} {...props} />
+  );
+}
+
+/** Shows stored messages until the cluster says where the unread ones begin, and then opens the list there. */
+function FromFirstUnread(props: MessageListProps): ReactNode {
+  const { chats } = useSession();
+  const chat = useChat(props.conversation);
+  const current = useSyncExternalStore(chats.subscribe, () => chats.current);
+  const [start, setStart] = useState<{ unread?: { seq: bigint } }>();
+  if (!start && current && chat !== undefined)
+    setStart(
+      chat?.unread && !props.thread
+        ? { unread: { seq: chat.readSeq + 1n } }
+        : {},
+    );
+  return (
+    <OpenList
+      key={start?.unread?.seq}
+      {...props}
+      firstUnread={start?.unread}
+      marksRead={!!start}
+      direct={!!chat?.peer}
+      unread={props.thread ? 0 : Number(chat?.unread ?? 0)}
+    />
+  );
+}
+
+interface OpenListProps extends MessageListProps {
+  firstUnread?: { seq: bigint };
+  marksRead: boolean;
+  direct: boolean;
+  unread: number;
+}
+
+function OpenList({
+  conversation,
+  thread,
+  at,
+  pageSize,
+  onOpenThread,
+  firstUnread,
+  marksRead,
+  direct,
+  unread,
+}: OpenListProps): ReactNode {
+  const strings = useStrings();
+  const timeline = useMessages(conversation, {
+    thread,
+    pageSize,
+    at: at ?? firstUnread,
+  });
+  const { rows, jumpTo, jumpToEnd, ...scroll } = useScroll(
+    timeline,
+    !at && !firstUnread,
+  );
+  const markRead = useMarkRead(conversation, thread);
+  const tracker = useResource(
+    useCallback(() => new VisibilityTracker(markRead), [markRead]),
+  );
+  const [focused, setFocused] = useState<bigint>();
+  const [highlighted, setHighlighted] = useState<bigint>();
+  const openThread = useStable((id: string) => onOpenThread?.(id));
+  const show = useStable(
+    (target: TimelineTarget) =>
+      void jumpTo(target).then((found) => setHighlighted(found?.seq)),
+  );
+  useEffect(() => {
+    if (!timeline.loaded) return;
+    if (at) show(at);
+    else if (firstUnread) void jumpTo(firstUnread, "start");
+  }, [timeline.loaded, at, firstUnread, show, jumpTo]);
+  useEffect(() => {
+    const timer = setTimeout(() => setHighlighted(undefined), highlightMillis);
+    return () => clearTimeout(timer);
+  }, [highlighted]);
+  useOnSend(conversation, thread ?? "", () => void jumpToEnd());
+
+  const unreadIndex = firstUnread ? indexAt(rows, firstUnread.seq) : -1;
+  const hint =
+    timeline.error?.message ??
+    (rows.length === 0 &&
+      (timeline.loading
+        ? strings.loading
+        : thread
+          ? strings.noReplies
+          : strings.noMessages));
+  return (
+    <div className="qr-messages">
+      <div
+        ref={scroll.scroller}
+        className="qr-scroller"
+        role="region"
+        aria-label={thread ? strings.threadReplies : strings.messages}
+        tabIndex={0}
+        onKeyDown={(event) => navigate(event, jumpToEnd)}
+      >
+        <div className="qr-spacer">
+          {rows.length === 0 && <p className="qr-hint">{hint}</p>}
+        </div>
+        <Virtualizer
+          ref={scroll.list}
+          data={rows}
+          shift={scroll.shift}
+          bufferSize={400}
+          keepMounted={focused ? [indexAt(rows, focused)] : undefined}
+          onScroll={scroll.onScroll}
+          onResize={scroll.onResize}
+        >
+          {(row, index) => {
+            const message = isUnsent(row) ? undefined : row;
+            return (
+              <ListRow
+                key={keyOf(row)}
+                conversation={conversation}
+                row={row}
+                previous={rows[index - 1]}
+                quoted={messageAt(rows, message?.reply?.seq)}
+                receipt={message && timeline.receipt(message.id)}
+                direct={direct}
+                firstUnread={
+                  !!message &&
+                  index === unreadIndex &&
+                  (index > 0 || !timeline.more)
+                }
+                focused={!!message && message.seq === focused}
+                highlighted={!!message && message.seq === highlighted}
+                tracker={marksRead ? tracker : undefined}
+                onFocus={setFocused}
+                onJump={show}
+                onOpenThread={onOpenThread && openThread}
+              />
+            );
+          }}
+        </Virtualizer>
+      </div>
+      {rows.length > 0 && hint && <p className="qr-banner">{hint}</p>}
+      {!scroll.atEnd && (
+        <div className="qr-to-end">
+          {unread > 0 && (
+            <span
+              className="qr-count"
+              role="img"
+              aria-label={strings.unread(unread)}
+            >
+              {unread}
+            </span>
+          )}
+          <IconButton
+            icon="down"
+            label={strings.jumpToLatest}
+            onClick={() => {
+              scroll.scroller.current?.focus();
+              void jumpToEnd();
+            }}
+          />
+        </div>
+      )}
+      <Announcer timeline={timeline} />
+    </div>
+  );
+}
+
+/** Calls back when the user sends a message to the conversation or thread. */
+function useOnSend(
+  conversation: string,
+  thread: string,
+  callback: () => void,
+): void {
+  const { outbox } = useSession();
+  const onSend = useStable(callback);
+  const newest = useRef("");
+  useEffect(() => {
+    const since = Date.now();
+    return outbox.subscribe(() => {
+      const last = outbox.unsent.at(-1);
+      if (!last || last.millis < since || last.clientId <= newest.current)
+        return;
+      newest.current = last.clientId;
+      if (
+        last.conversation === conversation &&
+        (last.draft.thread ?? "") === thread
+      )
+        onSend();
+    });
+  }, [outbox, conversation, thread, onSend]);
+}
+
+/** The arrows move from message to message, starting at the last one on screen. End goes to the newest. */
+function navigate(
+  event: KeyboardEvent<HTMLElement>,
+  jumpToEnd: () => Promise<void>,
+): void {
+  const { key, currentTarget: scroller } = event;
+  const target = event.target as HTMLElement;
+  if (target.matches("input, textarea, video, pre, table")) return;
+  if (key === "End") {
+    event.preventDefault();
+    scroller.focus();
+    void jumpToEnd();
+  } else if (target !== scroller) moveFocus(event, ".qr-item");
+  else if (key === "ArrowUp" || key === "ArrowDown") {
+    event.preventDefault();
+    const { bottom } = scroller.getBoundingClientRect();
+    [...scroller.querySelectorAll<HTMLElement>(".qr-item")]
+      .findLast((row) => row.getBoundingClientRect().top < bottom)
+      ?.focus({ preventScroll: true });
+  }
+}

@@ -1,0 +1,85 @@
+import type { Message } from "@quorate/client";
+import { memo, useEffect, useRef, type ReactNode } from "react";
+import { useConfig } from "../config.js";
+import { dayOf } from "../formats.js";
+import { useUser } from "../hooks/index.js";
+import { useStable } from "../hooks/resource.js";
+import { MessageBoundary } from "../message/boundary.js";
+import { UnsentView } from "../message/unsent.js";
+import type { MessageViewProps } from "../message/view.js";
+import { isUnsent, millisOf, type Row } from "./rows.js";
+import type { VisibilityTracker } from "./visibility.js";
+
+/** Messages of one sender within this time form a group. */
+const groupMillis = 5 * 60_000;
+
+interface ListRowProps extends Omit<MessageViewProps, "message" | "continued"> {
+  row: Row;
+  previous?: Row;
+  firstUnread: boolean;
+  highlighted: boolean;
+  tracker?: VisibilityTracker;
+  onFocus: (seq?: bigint) => void;
+}
+
+/** A message in the list, with the dividers above it. */
+export const ListRow = memo(function ListRow({
+  row,
+  previous,
+  firstUnread,
+  highlighted,
+  tracker,
+  onFocus,
+  ...view
+}: ListRowProps): ReactNode {
+  const { strings, formats, MessageView } = useConfig();
+  const user = useUser();
+  const ref = useRef<HTMLElement>(null);
+  const seq = isUnsent(row) ? undefined : row.seq;
+  const message = useStable(() => row as Message);
+  useEffect(
+    () => (seq ? tracker?.observe(ref.current!, message) : undefined),
+    [tracker, seq, message],
+  );
+  const author = (one: Row) => (isUnsent(one) ? user : one.from);
+  const newDay =
+    !previous || dayOf(millisOf(previous)) !== dayOf(millisOf(row));
+  const continued =
+    !newDay &&
+    !firstUnread &&
+    author(previous) === author(row) &&
+    millisOf(row) - millisOf(previous) < groupMillis;
+  return (
+    <>
+      {newDay && (
+        <div className="qr-divider">
+          <span dir="auto">{formats.day(millisOf(row))}</span>
+        </div>
+      )}
+      {firstUnread && (
+        <div className="qr-divider qr-unread">
+          <span>{strings.newMessages}</span>
+        </div>
+      )}
+      <article
+        ref={ref}
+        className="qr-item"
+        tabIndex={-1}
+        data-seq={seq}
+        data-highlighted={highlighted || undefined}
+        onFocus={() => onFocus(seq)}
+      >
+        <MessageBoundary
+          version={row}
+          fallback={<p className="qr-system">{strings.unsupported}</p>}
+        >
+          {isUnsent(row) ? (
+            <UnsentView unsent={row} continued={continued} />
+          ) : (
+            <MessageView {...view} message={row} continued={continued} />
+          )}
+        </MessageBoundary>
+      </article>
+    </>
+  );
+});

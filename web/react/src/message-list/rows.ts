@@ -1,0 +1,66 @@
+import type { Message, Unsent } from "@quorate/client";
+
+/** A row of the message list. */
+export type Row = Message | Unsent;
+
+export const isUnsent = (row: Row): row is Unsent => "draft" in row;
+export const keyOf = (row: Row): string =>
+  isUnsent(row) ? row.clientId : row.id;
+export const millisOf = (row: Row): number =>
+  isUnsent(row) ? row.millis : Number(row.timestampMillis);
+
+/** Returns the index of the first row at or after a sequence number. Unsent rows come after all others. */
+export function indexAt(rows: readonly Row[], seq: bigint): number {
+  let [low, high] = [0, rows.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const row = rows[middle]!;
+    if (isUnsent(row) || row.seq >= seq) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Returns the loaded message with a sequence number. */
+export function messageAt(
+  rows: readonly Row[],
+  seq: bigint | undefined,
+): Message | undefined {
+  const row = seq === undefined ? undefined : rows[indexAt(rows, seq)];
+  return row && !isUnsent(row) && row.seq === seq ? row : undefined;
+}
+
+/** What the virtualiser is given. */
+export interface Stage {
+  rows: readonly Row[];
+  /** Whether the rows differ from the previous ones only above the viewport. */
+  shift: boolean;
+}
+
+/** How many rows from the top of the viewport are tried as the anchor. */
+const maxAnchors = 50;
+
+/**
+ * Returns the next step from the shown rows to the wanted ones. The virtualiser keeps its position
+ * either from the start or from the end, so a change on both sides of the viewport takes two steps.
+ * `top` is the index of the first visible row.
+ */
+export function nextStage(
+  shown: readonly Row[],
+  wanted: readonly Row[],
+  top: number,
+): Stage {
+  for (let from = top; from < top + maxAnchors; from++) {
+    const anchor = shown[from];
+    if (!anchor || isUnsent(anchor)) break;
+    if (!messageAt(wanted, anchor.seq)) continue;
+    const to = indexAt(wanted, anchor.seq);
+    if (to === from) break;
+    const sameBelow = wanted.length - to === shown.length - from;
+    return {
+      rows: sameBelow ? wanted : wanted.slice(0, to).concat(shown.slice(from)),
+      shift: true,
+    };
+  }
+  return { rows: wanted, shift: false };
+}

@@ -1,0 +1,74 @@
+import type { Message } from "@quorate/client";
+
+/** A message counts as seen if it is on screen at two checks in a row, so scrolling past it does not count. */
+const checkMillis = 200;
+/** Half of a row must be visible, or this much of a tall one. */
+const enoughPixels = 120;
+const threshold = [0, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.35, 0.5];
+
+/** Reports the messages that have been on screen in a visible page. */
+export class VisibilityTracker {
+  readonly #observer = new IntersectionObserver(
+    (entries) => this.#update(entries),
+    { threshold },
+  );
+  readonly #messages = new Map<Element, () => Message>();
+  /** The unreported rows in the viewport, and whether each was visible at the last check. */
+  readonly #candidates = new Map<Element, boolean>();
+  #timer?: ReturnType<typeof setTimeout>;
+
+  constructor(private readonly onSeen: (messages: Message[]) => void) {
+    document.addEventListener("visibilitychange", this.#schedule);
+  }
+
+  /** Watches a row until it was seen, or until the returned function is called. */
+  observe(row: Element, message: () => Message): () => void {
+    this.#messages.set(row, message);
+    this.#observer.observe(row);
+    return () => this.#forget(row);
+  }
+
+  close(): void {
+    this.#observer.disconnect();
+    clearTimeout(this.#timer);
+    document.removeEventListener("visibilitychange", this.#schedule);
+  }
+
+  #forget(row: Element): void {
+    this.#observer.unobserve(row);
+    this.#messages.delete(row);
+    this.#candidates.delete(row);
+  }
+
+  #update(entries: IntersectionObserverEntry[]): void {
+    for (const { target, intersectionRatio, intersectionRect } of entries) {
+      const enough =
+        intersectionRatio >= 0.5 || intersectionRect.height >= enoughPixels;
+      if (enough && this.#messages.has(target))
+        this.#candidates.set(target, this.#candidates.get(target) ?? false);
+      else this.#candidates.delete(target);
+    }
+    this.#schedule();
+  }
+
+  readonly #schedule = (): void => {
+    if (this.#candidates.size > 0 && !document.hidden)
+      this.#timer ??= setTimeout(() => this.#check(), checkMillis);
+  };
+
+  #check(): void {
+    this.#timer = undefined;
+    const seen: Message[] = [];
+    for (const [row, wasVisible] of this.#candidates) {
+      // In the narrow layout a panel hides the list, which keeps its geometry.
+      const visible =
+        !document.hidden && getComputedStyle(row).visibility === "visible";
+      this.#candidates.set(row, visible);
+      if (!visible || !wasVisible) continue;
+      seen.push(this.#messages.get(row)!());
+      this.#forget(row);
+    }
+    if (seen.length > 0) this.onSeen(seen);
+    this.#schedule();
+  }
+}

@@ -1,0 +1,58 @@
+import type { Message } from "@quorate/client";
+import type { ReactNode } from "react";
+import { useConfig } from "../config.js";
+import { isMarkdown, sourceOf } from "../hooks/index.js";
+import { Icon } from "../icon.js";
+import { PollView } from "./poll.js";
+import { callSummary } from "./preview.js";
+import { PlainText } from "./text.js";
+
+/** The props of `MessageContent`. */
+export interface MessageContentProps {
+  conversation: string;
+  message: Message;
+}
+
+/** What is inside a message's bubble. Wrap it to render the app's own content types. */
+export function MessageContent({
+  conversation,
+  message,
+}: MessageContentProps): ReactNode {
+  const { strings, Attachment, Markdown } = useConfig();
+  if (message.recalled) return <p className="qr-note">{strings.recalled}</p>;
+  if (message.call)
+    return (
+      <p className="qr-card">
+        <Icon name="call" />
+        {callSummary(message.call, strings)}
+      </p>
+    );
+  if (message.poll)
+    return (
+      <PollView
+        conversation={conversation}
+        message={message}
+        poll={message.poll}
+      />
+    );
+  const text = sourceOf(message);
+  if (
+    text !== undefined &&
+    isMarkdown(message) &&
+    message.elements.every(({ what }) => what.case === "text")
+  )
+    return <Markdown text={text} streaming={message.streaming} />;
+  if (message.elements.length > 0)
+    return message.elements.map((element, i) =>
+      element.what.case === "text" ? (
+        <PlainText key={i} text={element.what.value} />
+      ) : (
+        <Attachment key={i} conversation={conversation} element={element} />
+      ),
+    );
+  return text === undefined ? (
+    <p className="qr-note">{strings.unsupported}</p>
+  ) : (
+    <PlainText text={text} />
+  );
+}

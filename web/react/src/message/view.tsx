@@ -1,0 +1,189 @@
+import {
+  StreamEnd,
+  type Message,
+  type Receipt,
+  type TimelineTarget,
+} from "@quorate/client";
+import { memo, type ReactNode } from "react";
+import { hueOf } from "../avatar.js";
+import { useConfig } from "../config.js";
+import { useMessageActions, useUser } from "../hooks/index.js";
+import { Icon } from "../icon.js";
+import { previewOf, senderOf } from "./preview.js";
+import { Toolbar } from "./toolbar.js";
+
+/** The props of `MessageView`. */
+export interface MessageViewProps {
+  conversation: string;
+  message: Message;
+  /** The message that this one replies to, if it is loaded. */
+  quoted?: Message;
+  /** How many have read it, if it is the user's own. */
+  receipt?: Receipt;
+  /** Whether it closely follows a message of the same sender. */
+  continued?: boolean;
+  /** Whether it is in a direct chat, which needs no names or avatars. */
+  direct?: boolean;
+  /** Whether the keyboard focus is in its row. */
+  focused?: boolean;
+  onJump?: (target: TimelineTarget) => void;
+  onOpenThread?: (id: string) => void;
+}
+
+/** A message with its sender, quote, status, reactions and actions. */
+export const MessageView = memo(function MessageView(
+  props: MessageViewProps,
+): ReactNode {
+  const { conversation, message, quoted, continued, direct, onJump } = props;
+  const { strings, Avatar, MessageContent } = useConfig();
+  const { from, reply, recalled } = message;
+  const own = from === useUser();
+  const named = !own && !direct && !continued;
+  const content = (
+    <MessageContent conversation={conversation} message={message} />
+  );
+  if (!from)
+    return (
+      <div className="qr-system">
+        {content}
+        <Footer {...props} />
+      </div>
+    );
+  return (
+    <div
+      className={own ? "qr-message qr-own" : "qr-message"}
+      data-continued={continued || undefined}
+    >
+      {!own && !direct && (
+        <div className="qr-gutter">
+          {named && (
+            <Avatar
+              id={from}
+              name={senderOf(message)}
+              url={message.sender?.avatar}
+            />
+          )}
+        </div>
+      )}
+      <div className="qr-message-body">
+        <bdi className={named ? `qr-sender ${hueOf(from)}` : "qr-sr-only"}>
+          {own ? strings.you : senderOf(message)}
+        </bdi>
+        <div className="qr-bubble-row">
+          <div className="qr-bubble">
+            {message.forwarded && !recalled && (
+              <small className="qr-forwarded">{strings.forwarded}</small>
+            )}
+            {reply && !recalled && (
+              <button
+                type="button"
+                className="qr-quote"
+                onClick={() => onJump?.({ id: reply.id })}
+              >
+                {/* The row keeps its height when the quoted message is loaded later. */}
+                <b dir="auto">
+                  {(quoted && senderOf(quoted)) || strings.reply}
+                </b>
+                <span dir="auto">
+                  {quoted
+                    ? previewOf(quoted, strings)
+                    : reply.quote || strings.earlierMessage}
+                </span>
+              </button>
+            )}
+            {content}
+            <Meta {...props} own={own} />
+          </div>
+          {!recalled && <Toolbar {...props} />}
+        </div>
+        <Footer {...props} />
+      </div>
+    </div>
+  );
+});
+
+function Meta({
+  message,
+  receipt,
+  own,
+}: MessageViewProps & { own: boolean }): ReactNode {
+  const { strings, formats } = useConfig();
+  const { timestampMillis, streamEnd, recalled } = message;
+  const { read = 0, audience = 0 } = receipt ?? {};
+  const status =
+    read === 0
+      ? strings.sent
+      : audience === 1
+        ? strings.seen
+        : strings.seenBy(read, audience);
+  // The end of a stream is stored as an edit.
+  const note = streamEnd
+    ? streamEnd !== StreamEnd.FINISHED && strings.stopped
+    : message.editedMillis > 0n && !message.streaming && strings.edited;
+  return (
+    <small className="qr-meta">
+      {message.pinned && <Icon name="pin" label={strings.pinned} />}
+      {message.disappearsMillis > 0n && (
+        <Icon name="clock" label={strings.disappearing} />
+      )}
+      {note && !recalled && <span>{note}</span>}
+      <time
+        dir="auto"
+        dateTime={new Date(Number(timestampMillis)).toISOString()}
+        title={formats.format("full", timestampMillis)}
+      >
+        {formats.format("time", timestampMillis)}
+      </time>
+      {own && !recalled && (
+        <span
+          className="qr-status"
+          title={status}
+          data-count={read > 0 && audience > 1 ? read : undefined}
+        >
+          <Icon name={read > 0 ? "checks" : "check"} />
+          <span className="qr-sr-only">{status}</span>
+        </span>
+      )}
+    </small>
+  );
+}
+
+function Footer({
+  conversation,
+  message,
+  onOpenThread,
+}: MessageViewProps): ReactNode {
+  const { strings } = useConfig();
+  const { toggleReaction, stop } = useMessageActions(conversation, message);
+  const replies = Number(message.threadSummary?.replies ?? 0);
+  return (
+    <div className="qr-chips">
+      {message.reactions.map(({ emoji, count, own }) => (
+        <button
+          key={emoji}
+          type="button"
+          className="qr-chip qr-reaction"
+          aria-pressed={own}
+          onClick={() => toggleReaction(emoji)}
+        >
+          {emoji} {count}
+        </button>
+      ))}
+      {replies > 0 && onOpenThread && (
+        <button
+          type="button"
+          className="qr-chip qr-replies"
+          onClick={() => onOpenThread(message.id)}
+        >
+          <Icon name="chat" />
+          <bdi>{strings.replies(replies)}</bdi>
+        </button>
+      )}
+      {message.streaming && (
+        <button type="button" className="qr-chip" onClick={stop}>
+          {strings.stop}
+        </button>
+      )}
+    </div>
+  );
+}

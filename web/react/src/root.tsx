@@ -1,0 +1,158 @@
+import {
+  useContext,
+  useEffect,
+  useMemo,
+  useSyncExternalStore,
+  type ReactNode,
+} from "react";
+import { Avatar } from "./avatar.js";
+import { ChatRow } from "./chat-list.js";
+import { Composer } from "./composer.js";
+import {
+  ConfigContext,
+  useStrings,
+  type Components,
+  type Config,
+} from "./config.js";
+import { ConversationHeader } from "./conversation-header.js";
+import { Formats } from "./formats.js";
+import { useConnection } from "./hooks/connection.js";
+import { LocaleContext, useSession } from "./hooks/provider.js";
+import { IconButton } from "./icon.js";
+import { en, type Strings } from "./locales/en.js";
+import { zh } from "./locales/zh.js";
+import { Attachment } from "./message/attachment.js";
+import { MessageContent } from "./message/content.js";
+import { Markdown } from "./message/markdown.js";
+import { MessageView } from "./message/view.js";
+import { NewChat } from "./new-chat.js";
+
+/** The props of `ChatRoot`. Define objects and functions outside of render: a new one renders all rows again. */
+export interface ChatRootProps {
+  /** Default: the system's. */
+  theme?: "light" | "dark";
+  /** The direction of the layout. Default: the page's. Each message has the direction of its own text. */
+  dir?: "ltr" | "rtl";
+  /** Replaces some or all texts. */
+  strings?: Partial<Strings>;
+  /** Replaces parts of the interface. */
+  components?: Partial<Components>;
+  /** The emoji in the reaction picker. */
+  reactions?: readonly string[];
+  /**
+   * Returns where to load an avatar or attachment whose URL a user has chosen, or undefined to not load it.
+   * By default none is loaded, because its host would learn who reads it. Uploaded files do not need this.
+   */
+  mediaUrl?: (url: string) => string | undefined;
+  className?: string;
+  children?: ReactNode;
+}
+
+const defaults: Components = {
+  Attachment,
+  Avatar,
+  ChatRow,
+  Composer,
+  ConversationHeader,
+  Markdown,
+  MessageContent,
+  MessageView,
+  NewChat,
+};
+const defaultReactions = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
+const toastMillis = 10_000;
+
+/** Gives the components inside it their theme and language, shows errors, and tells the cluster when the page is hidden. */
+export function ChatRoot({
+  theme,
+  dir,
+  strings,
+  components,
+  reactions = defaultReactions,
+  mediaUrl,
+  className = "",
+  children,
+}: ChatRootProps): ReactNode {
+  const locale = useContext(LocaleContext) ?? navigator.language;
+  const chinese = /^zh\b/i.test(locale);
+  const formats = useMemo(() => new Formats(locale), [locale]);
+  const config = useMemo<Config>(
+    () => ({
+      ...defaults,
+      ...components,
+      strings: { ...(chinese ? zh : en), ...strings },
+      formats,
+      reactions,
+      mediaUrl,
+    }),
+    [components, chinese, strings, formats, reactions, mediaUrl],
+  );
+  useForeground();
+  return (
+    <ConfigContext.Provider value={config}>
+      <div
+        className={`qr-root ${className}`}
+        data-theme={theme}
+        dir={dir}
+        lang={chinese || strings ? locale : "en"}
+      >
+        <ConnectionBanner />
+        {children}
+        <ErrorToast />
+      </div>
+    </ConfigContext.Provider>
+  );
+}
+
+/** A hidden page gets push notifications although it is connected. */
+function useForeground(): void {
+  const { client, report } = useSession();
+  useEffect(() => {
+    const update = () =>
+      void client.setForeground(!document.hidden).catch(report);
+    if (document.hidden) update();
+    document.addEventListener("visibilitychange", update);
+    return () => document.removeEventListener("visibilitychange", update);
+  }, [client, report]);
+}
+
+function ConnectionBanner(): ReactNode {
+  const strings = useStrings();
+  const { status, error } = useConnection();
+  return (
+    <div role="status">
+      {status === "ended" && (
+        <p className="qr-banner">{strings.signedOut(error?.message ?? "")}</p>
+      )}
+      {status === "connecting" && error && (
+        <details className="qr-banner">
+          <summary>{strings.reconnecting}</summary>
+          {error.message}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function ErrorToast(): ReactNode {
+  const strings = useStrings();
+  const { error: latest } = useSession();
+  const error = useSyncExternalStore(latest.subscribe, latest.get);
+  useEffect(() => {
+    if (!error) return;
+    const timer = setTimeout(() => latest.set(undefined), toastMillis);
+    return () => clearTimeout(timer);
+  }, [latest, error]);
+  return (
+    error && (
+      <div className="qr-toast" role="alert">
+        <span dir="auto">{error.message}</span>
+        <IconButton
+          icon="close"
+          label={strings.close}
+          onClick={() => latest.set(undefined)}
+        />
+      </div>
+    )
+  );
+}

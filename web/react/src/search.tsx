@@ -1,0 +1,116 @@
+import type { Message } from "@quorate/client";
+import { useState, type ReactNode } from "react";
+import { ChatAvatar } from "./chat-list.js";
+import { useConfig } from "./config.js";
+import { useChat, useSearch } from "./hooks/index.js";
+import { Icon } from "./icon.js";
+import { onEscape } from "./keyboard.js";
+import { previewOf, senderOf } from "./message/preview.js";
+import { PagedList } from "./paged-list.js";
+
+/** The props of `Search`. */
+export interface SearchProps {
+  /** Default: all of the user's conversations. */
+  conversation?: string;
+  /** Pass the message to a `ConversationView` as `at` to show it. */
+  onSelect: (message: Message) => void;
+  /** Shown in place of the results while the field is empty. */
+  children?: ReactNode;
+}
+
+/** A field that searches messages, and its results. */
+export function Search({
+  conversation,
+  onSelect,
+  children,
+}: SearchProps): ReactNode {
+  const { strings } = useConfig();
+  const [query, setQuery] = useState("");
+  const results = useSearch(query, conversation);
+  const label = conversation ? strings.searchChat : strings.search;
+  return (
+    <div
+      className="qr-column"
+      onKeyDown={onEscape(query ? () => setQuery("") : undefined)}
+    >
+      <label className="qr-search">
+        <Icon name="search" />
+        <input
+          type="search"
+          aria-label={label}
+          placeholder={label}
+          value={query}
+          onChange={({ target }) => setQuery(target.value)}
+        />
+      </label>
+      {query.trim() ? (
+        <PagedList
+          key={query}
+          {...results}
+          label={strings.results}
+          empty={strings.noResults}
+          keyOf={(message) => message.conversation + message.id}
+        >
+          {(message) => (
+            <Result message={message} query={query} onSelect={onSelect} />
+          )}
+        </PagedList>
+      ) : (
+        children
+      )}
+    </div>
+  );
+}
+
+function Result({
+  message,
+  query,
+  onSelect,
+}: { message: Message; query: string } & Pick<
+  SearchProps,
+  "onSelect"
+>): ReactNode {
+  const { strings, formats } = useConfig();
+  const chat = useChat(message.conversation);
+  return (
+    <button
+      type="button"
+      className="qr-row qr-result"
+      onClick={() => onSelect(message)}
+    >
+      {chat && <ChatAvatar chat={chat} />}
+      <span className="qr-row-body">
+        <span className="qr-line">
+          <b dir="auto">{chat?.title}</b>
+          <small>{formats.recent(message.timestampMillis)}</small>
+        </span>
+        <span className="qr-snippet" dir="auto">
+          {message.from && (
+            <>
+              <bdi>{senderOf(message)}</bdi>:{" "}
+            </>
+          )}
+          {snippet(previewOf(message, strings, Infinity), query)}
+        </span>
+      </span>
+    </button>
+  );
+}
+
+/** Returns the part of a text around its first match, with the matches marked. */
+function snippet(text: string, query: string): ReactNode {
+  const words = query.match(/[^\s"]+/g) ?? [query];
+  const pattern = new RegExp(
+    `(${words.map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|")})`,
+    "i",
+  );
+  const first = Math.max(text.search(pattern), 0);
+  const before = [...text.slice(0, first)];
+  const shown =
+    (before.length > 20 ? "…" : "") +
+    before.slice(-20).join("") +
+    text.slice(first, first + 200);
+  return shown
+    .split(pattern)
+    .map((part, i) => (i % 2 ? <mark key={i}>{part}</mark> : part));
+}
