@@ -1,0 +1,109 @@
+// The page that the kit's tests drive.
+import { IndexedDBStore, type Options } from "@quorate/client";
+import {
+  Attachment,
+  Chat,
+  ChatRoot,
+  MessageList,
+  QuorateProvider,
+  type AttachmentProps,
+} from "@quorate/react";
+import { StrictMode, useState } from "react";
+import { createRoot } from "react-dom/client";
+
+/** What the page shows. */
+export interface View {
+  user: string;
+  options: Options;
+  conversation: string;
+  locale?: string;
+  dir?: "rtl";
+  /** Shows only a message list, with this page size. */
+  pageSize?: number;
+}
+
+declare global {
+  interface Window {
+    show(view: View): void;
+    /** Cuts or restores the connection. It holds across a reload. */
+    setOffline(offline: boolean): void;
+    openSockets(): number;
+    /** Counts the unsent messages that a reload would find. */
+    countUnsent(user: string): Promise<number>;
+  }
+}
+
+const sockets: WebSocket[] = [];
+
+class SwitchedSocket extends WebSocket {
+  constructor(url: string, protocol: string) {
+    if (sessionStorage.offline === "true")
+      throw new Error("the network is down");
+    super(url, protocol);
+    sockets.push(this);
+  }
+}
+
+const components = {
+  Attachment(props: AttachmentProps) {
+    const { what } = props.element;
+    if (what.case !== "custom" || what.value.type !== "order")
+      return <Attachment {...props} />;
+    return (
+      <p className="order">
+        Order {(JSON.parse(what.value.data) as { id: number }).id}
+      </p>
+    );
+  },
+};
+
+function App({
+  user,
+  options,
+  locale,
+  dir,
+  pageSize,
+  conversation: first,
+}: View) {
+  const [store] = useState(() => new IndexedDBStore(user));
+  const [conversation, setConversation] = useState(first);
+  return (
+    <QuorateProvider
+      user={user}
+      options={{ ...options, WebSocket: SwitchedSocket }}
+      store={store}
+      locale={locale}
+    >
+      {pageSize ? (
+        <ChatRoot>
+          <MessageList conversation={conversation} pageSize={pageSize} />
+        </ChatRoot>
+      ) : (
+        <Chat
+          conversation={conversation}
+          onConversationChange={setConversation}
+          dir={dir}
+          components={components}
+        />
+      )}
+    </QuorateProvider>
+  );
+}
+
+const root = createRoot(document.querySelector("main")!, {
+  onCaughtError() {},
+});
+window.show = (view) =>
+  root.render(
+    <StrictMode>
+      <App key={view.user} {...view} />
+    </StrictMode>,
+  );
+window.openSockets = () =>
+  sockets.filter((one) => one.readyState === WebSocket.OPEN).length;
+window.countUnsent = async (user) =>
+  (await new IndexedDBStore(user).all("unsent")).length;
+window.setOffline = (offline) => {
+  sessionStorage.offline = offline;
+  if (offline) for (const socket of sockets) socket.close();
+};

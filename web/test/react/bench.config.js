@@ -1,0 +1,10 @@
+import base from "../../vitest.config.js";
+
+export default {
+  ...base,
+  test: {
+    ...base.test,
+    include: ["test/react/*.bench.ts"],
+    testTimeout: 900_000,
+  },
+};

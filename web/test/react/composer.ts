@@ -1,0 +1,180 @@
+import type { Conversation, Media } from "@quorate/client";
+import { expect, test } from "vitest";
+import {
+  photograph,
+  pictures,
+  sendPicture,
+  shows,
+  stored,
+  violations,
+} from "./page.js";
+import type { Stage } from "./stage.js";
+
+async function newestFile(of: Conversation): Promise<Media> {
+  return (await of.history({ atLeastOffset: 0n })).messages[0]!.elements[0]!
+    .what.value as Media;
+}
+
+/** Writing and sending. */
+export function composerTests(stage: Stage): void {
+  const button = (name: string) =>
+    stage.page.getByRole("button", { name, exact: true });
+
+  test("an input method's Enter does not send, and a long text is not cut", async () => {
+    const [ann, bob] = await stage.group();
+    const page = await stage.show(ann);
+    const input = page.locator("textarea");
+    await input.fill("你好");
+    await input.dispatchEvent("keydown", { key: "Enter", isComposing: true });
+    await input.dispatchEvent("compositionend"); // Safari's order
+    await input.dispatchEvent("keydown", { key: "Enter", keyCode: 229 });
+    for (const key of ["Shift+Enter", "a", "Enter"]) await input.press(key);
+    await shows(page, stored).toEqual(["你好\na"]);
+
+    const longest = "茶".repeat(1706) + "ab";
+    await input.fill(`${longest}c🍵`);
+    await input.press("Enter");
+    await shows(page, "[role=alert]").toEqual([
+      "This message is 2 characters too long.",
+    ]);
+    await button("Send as a file").click();
+    await shows(page, ".qr-card a").toEqual(["message.txt"]);
+    expect(
+      await (await bob.download((await newestFile(bob)).fileId)).text(),
+    ).toBe(`${longest}c🍵`);
+    await input.fill(longest);
+    await input.press("Enter");
+    await shows(page, stored).toContain(longest);
+  });
+
+  test("a draft and an offline picture survive a reload, and a wide picture fills its bubble", async () => {
+    const [ann] = await stage.group();
+    await ann.client.call("createConversation", { name: "Other" });
+    const page = await stage.show(ann);
+    const open = (hasText: string) =>
+      page.locator(".qr-chat-row", { hasText }).press("Enter");
+    const draft = () =>
+      expect.poll(() => page.locator("textarea").inputValue());
+    const saved = () =>
+      expect.poll(
+        async () =>
+          (await ann.client.call("listChats", { conversations: [ann.id] }))
+            .chats[0]?.draft,
+      );
+    await page.locator("textarea").fill("half a thought");
+    await open("Other");
+    await draft().toBe("");
+    await open("Draft: half a thought");
+    await draft().toBe("half a thought");
+    await saved().toBe("half a thought");
+
+    await page.evaluate(() => window.setOffline(true));
+    await sendPicture(page, 1400, 400);
+    await page.locator(".qr-unsent img").waitFor();
+    await expect
+      .poll(() =>
+        page.evaluate((user) => window.countUnsent(user), ann.client.user),
+      )
+      .toBe(1);
+    await page.reload();
+    await stage.show(ann);
+    await page.locator(".qr-unsent img").waitFor();
+    await photograph(page, "offline");
+    await page.evaluate(() => window.setOffline(false));
+    await pictures(page).toEqual([1400]);
+    const widths = await page
+      .locator(".qr-bubble, .qr-bubble img")
+      .evaluateAll((all) => all.map((one) => one.clientWidth));
+    expect(widths).toEqual([420, 420]);
+    await draft().toBe("half a thought");
+    await button("Send").click();
+    await saved().toBe("");
+  });
+
+  test("reply, edit and recall, by keyboard", async () => {
+    const [ann, bob] = await stage.group();
+    await bob.send("Tea?");
+    const page = await stage.show(ann);
+    const press = async (keys: string) => {
+      for (const key of keys.split(" ")) await page.keyboard.press(key);
+    };
+    await page.locator(stored).waitFor();
+    await page.locator(".qr-scroller").focus();
+    await press("ArrowUp Tab Tab Enter");
+    await shows(page, ".qr-composer-note b").toEqual(["Replying to Bob"]);
+    await press("N o Enter");
+    await shows(page, ".qr-quote > *").toEqual(["Bob", "Tea?"]);
+    await press("x");
+
+    const menu = () =>
+      page
+        .locator(".qr-own")
+        .getByRole("button", { name: "More actions" })
+        .press("Enter");
+    await menu();
+    expect(await violations(page)).toEqual([]);
+    await photograph(page, "menu");
+    await press("ArrowDown ArrowDown Enter");
+    await shows(page, ".qr-composer-note b").toEqual(["Editing"]);
+    await press("w Enter");
+    await shows(page, stored).toEqual(["Tea?", "Now"]);
+    await shows(page, ".qr-own .qr-meta").toEqual([
+      expect.stringContaining("Edited"),
+    ]);
+    await expect.poll(() => page.locator("textarea").inputValue()).toBe("x");
+    await menu();
+    await press("Escape Enter"); // closes only the menu, and gives the focus back
+    await button("Recall").press("Enter");
+    await shows(page, ".qr-own p").toEqual(["Message recalled"]);
+  });
+
+  test("a refused message stays, and can be sent again", async () => {
+    const [ann] = await stage.group();
+    const page = await stage.show(ann);
+    await page.locator("textarea").fill("one");
+    await button("Send").click();
+    await shows(page, stored).toEqual(["one"]);
+    await stage.api("set_policy", {
+      conversation: ann.id,
+      policy: { receipts: false },
+    });
+    await page.locator("textarea").fill("two");
+    await button("Send").click();
+    await shows(page, ".qr-unsent [role=alert]").toEqual([
+      expect.stringMatching(/^Not sent: .*no receipts/),
+    ]);
+    await button("Retry").click();
+    await shows(page, stored).toEqual(["one", "two"]);
+    await shows(page, ".qr-unsent").toEqual([]);
+  });
+
+  test("a voice message is recorded and played, and a dropped file waits for Send", async () => {
+    const [ann, bob] = await stage.group();
+    const page = await stage.show(ann);
+    await button("Record a voice message").click();
+    await shows(page, "[role=timer]").toEqual([
+      expect.not.stringMatching(/0:0[01]/),
+    ]);
+    await button("Send").click();
+    await button("Play").click();
+    await expect
+      .poll(() =>
+        page
+          .locator("audio")
+          .evaluate((audio: HTMLAudioElement) => audio.currentTime),
+      )
+      .toBeGreaterThan(0);
+    expect((await newestFile(bob)).seconds).toBeGreaterThan(0);
+
+    const dataTransfer = await page.evaluateHandle(() => {
+      const data = new DataTransfer();
+      data.items.add(new File(["milk"], "list.txt"));
+      return data;
+    });
+    await page.locator("textarea").dispatchEvent("drop", { dataTransfer });
+    await shows(page, ".qr-composer-note b").toEqual(["list.txt"]);
+    await button("Send").click();
+    await shows(page, ".qr-card a").toEqual(["list.txt"]);
+    await photograph(page, "voice");
+  });
+}

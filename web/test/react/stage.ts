@@ -1,0 +1,175 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import {
+  Preset,
+  connect,
+  signToken,
+  text,
+  type Client,
+  type Conversation,
+  type Params,
+  type Sent,
+} from "@quorate/client";
+import type { Page } from "playwright-core";
+import { afterEach, beforeAll, expect, onTestFinished } from "vitest";
+import { WebSocket } from "ws";
+import { launch } from "../lib/browser.js";
+import { bundle } from "../lib/bundle.js";
+import { Cluster } from "../lib/cluster.js";
+import type { View } from "./app.js";
+
+/** Resolves the packages to their sources. */
+export const alias = {
+  "@quorate/client": "./client/src/index.ts",
+  "@quorate/react": "./react/src/index.ts",
+};
+
+const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Kit</title><link rel="icon" href="data:,">
+<link rel="stylesheet" href="style.css"><body style="margin: 0"><main style="height: 100vh"></main><script type="module" src="app.js"></script>`;
+
+/** A cluster and one page with the kit, for the tests of the calling suite. A test fails if React warns, or if the page loads a URL from a message. */
+export class Stage {
+  page!: Page;
+  readonly #cluster = Cluster.forTests();
+  #users = 0;
+
+  /** React's development build runs each effect twice, and checks keys and nesting. */
+  constructor(build: "development" | "production") {
+    const problems: string[] = [];
+    afterEach(() => expect(problems.splice(0)).toEqual([]));
+    beforeAll(async () => {
+      const files: Record<string, string[]> = {
+        "/": ["text/html", html],
+        "/app.js": [
+          "text/javascript",
+          await bundle(`import "./test/react/app.tsx"`, {
+            alias,
+            minify: build === "production",
+          }),
+        ],
+        "/style.css": [
+          "text/css",
+          await bundle("", {
+            stdin: undefined,
+            entryPoints: ["react/src/styles/index.css"],
+          }),
+        ],
+      };
+      const server = createServer(({ url = "" }, response) => {
+        const [type = "text/plain", body] = files[url] ?? [];
+        if (!body) problems.push(`request for ${url}`);
+        response
+          .writeHead(body ? 200 : 404, { "Content-Type": type })
+          .end(body);
+      }).listen(0, "127.0.0.1");
+      await once(server, "listening");
+      const browser = await launch([
+        "--use-fake-device-for-media-stream",
+        "--use-fake-ui-for-media-stream",
+      ]);
+      const page = (this.page = await browser.newPage({
+        viewport: { width: 1100, height: 700 },
+        locale: "en-GB",
+        reducedMotion: "reduce",
+      }));
+      page.setDefaultTimeout(60_000);
+      page.on("pageerror", (error) => problems.push(error.message));
+      page.on(
+        "console",
+        (line) =>
+          line.type() === "error" &&
+          line.args().length > 0 &&
+          problems.push(line.text()),
+      );
+      await page.goto(
+        `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+      );
+      return async () => {
+        await browser.close();
+        server.close();
+      };
+    });
+  }
+
+  /** Calls the server API as the app. */
+  api(route: string, body: unknown): Promise<void> {
+    return this.#cluster.admin("POST", route, body);
+  }
+
+  /** Signs a new user in from Node.js, until the test ends. */
+  async user(name: string): Promise<Client> {
+    const client = await connect({
+      ...(await this.#options(name.toLowerCase() + ++this.#users)),
+      WebSocket,
+    });
+    onTestFinished(() => client.close());
+    await client.call("setProfile", { name });
+    return client;
+  }
+
+  /** Creates a group of the new users Ann, who owns it, and Bob. Returns it as each of them sees it. */
+  async group(
+    fields: Pick<Params<"createConversation">, "policy"> = {},
+  ): Promise<[Conversation, Conversation]> {
+    const [ann, bob] = await Promise.all([this.user("Ann"), this.user("Bob")]);
+    const { id } = await ann.call("createConversation", {
+      name: "Tea",
+      members: [bob.user],
+      preset: Preset.WORK,
+      ...fields,
+    });
+    await expect
+      .poll(async () => (await ann.call("listChats", {})).chats.length)
+      .toBe(1);
+    return [ann.conversation(id), bob.conversation(id)];
+  }
+
+  /** Shows a conversation in the page, on another device of its user. */
+  async show(
+    { client: { user }, id }: Conversation,
+    view: Partial<View> = {},
+  ): Promise<Page> {
+    const options = await this.#options(user);
+    await this.page.evaluate((view) => window.show(view), {
+      user,
+      options,
+      conversation: id,
+      ...view,
+    });
+    await this.page
+      .locator(view.pageSize ? ".qr-scroller" : `[data-conversation="${id}"]`)
+      .waitFor({ state: "attached" });
+    return this.page;
+  }
+
+  async #options(user: string) {
+    const {
+      servers,
+      app: { id: app, key },
+    } = this.#cluster;
+    return { servers, app, token: await signToken({ app, key, user }) };
+  }
+}
+
+/** The text of the nth message that `fill` sends. Their heights differ. */
+export const nth = (n: number) =>
+  `#${n}.${" The quick brown fox jumps over the lazy dog.".repeat((n * n) % 7)}`;
+
+/** Sends the messages from `first` to `last`. */
+export async function fill(
+  to: Conversation,
+  first: number,
+  last: number,
+): Promise<Sent[]> {
+  const sent: Sent[] = [];
+  for (let n = first; n <= last; n += 1000)
+    sent.push(
+      ...(await Promise.all(
+        Array.from({ length: Math.min(1000, last - n + 1) }, (_, i) =>
+          to.send({ ...text(nth(n + i)), askReceipts: true }),
+        ),
+      )),
+    );
+  return sent;
+}
