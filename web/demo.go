@@ -38,6 +38,16 @@ type Cluster struct {
 	Nodes []string // where they take clients, as host:port
 
 	SigningKey string // signs the users' tokens; empty: Key does
+
+	Users []User // whom the sign-in page suggests
+	// BeforeSignIn, if set, runs before each token is issued, possibly concurrently.
+	BeforeSignIn func(context.Context, wire.UserID)
+}
+
+// User is a user with a display name.
+type User struct {
+	ID   wire.UserID `json:"id"`
+	Name string      `json:"name"`
 }
 
 // Demo is a running server of the demo chat.
@@ -124,7 +134,7 @@ func (b *backend) origins(scheme string) []string {
 }
 
 func (b *backend) cluster(rw http.ResponseWriter, _ *http.Request) {
-	answer(rw, map[string]any{"app": b.App, "servers": b.origins("ws")})
+	answer(rw, map[string]any{"app": b.App, "servers": b.origins("ws"), "users": append([]User{}, b.Users...)})
 }
 
 // token lets anybody in as anybody. A real app looks at its own sign-in here.
@@ -135,6 +145,9 @@ func (b *backend) token(rw http.ResponseWriter, r *http.Request) {
 	if err := json.NewDecoder(http.MaxBytesReader(rw, r.Body, maxTokenBytes)).Decode(&asked); err != nil || asked.User == "" {
 		http.Error(rw, `want {"user": "NAME"}`, http.StatusBadRequest)
 		return
+	}
+	if b.BeforeSignIn != nil {
+		b.BeforeSignIn(r.Context(), asked.User)
 	}
 	token, err := client.SignToken(b.App, asked.User, cmp.Or(b.SigningKey, b.Key), b.wall(), tokenLife)
 	if err != nil {

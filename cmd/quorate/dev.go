@@ -28,6 +28,7 @@ type devCmd struct {
 	Dir     string `help:"The cluster's data directory, which is reused at the next start." default:"quorate-dev" type:"path"`
 	Port    int    `help:"Client port of the first node. Node n adds 10 × (n − 1)." default:"7400"`
 	Shards  int    `help:"Number of shards in a new cluster. Default: one per node."`
+	Samples bool   `help:"Create sample chats, once, for everyone who signs in to the demo chat."`
 	Verbose bool   `help:"Print each node's command line and log."`
 	JSON    bool   `name:"json" help:"Print one line of JSON when the cluster is ready."`
 
@@ -116,7 +117,11 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 
 // serve serves the demo chat and says that all is ready, until it is told to stop.
 func (d *devCluster) serve(ctx context.Context, profile string) error {
-	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, d.layout.forDemo(), clock.System)
+	backend := d.layout.forDemo()
+	if d.cmd.Samples {
+		d.addSamples(ctx, &backend)
+	}
+	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, backend, clock.System)
 	if err != nil {
 		return err
 	}

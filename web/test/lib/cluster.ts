@@ -16,6 +16,12 @@ interface Node {
   dir: string;
 }
 
+/** Further flags and environment variables of "quorate dev". */
+interface DevOptions {
+  args?: string[];
+  env?: Record<string, string>;
+}
+
 /** Three processes of "quorate dev". */
 export class Cluster {
   nodes: Node[] = [];
@@ -26,15 +32,28 @@ export class Cluster {
   readonly #children: ChildProcess[] = [];
 
   /** Returns a cluster that runs while the tests of the calling file or suite do. */
-  static forTests(): Cluster {
+  static forTests(options: DevOptions = {}): Cluster {
     const cluster = new Cluster();
-    beforeAll(() => cluster.#start());
+    beforeAll(() => cluster.#start(options));
     afterAll(() => cluster.#stop());
     return cluster;
   }
 
   get servers(): string[] {
     return this.nodes.map((node) => node.http);
+  }
+
+  /** The directory of "quorate dev". */
+  get dir(): string {
+    return this.#dir;
+  }
+
+  /** Stops "quorate dev", and starts it again with the same data. */
+  async startAgain(options: DevOptions): Promise<void> {
+    const dev = this.#children.shift()!;
+    dev.kill();
+    await once(dev, "exit");
+    await this.#start(options);
   }
 
   /** Calls the server API with the master key. */
@@ -81,13 +100,14 @@ export class Cluster {
     );
   }
 
-  async #start(): Promise<void> {
-    this.#dir = mkdtempSync(path.join(tmpdir(), "quorate-web-"));
+  async #start({ args = [], env }: DevOptions): Promise<void> {
+    this.#dir ||= mkdtempSync(path.join(tmpdir(), "quorate-web-"));
     const dev = spawn(
       program("quorate"),
       [
         "dev",
         "--json",
+        ...args,
         "--dir",
         this.#dir,
         "--port",
@@ -97,11 +117,12 @@ export class Cluster {
         stdio: ["ignore", "pipe", "pipe"],
         env: {
           ...process.env,
+          ...env,
           QUORATE_PROFILE: path.join(this.#dir, "profile.json"),
         },
       },
     );
-    this.#children.push(dev);
+    this.#children.unshift(dev);
     let said = "";
     dev.stderr.on("data", (text) => (said += text));
     const line = await new Promise<string>((resolve, reject) => {
