@@ -121,7 +121,10 @@ func (n *Node) maySpeakLocally(app wire.AppID, id wire.ConversationID, user wire
 // serverAPIRoutes returns a route for each operation that needs no session.
 func (n *Node) serverAPIRoutes() []admin.Route {
 	server := &serverapi.Server{Dispatcher: n.dispatcher, Bans: userban.NewChecker(n.shardClient), Face: n.sessions.Face}
-	routes := []admin.Route{{Pattern: "GET /v1/openapi.json", Access: admin.Anyone, Handle: serverapi.OpenAPI}}
+	routes := []admin.Route{
+		{Pattern: "GET /v1/openapi.json", Access: admin.Anyone, Handle: serverapi.OpenAPI()},
+		{Pattern: "GET /v1/docs", Access: admin.Anyone, Handle: serverapi.Reference()},
+	}
 	for _, op := range api.Operations() {
 		routes = append(routes, admin.Route{Pattern: "POST " + op.Path(), Access: admin.MasterKey, Handle: server.Handler(op)})
 	}

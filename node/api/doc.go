@@ -1,4 +1,4 @@
 // Package api gives the requests of the native protocol a form in HTTP and JSON, for an app's
-// own servers: its operations, their JSON, and the OpenAPI document. All of it is made of
-// wire/quorate.proto, so the two cannot differ. It holds nothing, and does no request.
+// own servers: its operations, their JSON, the OpenAPI document and the reference page. Fields and
+// descriptions come from wire/quorate.proto, so they cannot differ from the protocol. It runs no request.
 package api

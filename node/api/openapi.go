@@ -1,101 +1,137 @@
 package api
 
 import (
+	"cmp"
 	"encoding/json"
-	"regexp"
+	"fmt"
 	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/node/internal/operations"
 )
 
 type object = map[string]any
 
 // Document returns the OpenAPI document of all operations.
 func Document() []byte {
-	d := document{schemas: object{}, comments: comments(wire.Schema)}
-	paths := object{}
-	for _, o := range Operations() {
-		paths[o.Path()] = object{"post": object{
-			"operationId": o.Name, "description": d.comments[string(o.request.Message().Name())],
-			"parameters":  []object{ref("parameters", "user"), ref("parameters", "key")},
-			"requestBody": content(d.message(o.request.Message()), "the request"),
-			"responses":   object{"200": content(d.message(o.answer.Message()), "done"), "default": content(ref("schemas", "Failure"), "not done")},
-		}}
+	m := newManual()
+	paths, schemas := object{}, object{}
+	var tags []object
+	for _, c := range m.Chapters {
+		tags = append(tags, object{"name": c.Name, "description": c.Description})
+		for _, e := range c.Endpoints {
+			paths[e.Path()] = object{"post": e.openAPI(c.Name)}
+		}
 	}
-	text := object{"type": "string"}
-	d.schemas["Failure"] = object{"type": "object", "properties": object{"error": text, "code": text}}
-	header := func(name, help string) object {
-		return object{"name": name, "in": "header", "description": help, "schema": text}
+	for name, s := range m.Schemas {
+		schemas[name] = s.openAPI()
 	}
 	b, _ := json.MarshalIndent(object{ // it has nothing that cannot be encoded
-		"openapi": "3.1.0", "info": object{"title": "Quorate server API", "version": "1"}, "paths": paths,
-		"security": []object{{"app": []string{}, "master": []string{}}},
-		"components": object{
-			"schemas": d.schemas,
-			"parameters": object{
-				"user": header("X-Quorate-User", "as whom the app asks, percent-encoded, with their rights; absent: as itself"),
-				"key":  header("Idempotency-Key", "for a day, the same request with the same key is the first one again"),
-			},
-			"securitySchemes": object{
-				"app":    object{"type": "apiKey", "in": "header", "name": "X-Quorate-App"},
-				"master": object{"type": "http", "scheme": "bearer", "description": "the app's master key"},
-			},
+		"openapi": "3.1.0", "tags": tags, "paths": paths, "components": components(schemas),
+		"info": object{
+			"title": "Quorate server API", "version": "1", "description": strings.Join(m.Introduction, "\n\n"),
+			"license": object{"name": "Apache License 2.0", "identifier": "Apache-2.0"},
 		},
+		"servers":  []object{{"url": "/", "description": "The client port of any node."}},
+		"security": []object{{"app": []string{}, "master": []string{}}},
 	}, "", " ")
 	return append(b, '\n')
 }
 
+func components(schemas object) object {
+	header := func(name, help, value string, required bool) object {
+		return object{"name": name, "in": "header", "description": help, "required": required, "schema": object{"type": "string"}, "example": value}
+	}
+	const user = "The id of the user to act as, percent-encoded. The request has that user's rights and rate limits."
+	failure := object{"application/json": object{"schema": ref("schemas", failureSchema)}}
+	return object{
+		"schemas": schemas,
+		"parameters": object{
+			"user":         header("X-Quorate-User", user+" Without it, the request runs as the app.", "tom", false),
+			"requiredUser": header("X-Quorate-User", user, "tom", true),
+			"key":          header("Idempotency-Key", "For a day, a repeated request with the same key and body runs only once.", "order-17", false),
+		},
+		"responses": object{
+			"Failed": object{"description": "The request was refused, or with a status of 500 or 503 its outcome is unknown.", "content": failure},
+			"RateLimited": object{
+				"description": "A rate limit or slow mode applies, or the cluster is overloaded.", "content": failure,
+				"headers": object{"Retry-After": object{"description": "How many seconds to wait.", "schema": object{"type": "integer"}}},
+			},
+		},
+		"securitySchemes": object{
+			"app":    object{"type": "apiKey", "in": "header", "name": "X-Quorate-App", "description": "The app's id."},
+			"master": object{"type": "http", "scheme": "bearer", "description": "The app's master key."},
+		},
+	}
+}
+
+func (e *endpoint) openAPI(tag string) object {
+	var parameters []object
+	switch e.callers {
+	case operations.Anyone:
+		parameters = append(parameters, ref("parameters", "user"))
+	case operations.UsersOnly:
+		parameters = append(parameters, ref("parameters", "requiredUser"))
+	case operations.AppOnly:
+	}
+	requests, responses := object{}, object{}
+	for i, x := range e.Examples {
+		name := fmt.Sprintf("example%d", i+1)
+		summary := cmp.Or(x.Title, e.Summary) + ", as " + cmp.Or(x.User, "the app")
+		requests[name], responses[name] = object{"summary": summary, "value": x.Request}, object{"summary": summary, "value": x.Response}
+	}
+	return object{
+		"operationId": e.Name, "tags": []string{tag}, "summary": e.Summary, "description": e.Request.Description + "\n\n" + e.Caller(),
+		"parameters":  append(parameters, ref("parameters", "key")),
+		"requestBody": object{"required": len(e.Request.required) > 0, "content": content(e.Request, requests)},
+		"responses": object{
+			"200": object{"description": e.Response.Description, "content": content(e.Response, responses)},
+			"429": ref("responses", "RateLimited"), "default": ref("responses", "Failed"),
+		},
+	}
+}
+
 func ref(kind, name string) object { return object{"$ref": "#/components/" + kind + "/" + name} }
 
-func content(schema object, help string) object {
-	return object{"description": help, "content": object{"application/json": object{"schema": schema}}}
+func content(s *schema, examples object) object {
+	return object{"application/json": object{"schema": ref("schemas", s.Name), "examples": examples}}
 }
 
-type document struct {
-	schemas  object
-	comments map[string]string
-}
-
-// message adds a message's schema, and returns a reference to it.
-func (d *document) message(m protoreflect.MessageDescriptor) object {
-	name := string(m.Name())
-	if d.schemas[name] == nil {
-		fields := object{}
-		d.schemas[name] = object{"type": "object", "properties": fields}
-		for i := range m.Fields().Len() {
-			f := m.Fields().Get(i)
-			schema := d.field(f)
-			if help := d.comments[name+"."+string(f.Name())]; help != "" {
-				schema["description"] = help
-			}
-			fields[string(f.Name())] = schema
+func (s *schema) openAPI() object {
+	properties := object{}
+	for _, f := range s.Fields {
+		property := object{"type": "string"}
+		if f.descriptor != nil {
+			property = fieldSchema(f.descriptor)
 		}
-		if isMessage(m) {
-			fields[textField] = object{"type": "string", "description": textHelp}
-		}
+		property["description"] = strings.Join(append([]string{f.Description}, f.Values...), "\n- ")
+		properties[f.Name] = property
 	}
-	return ref("schemas", name)
+	out := object{"type": "object", "description": s.Description, "properties": properties, "examples": []json.RawMessage{s.Example}}
+	if len(s.required) > 0 {
+		out["required"] = s.required
+	}
+	return out
 }
 
-func (d *document) field(f protoreflect.FieldDescriptor) object {
+func fieldSchema(f protoreflect.FieldDescriptor) object {
 	switch {
 	case holdsJSON(f):
 		return object{"type": "object", "additionalProperties": true}
 	case f.IsMap():
-		return object{"type": "object", "additionalProperties": d.value(f.MapValue())}
+		return object{"type": "object", "additionalProperties": valueSchema(f.MapValue())}
 	case f.IsList():
-		return object{"type": "array", "items": d.value(f)}
+		return object{"type": "array", "items": valueSchema(f)}
 	default:
-		return d.value(f)
+		return valueSchema(f)
 	}
 }
 
-func (d *document) value(f protoreflect.FieldDescriptor) object {
+func valueSchema(f protoreflect.FieldDescriptor) object {
 	switch f.Kind() {
 	case protoreflect.MessageKind:
-		return d.message(f.Message())
+		return ref("schemas", schemaName(f))
 	case protoreflect.EnumKind:
 		var names []protoreflect.Name
 		for i := range f.Enum().Values().Len() {
@@ -115,33 +151,4 @@ func (d *document) value(f protoreflect.FieldDescriptor) object {
 	default:
 		return object{"type": "string"}
 	}
-}
-
-var (
-	messageLine = regexp.MustCompile(`^message (\w+)`)
-	fieldLine   = regexp.MustCompile(`^\s+.* (\w+) = \d+;`)
-)
-
-// comments returns what the schema says above each message, and above or behind each field.
-func comments(schema string) map[string]string {
-	all := map[string]string{}
-	var message string
-	var above []string
-	for line := range strings.Lines(schema) {
-		code, comment, has := strings.Cut(line, "//")
-		if has {
-			above = append(above, strings.TrimSpace(comment))
-		}
-		if has && strings.TrimSpace(code) == "" {
-			continue
-		}
-		if m := messageLine.FindStringSubmatch(code); m != nil {
-			message = m[1]
-			all[message] = strings.Join(above, " ")
-		} else if m := fieldLine.FindStringSubmatch(code); m != nil {
-			all[message+"."+m[1]] = strings.Join(above, " ")
-		}
-		above = nil
-	}
-	return all
 }

@@ -40,9 +40,6 @@ type Server struct {
 	Face func(context.Context, wire.AppID, wire.UserID) (*state.Face, error)
 }
 
-// OpenAPI serves the description of the API.
-func OpenAPI(rw http.ResponseWriter, _ *http.Request) { writeJSON(rw, http.StatusOK, api.Document()) }
-
 // Handler returns the handler of one operation. It trusts the header X-Quorate-App, so it must be
 // mounted behind the check of that app's master key.
 func (s *Server) Handler(op api.Operation) http.HandlerFunc {

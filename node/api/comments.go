@@ -1,0 +1,69 @@
+package api
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+var (
+	typeLine  = regexp.MustCompile(`^(?:message|enum) (\w+)`)
+	fieldLine = regexp.MustCompile(`^\s.* (\w+) = \d+;`)
+	// identifier matches CamelCase, and the words of a comment that are clearly code.
+	identifier = regexp.MustCompile(`"[a-z_.]+"|\b\w+_\w+\b|\b[A-Z][A-Za-z]+\b`)
+)
+
+// comments returns the comment above each type of a protobuf schema, and under "Type.name" the
+// one above or behind each field and enum value.
+func comments(source string) map[string]string {
+	all := map[string]string{}
+	var name string
+	var above []string
+	for line := range strings.Lines(source) {
+		code, comment, has := strings.Cut(line, "//")
+		if has {
+			above = append(above, strings.TrimSpace(comment))
+		}
+		if has && strings.TrimSpace(code) == "" {
+			continue
+		}
+		if m := typeLine.FindStringSubmatch(code); m != nil {
+			name = m[1]
+			all[name] = withoutSubject(name, strings.Join(above, " "))
+		} else if m := fieldLine.FindStringSubmatch(code); m != nil {
+			all[name+"."+m[1]] = strings.Join(above, " ")
+		}
+		above = nil
+	}
+	return all
+}
+
+// withoutSubject turns "Chat is a conversation" into "a conversation", and "Ban removes" into "removes".
+func withoutSubject(name, comment string) string {
+	for _, verb := range []string{" is ", " are ", " has ", " "} {
+		if rest, ok := strings.CutPrefix(comment, name+verb); ok {
+			return rest
+		}
+	}
+	return comment
+}
+
+// sentence turns a comment into Markdown. Names maps the schema's requests to their operations.
+func sentence(comment string, names map[string]string) string {
+	if comment == "" {
+		return ""
+	}
+	text := identifier.ReplaceAllStringFunc(comment, func(word string) string {
+		switch {
+		case names[word] != "":
+			return "`" + names[word] + "`"
+		case strings.ContainsAny(word, `"_`):
+			return "`" + strings.Trim(word, `"`) + "`"
+		default:
+			return word
+		}
+	})
+	first, size := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(first)) + strings.TrimSuffix(text[size:], ".") + "."
+}

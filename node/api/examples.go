@@ -1,0 +1,60 @@
+package api
+
+import (
+	_ "embed" // the examples
+	"encoding/json"
+	"maps"
+	"slices"
+)
+
+// recordedExamples is one session with a server, in order. web/test/server-api.test.ts replays it.
+//
+//go:embed examples.json
+var recordedExamples []byte
+
+// schemaExamples has examples of the schemas that the session does not show, such as rare log entries.
+//
+//go:embed schema_examples.json
+var schemaExamples []byte
+
+// example is a request with the response that a server gave to it.
+type example struct {
+	Operation         string
+	Title             string // set if the operation has several examples
+	User              string // empty: the app
+	Request, Response json.RawMessage
+}
+
+// decodeExamples decodes embedded JSON, so an error is a bug.
+func decodeExamples[T any](text []byte) (value T) {
+	if err := json.Unmarshal(text, &value); err != nil {
+		panic("api: decode the examples: " + err.Error())
+	}
+	return value
+}
+
+// illustrate gives an example to a schema and to those inside it, unless they have one with content.
+func (s *schema) illustrate(value json.RawMessage) {
+	if len(s.Example) <= len("{}") {
+		s.Example = value
+	}
+	members := decodeExamples[jsonObject](value)
+	for _, f := range s.Fields {
+		if f.Schema == nil || members[f.Name] == nil {
+			continue
+		}
+		switch member := members[f.Name]; {
+		case f.descriptor.IsList():
+			for _, item := range decodeExamples[[]json.RawMessage](member) {
+				f.Schema.illustrate(item)
+			}
+		case f.descriptor.IsMap():
+			items := decodeExamples[jsonObject](member)
+			for _, key := range slices.Sorted(maps.Keys(items)) {
+				f.Schema.illustrate(items[key])
+			}
+		default:
+			f.Schema.illustrate(member)
+		}
+	}
+}

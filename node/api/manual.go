@@ -1,0 +1,185 @@
+package api
+
+import (
+	_ "embed" // the introduction
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/wire"
+)
+
+//go:embed introduction.md
+var introduction string
+
+const (
+	failureSchema = "Failure"
+	// scheduledSchema is a SendMessage inside a ScheduleMessage, where its conversation is not required.
+	scheduledSchema = "MessageToSchedule"
+)
+
+// manual is the content of the OpenAPI document and of the reference page. Its texts are Markdown
+// with no markup but code spans.
+type manual struct {
+	Introduction []string // paragraphs
+	Chapters     []chapter
+	Schemas      map[string]*schema
+
+	comments map[string]string
+	names    map[string]string // of the operations, by their request messages
+}
+
+// chapter is a section with its operations.
+type chapter struct {
+	section
+
+	Endpoints []*endpoint
+}
+
+// endpoint is a documented operation.
+type endpoint struct {
+	Operation
+
+	Summary           string
+	Request, Response *schema
+	Examples          []example
+	callers           operations.Callers
+}
+
+// schema is a documented JSON object.
+type schema struct {
+	Name, Description string
+	Fields            []field
+	Example           json.RawMessage
+	IsRequest         bool
+	required          []string
+}
+
+// field is a documented member of a JSON object.
+type field struct {
+	Name, Description string
+	Values            []string                     // of an enum, each with its meaning
+	Schema            *schema                      // of its value or its items, if those are objects
+	descriptor        protoreflect.FieldDescriptor // nil: a string that only the server API has
+}
+
+func newManual() *manual {
+	m := &manual{
+		Introduction: strings.Split(strings.TrimSpace(introduction), "\n\n"), Schemas: map[string]*schema{failureSchema: failure()},
+		comments: comments(wire.Schema), names: map[string]string{},
+	}
+	endpoints := map[string]*endpoint{}
+	for _, o := range Operations() {
+		endpoints[o.Name], m.names[schemaName(o.request)] = &endpoint{Operation: o}, o.Name
+	}
+	for _, op := range operations.All() {
+		if e := endpoints[op.Name]; e != nil {
+			e.callers, e.Request, e.Response = op.Callers, m.schemaOf(e.request), m.schemaOf(e.answer)
+		}
+	}
+	for _, s := range sections {
+		c := chapter{section: s}
+		for _, row := range s.entries {
+			e := endpoints[row.name]
+			e.Summary, e.Request.IsRequest, e.Request.required = row.summary, true, strings.Fields(row.required)
+			c.Endpoints = append(c.Endpoints, e)
+		}
+		m.Chapters = append(m.Chapters, c)
+	}
+	m.Schemas[scheduledSchema].Description = "A message to send later. It has the fields of `send_message`, but need not name its conversation."
+	for _, x := range decodeExamples[[]example](recordedExamples) {
+		e := endpoints[x.Operation]
+		e.Examples = append(e.Examples, x)
+		e.Request.illustrate(x.Request)
+		e.Response.illustrate(x.Response)
+	}
+	for name, value := range decodeExamples[jsonObject](schemaExamples) {
+		m.Schemas[name].Example = value
+	}
+	return m
+}
+
+// schemaName names the schema of a field that holds a message.
+func schemaName(f protoreflect.FieldDescriptor) string {
+	if f.FullName() == "quorate.v1.ScheduleMessage.message" {
+		return scheduledSchema
+	}
+	return string(f.Message().Name())
+}
+
+// schemaOf returns the schema of a field that holds a message, and adds it and those inside it.
+func (m *manual) schemaOf(holder protoreflect.FieldDescriptor) *schema {
+	name, message := schemaName(holder), holder.Message()
+	if s := m.Schemas[name]; s != nil {
+		return s
+	}
+	s := &schema{Name: name, Description: m.describe(message.Name()), required: strings.Fields(nestedRequired[name])}
+	m.Schemas[name] = s
+	for i := range message.Fields().Len() {
+		s.Fields = append(s.Fields, m.newField(message.Fields().Get(i)))
+	}
+	if name == "Element" {
+		s.Description += " An element has exactly one of these fields."
+	}
+	if isMessage(message) {
+		s.Fields = append(s.Fields, field{Name: textField, Description: sentence(textHelp, nil)})
+	}
+	return s
+}
+
+func (m *manual) newField(d protoreflect.FieldDescriptor) field {
+	f := field{Name: string(d.Name()), Description: m.describe(d.Parent().Name() + "." + d.Name()), descriptor: d}
+	if d.IsMap() {
+		d = d.MapValue()
+	}
+	if d.Message() != nil {
+		f.Schema = m.schemaOf(d)
+	}
+	if enum := d.Enum(); enum != nil {
+		for i := range enum.Values().Len() {
+			name := enum.Values().Get(i).Name()
+			if meaning := m.describe(enum.Name() + "." + name); meaning != "" {
+				f.Values = append(f.Values, fmt.Sprintf("`%s`: %s", name, meaning))
+			} else if i > 0 { // the first stands for an absent field
+				f.Values = append(f.Values, fmt.Sprintf("`%s`", name))
+			}
+		}
+	}
+	return f
+}
+
+func (m *manual) describe(name protoreflect.Name) string {
+	return sentence(m.comments[string(name)], m.names)
+}
+
+// failure describes the body of an error response.
+func failure() *schema {
+	code := field{Name: "code", Description: "What a program should act on. The status is 429 instead if the response has `Retry-After`."}
+	for c := range wire.CodeRefused + 1 {
+		code.Values = append(code.Values, fmt.Sprintf("`%s`: status %d, number %d", c, Status(c), uint8(c)))
+	}
+	return &schema{
+		Name: failureSchema, Description: "The body of a response whose status is not 200.", required: []string{"error", "code"},
+		Fields:  []field{{Name: "error", Description: "An explanation for people, which may change between versions."}, code},
+		Example: json.RawMessage(`{"code":"invalid","error":"this is for a user: sign in as one, or name one in the header X-Quorate-User"}`),
+	}
+}
+
+// Requires reports whether a field must be present.
+func (s *schema) Requires(name string) bool { return slices.Contains(s.required, name) }
+
+// Caller says as whom the operation can run.
+func (e *endpoint) Caller() string {
+	switch e.callers {
+	case operations.UsersOnly:
+		return "Runs only as a user: `X-Quorate-User` is required."
+	case operations.AppOnly:
+		return "Runs only as the app: leave out `X-Quorate-User`."
+	default:
+		return "Runs as the app, or with `X-Quorate-User` as a user."
+	}
+}
