@@ -9,6 +9,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -75,7 +76,9 @@ func (c *credentials) next(ctx context.Context) (string, error) {
 
 // fresh returns a token of the app.
 func (c *credentials) fresh(ctx context.Context) (string, error) {
-	if key := c.key(); key != "" {
+	if key := c.key(); operatorkey.Is(key) {
+		return operatorkey.Token(key, string(c.opts.User)), nil
+	} else if key != "" {
 		return SignToken(c.opts.App, c.opts.User, key, c.opts.Wall(), tokenLife)
 	}
 	if c.opts.TokenFunc == nil {

@@ -150,6 +150,9 @@ type lifeCommand interface {
 	apply(t *Table) Result
 }
 
+// A leveledCommand is proposed only when every node has reached its format level.
+type leveledCommand interface{ level() uint32 }
+
 func decodeLife(kind string, body []byte) (Command, error) {
 	switch kind {
 	case Invite{}.kind():
@@ -168,6 +171,10 @@ func decodeLife(kind string, body []byte) (Command, error) {
 		return decodeAs[Reshape](body)
 	case Succeed{}.kind():
 		return decodeAs[Succeed](body)
+	case AddOperatorKey{}.kind():
+		return decodeAs[AddOperatorKey](body)
+	case RevokeOperatorKey{}.kind():
+		return decodeAs[RevokeOperatorKey](body)
 	default:
 		return decodeAppCommand(kind, body)
 	}

@@ -60,6 +60,9 @@ func sampleCommands() []Command {
 		Invite{Ticket: Ticket{Hash: "0e0f", Until: 2000, Edge: true}, Now: 1000},
 		Join{Hash: "0e0f", Now: 1500, Node: Node{Addresses: Addresses{HTTP: "edge.example:7400"}, FormatMin: 1, FormatMax: 12}, Store: "04fb"},
 		AnnounceEdge{Node: "e2", Addresses: Addresses{Peer: "10.0.1.2:7401", HTTP: "https://chat.example"}, Zone: "west", FormatMax: 12},
+		AddOperatorKey{OperatorKey{Name: "ann", Hash: "1a1b", ReadOnly: true, Created: 1000, CreatedBy: "bob", Expires: 3000}},
+		AddOperatorKey{OperatorKey{Name: "cy", Hash: "1c1d", Created: 2000, CreatedBy: "bob"}},
+		RevokeOperatorKey{Hash: "1c1d"},
 	}
 }
 
@@ -97,7 +100,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

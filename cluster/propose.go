@@ -52,10 +52,7 @@ func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
 	if t := m.Table(); t.Ready() && aboutKeys(c) && !t.KnowsStores("") {
 		return refuse(RefusedConflict, "a node runs an earlier version, which does not know of other keys: upgrade it first"), nil
 	}
-	if _, ok := c.(lifeCommand); ok && !KnowsLife(m.Table()) || addsSigningKey(c) && !Knows(m.Table(), signingLevel) {
-		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
-	}
-	if _, ok := c.(appCommand); (ok || aboutEdges(c)) && !KnowsOperations(m.Table()) {
+	if needsUpgrade(m.Table(), c) {
 		return refuse(RefusedConflict, "%v", ErrOldNodes), nil
 	}
 	data, err := encodeCommand(c)
@@ -69,6 +66,18 @@ func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
 		return Result{}, fmt.Errorf("propose %s to the meta group: %w", c.kind(), err)
 	}
 	return res, nil
+}
+
+// needsUpgrade reports whether some node could not apply a command.
+func needsUpgrade(t *Table, c Command) bool {
+	if leveled, ok := c.(leveledCommand); ok {
+		return !Knows(t, leveled.level())
+	}
+	if _, ok := c.(lifeCommand); ok && !KnowsLife(t) || addsSigningKey(c) && !Knows(t, signingLevel) {
+		return true
+	}
+	_, ok := c.(appCommand)
+	return (ok || aboutEdges(c)) && !KnowsOperations(t)
 }
 
 // ProposeTo has a command committed by a group that this node has no copy of: it

@@ -22,7 +22,8 @@ const (
 	recordSigning = 5 // apps have signing keys
 	recordClosed  = 6 // apps are being deleted, or filled from a backup
 	recordEdges   = 7 // there are edge nodes, or join tokens for them
-	recordVersion = recordEdges
+	recordAccess  = 8 // there are operator keys
+	recordVersion = recordAccess
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -48,6 +49,8 @@ type record struct {
 
 	Edges        []Edge        `json:"edges,omitempty"`         // by id
 	RemovedEdges []wire.NodeID `json:"removed_edges,omitempty"` // sorted
+
+	OperatorKeys []OperatorKey `json:"operator_keys,omitempty"` // oldest first
 }
 
 // NodeState is where a node is in its life.
@@ -97,6 +100,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if len(r.OperatorKeys) > 0 {
+		return recordAccess
+	}
 	if r.hasEdges() {
 		return recordEdges
 	}

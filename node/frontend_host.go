@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/internal/apps"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/node/internal/interceptors"
 	"github.com/quorate/quorate/node/internal/presence"
@@ -40,7 +41,15 @@ type frontendHost struct {
 type presenceClient = presence.Client
 
 // restHost is the host of LeanCloud's REST API, which needs URLs only to build those of files.
-type restHost struct{ frontendHost }
+type restHost struct {
+	frontendHost
+
+	recorder  *audit.Recorder
+	operators audit.Authenticator
+}
+
+// Audit gives the REST API the audit log and the operator keys.
+func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.recorder, h.operators }
 
 // ClientURLs implements [door.Host].
 func (h restHost) ClientURLs() []string { return h.OwnURLs() }

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/internal/activity"
 	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/apps"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/backups"
 	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/node/internal/cursors"
@@ -73,6 +74,7 @@ type Node struct {
 
 	requests    *tasks.Scope // the goroutines of requests, which end with the node
 	apps        *apps.Directory
+	audit       *audit.Recorder
 	shardClient *shardclient.Client
 	cursors     *cursors.Batcher
 	scheduled   *scheduled.Sender

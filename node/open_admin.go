@@ -52,7 +52,9 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Schedule:    admin.NewBackupSchedule(n.meta, n.mux.Call),
 		Push:        admin.NewPush(n.meta, objects, wall, n.pushes.Try),
 		Mail:        admin.NewMail(n.table, servers),
-		Erasure:     admin.NewErasure(n.eraser.Erase),
+		Erasure:     admin.NewErasure(n.erase),
+		Operators:   admin.NewOperatorKeys(n.meta, operator, wall),
+		Audit:       admin.NewAuditLog(n.auditLog()),
 		Retention:   admin.NewRetention(host),
 	}
 }

@@ -33,6 +33,7 @@ func (n *Node) openEdge(context.Context) error {
 		n.router.Close()
 		return nil
 	})
+	n.openAudit()
 	incarnation := sessions.NewIncarnation(n.cfg.Node)
 	n.openTails(incarnation)
 
@@ -85,7 +86,7 @@ func (n *Node) newSessions(incarnation string) *sessions.Manager {
 		scheme = "http"
 	}
 	return sessions.New(sessions.Options{
-		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges,
+		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges, Audit: n.audit, Operators: n.operatorKey,
 		Table: n.tables.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
 		BaseURL: func(address string) string { return BaseURL(scheme, address) },
@@ -120,13 +121,13 @@ func (n *Node) maySpeakLocally(app wire.AppID, id wire.ConversationID, user wire
 
 // serverAPIRoutes returns a route for each operation that needs no session.
 func (n *Node) serverAPIRoutes() []admin.Route {
-	server := &serverapi.Server{Dispatcher: n.dispatcher, Bans: userban.NewChecker(n.shardClient), Face: n.sessions.Face}
+	server := &serverapi.Server{Dispatcher: n.dispatcher, Bans: userban.NewChecker(n.shardClient), Face: n.sessions.Face, Audit: n.audit}
 	routes := []admin.Route{
 		{Pattern: "GET /v1/openapi.json", Access: admin.Anyone, Handle: serverapi.OpenAPI()},
 		{Pattern: "GET /v1/docs", Access: admin.Anyone, Handle: serverapi.Reference()},
 	}
 	for _, op := range api.Operations() {
-		routes = append(routes, admin.Route{Pattern: "POST " + op.Path(), Access: admin.MasterKey, Handle: server.Handler(op)})
+		routes = append(routes, admin.Route{Pattern: "POST " + op.Path(), Access: admin.MasterKey, Effect: serverapi.Effect(op), RecordsItself: true, Handle: server.Handler(op)})
 	}
 	return routes
 }

@@ -50,10 +50,13 @@ func (n *Node) startupHandler() http.Handler {
 // web returns the handlers of a node that serves.
 func (n *Node) web() WebHandlers {
 	host, servers := n.host(), outbound.New(n.cfg.Webhooks...)
-	access := admin.NewAuth(n.table, host, n.cfg.firstApp(), func() bool { return n.removal != nil && n.removal.Reported() })
+	access := &admin.Auth{
+		Table: n.table, Apps: host, Operators: n.operatorKey, Audit: n.audit, FirstApp: n.cfg.firstApp(),
+		Removed: func() bool { return n.removal != nil && n.removal.Reported() },
+	}
 	own := http.NewServeMux()
 	access.Mount(own, n.routes(access.Operator, servers))
-	rest := leanrest.Handler(restHost{host}, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
+	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey}, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
 	return WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
 		Lean:     func(s *transport.LeanSocket) { n.lean.Serve(s) },

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/attachments"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/presence"
@@ -56,6 +57,9 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		},
 		peer.QueryChat: limitQueries(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors), func(r *replicas.Replica, q route.Query) ([]byte, error) {
 			return chat.Execute(r.State, q.App, q.User, q.Request)
+		}),
+		peer.QueryAudit: limitQueries(1, func(r *replicas.Replica, q route.Query) ([]byte, error) {
+			return audit.Answer(r.State, q.Request)
 		}),
 		// Searches leave half of the processors to everything else.
 		peer.QuerySearch: limitQueries(max(1, n.env.Processors/2), func(r *replicas.Replica, q route.Query) ([]byte, error) {

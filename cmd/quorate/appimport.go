@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/cmd/internal/plural"
 	"github.com/quorate/quorate/cmd/leancloud/bring"
 	"github.com/quorate/quorate/cmd/leancloud/source"
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/intake"
 	"github.com/quorate/quorate/textfile"
@@ -226,6 +227,9 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 	hc := &http.Client{Transport: &http.Transport{TLSClientConfig: conf, MaxIdleConnsPerHost: 64}}
 	var turn atomic.Uint32
 	return func(ctx context.Context, id string, size int64, content io.Reader) error {
+		if operatorkey.Is(p.MasterKey) {
+			return bring.Final(misused("an operator key cannot sign uploads: import the files with the app's master key"))
+		}
 		ctx, cancel := context.WithTimeout(ctx, batchTimeout+time.Duration(size/slowest)*time.Second)
 		defer cancel()
 		base := bases[int(turn.Add(1))%len(bases)]

@@ -126,7 +126,11 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 		return err
 	}
 	defer demo.Close()
-	if err := d.announce(profile, demo.URL); err != nil {
+	console, err := d.layout.profile().consoleLink(ctx, "")
+	if err != nil { // for example, the profile's app is no longer the operator app
+		d.e.say(`no link to the console was created, try "quorate console": %s`, plain(err))
+	}
+	if err := d.announce(profile, demo.URL, console); err != nil {
 		return err
 	}
 	<-ctx.Done()
@@ -305,6 +309,8 @@ type devReady struct {
 	Nodes []devReadyNode `json:"nodes"`
 	App   devApp         `json:"app"`
 	Chat  string         `json:"chat"` // the URL of the demo
+
+	Console string `json:"console,omitempty"` // a link that signs in
 }
 
 type devReadyNode struct {
@@ -317,9 +323,9 @@ type devReadyNode struct {
 }
 
 // announce says that the cluster is ready, and what to do next.
-func (d *devCluster) announce(profile, chat string) error {
+func (d *devCluster) announce(profile, chat, console string) error {
 	app := d.layout.App
-	ready := devReady{App: app, Chat: chat}
+	ready := devReady{App: app, Chat: chat, Console: console}
 	for _, n := range d.nodes {
 		if n.removed() {
 			continue
@@ -341,6 +347,9 @@ func (d *devCluster) announce(profile, chat string) error {
 	}
 	fmt.Fprintf(w, "\n  app         %s\n  key         %s\n  master key  %s\n", app.ID, app.Key, app.MasterKey)
 	fmt.Fprintf(w, "\nChat in your browser, as anybody:   %s\n", chat)
+	if console != "" {
+		fmt.Fprintf(w, "The console, signed in for a day:   %s\n", console)
+	}
 	fmt.Fprint(w, "\nIn another terminal:\n\n")
 	exe, err := os.Executable()
 	if err != nil {

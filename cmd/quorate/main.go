@@ -70,6 +70,10 @@ type operating struct {
 	Doctor  doctorCmd  `cmd:"" help:"Diagnose a cluster and suggest fixes."`
 	Cert    certCmd    `cmd:"" help:"Issue and inspect certificates."`
 	Store   storeCmd   `cmd:"" help:"Inspect the data directory of a stopped node."`
+
+	Console  consoleCmd  `cmd:"" help:"Print a link that signs in to the console."`
+	Operator operatorCmd `cmd:"" help:"Manage the named keys of operators."`
+	Audit    auditCmd    `cmd:"" help:"Show who changed what, and who read messages."`
 }
 
 const (

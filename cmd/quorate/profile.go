@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -17,6 +18,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -28,7 +30,7 @@ type profile struct {
 	Servers   []string `json:"servers"`
 	App       string   `json:"app"`
 	Key       string   `json:"key"`
-	MasterKey string   `json:"master_key"`
+	MasterKey string   `json:"master_key"`   // or an operator key
 	CA        string   `json:"ca,omitempty"` // PEM
 	// SystemCAs says whether the system's CAs are trusted beside CA. See [profile.withDefaultTrust].
 	SystemCAs *bool `json:"system_cas,omitempty"`
@@ -155,18 +157,8 @@ func (c connection) profile() (profile, error) {
 		}
 		p.Servers, p.Follows, p.Nodes = given, false, nil
 	}
-	// A file of variables that was saved on Windows leaves "\r" behind the values.
-	if app := strings.TrimSpace(c.App); app != "" {
-		if app != p.App { // the profile's keys are another app's
-			p.Key, p.MasterKey = "", ""
-		}
-		p.App = app
-	}
-	if key := strings.TrimSpace(c.Key); key != "" {
-		p.Key = key
-	}
-	if key := strings.TrimSpace(os.Getenv("QUORATE_MASTER_KEY")); key != "" {
-		p.MasterKey = key
+	if err := c.applyKeys(&p); err != nil {
+		return profile{}, err
 	}
 	if c.CA != "" {
 		text, err := os.ReadFile(c.CA)
@@ -178,7 +170,7 @@ func (c connection) profile() (profile, error) {
 	switch {
 	case len(p.Servers) == 0:
 		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev"`)
-	case p.App == "":
+	case p.App == "" && !operatorkey.Is(p.MasterKey): // a node then selects the operator app
 		return profile{}, misused("no app is known: add --app or set QUORATE_APP")
 	}
 	for _, server := range p.Servers {
@@ -187,6 +179,23 @@ func (c connection) profile() (profile, error) {
 		}
 	}
 	return p, nil
+}
+
+// applyKeys overrides a profile's app and keys with the flags and the environment.
+func (c connection) applyKeys(p *profile) error {
+	// A file of variables that was saved on Windows leaves "\r" behind the values.
+	if app := strings.TrimSpace(c.App); app != "" && app != p.App { // the profile's keys are another app's
+		if p.App, p.Key = app, ""; !operatorkey.Is(p.MasterKey) {
+			p.MasterKey = ""
+		}
+	}
+	operator := strings.TrimSpace(os.Getenv("QUORATE_OPERATOR_KEY"))
+	if operator != "" && !operatorkey.Is(operator) {
+		return misused(`QUORATE_OPERATOR_KEY is not a whole key from "quorate operator key create", which begins with %s`, operatorkey.Prefix)
+	}
+	p.Key = cmp.Or(strings.TrimSpace(c.Key), p.Key)
+	p.MasterKey = cmp.Or(operator, strings.TrimSpace(os.Getenv("QUORATE_MASTER_KEY")), p.MasterKey)
+	return nil
 }
 
 // shareHost tells whether two lists of servers have one in common.
@@ -250,9 +259,9 @@ func withSystemRoots(named []*x509.Certificate) *x509.CertPool {
 	return pool
 }
 
-// signingKey is what signs users in: the app's key, or else its master key.
+// signingKey is what signs users in: an operator key, the app's key, or else its master key.
 func (p profile) signingKey() string {
-	if p.Key == "" {
+	if p.Key == "" || operatorkey.Is(p.MasterKey) {
 		return p.MasterKey
 	}
 	return p.Key
@@ -287,6 +296,9 @@ func (c connection) options(ctx context.Context, e *env) (client.Options, profil
 	p, conf, err := c.resolve()
 	if err != nil {
 		return client.Options{}, profile{}, err
+	}
+	if p.App == "" {
+		return client.Options{}, p, misused("no app is known: add --app or set QUORATE_APP")
 	}
 	return client.Options{
 		Servers: p.Servers, App: wire.AppID(p.App), TLS: conf, Agent: "quorate-cli " + version(),

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/transport"
 )
 
@@ -62,7 +63,9 @@ func (p profile) keyNames() string {
 	if p.Key != "" {
 		names = append(names, "key")
 	}
-	if p.MasterKey != "" {
+	if operatorkey.Is(p.MasterKey) {
+		names = append(names, "operator key")
+	} else if p.MasterKey != "" {
 		names = append(names, "master key")
 	}
 	return strings.Join(names, ", ")

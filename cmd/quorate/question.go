@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node"
 )
 
@@ -157,7 +158,9 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q quest
 	if err != nil {
 		return nil, fmt.Errorf("call %s: %w", base, err)
 	}
-	req.Header.Set("X-Quorate-App", p.App)
+	if p.App != "" {
+		req.Header.Set("X-Quorate-App", p.App)
+	}
 	req.Header.Set("Authorization", "Bearer "+p.MasterKey)
 	if q.user != "" {
 		req.Header.Set("X-Quorate-User", url.PathEscape(q.user))
@@ -187,6 +190,8 @@ func (p profile) read(resp *http.Response, base string, q question) ([]byte, err
 		return nil, &undoneError{fmt.Errorf("call %s: %s", base+q.path, reason(answer))}
 	case resp.StatusCode == http.StatusBadRequest:
 		return nil, misused("%s", reason(answer))
+	case operatorkey.Is(p.MasterKey) && (resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden):
+		return nil, &refusedError{text: reason(answer)}
 	case resp.StatusCode == http.StatusUnauthorized:
 		return nil, &refusedError{text: fmt.Sprintf("the cluster has no app %s with this master key: check QUORATE_APP, QUORATE_MASTER_KEY and \"quorate profile show\"", p.App)}
 	case slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusConflict}, resp.StatusCode):

@@ -120,7 +120,8 @@ func (s *stage) tracesOf(app wire.AppID, content string) (rows, files int) {
 			}
 			start, end := kernel.Bounds(r.Slots())
 			view.Scan(start, end, func(key, value []byte) bool {
-				if bytes.Contains(key, []byte(app)) || bytes.Contains(value, []byte(app)) {
+				const auditTable = 0x65 // the audit log outlives an app
+				if bytes.Contains(key, []byte(app)) || bytes.Contains(value, []byte(app)) && kernel.KeyTable(key) != auditTable {
 					rows++
 				}
 				return true

@@ -68,6 +68,10 @@ var scenarios = map[string]scenario{
 		p.neverLost = true // a deletion does not wait for a lost node, which keeps the files for a day
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots, fillingDisk}
 	}, play: appDeletion},
+	"audit trail": {plan: func(p *plan) {
+		p.nodes, p.shards, p.operated = 4, 2, true
+		p.kinds = []kind{kill, powerOne, partition, transfer, fullDisk}
+	}, play: auditTrail},
 }
 
 func shortLogs(p *plan) {

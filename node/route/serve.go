@@ -54,6 +54,14 @@ func InspectProposal(body []byte) (app wire.AppID, maintenance bool) {
 	return wire.AppID(in.String()), state.IsMaintenance(p.command) // the app is the header's first field
 }
 
+// QueryKind returns the first byte of the request in another node's query, or 0.
+func QueryKind(body []byte) byte {
+	if q, err := decodeQuery(body); err == nil && len(q.Request) > 0 {
+		return q.Request[0]
+	}
+	return 0
+}
+
 // ServeQuery answers another node's query. It may block.
 func (r *Router) ServeQuery(ctx context.Context, body []byte) ([]byte, error) {
 	q, err := decodeQuery(body)

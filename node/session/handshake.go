@@ -46,11 +46,11 @@ func (s *Session) signIn(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	grant, err := s.backend.SignIn(ctx, hello)
+	grant, err := s.backend.SignIn(context.WithValue(ctx, connKey{}, s.conn), hello)
 	if err != nil {
 		return err
 	}
-	s.Identity, s.Name = grant.Identity, grant.Welcome.GetSession()
+	s.Identity, s.Name, s.Audit = grant.Identity, grant.Welcome.GetSession(), grant.Audit
 	s.Tag, s.HasWill = hello.GetTag(), hello.GetWill() != nil
 	copy(s.Instance[:], hello.GetInstance())
 	s.Face.Store(grant.Face)
@@ -62,6 +62,16 @@ func (s *Session) signIn(ctx context.Context) error {
 	s.conn.SignedIn()
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Welcome{Welcome: w}}))
 	return nil
+}
+
+type connKey struct{}
+
+// RemoteAddr returns the client's address, given the context of [Backend.SignIn].
+func RemoteAddr(ctx context.Context) string {
+	if conn, ok := ctx.Value(connKey{}).(transport.ClientConn); ok {
+		return conn.RemoteAddr()
+	}
+	return ""
 }
 
 func decodeHello(frame []byte) (*pb.Hello, error) {

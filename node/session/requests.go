@@ -29,6 +29,9 @@ func (s *Session) Answer(r *pb.Response) { s.AnswerFrame(encodeResponse(r)) }
 
 // AnswerFrame sends an answer that is encoded already, by the shard.
 func (s *Session) AnswerFrame(frame []byte) {
+	if s.Audit != nil {
+		s.Audit.Answered(frame)
+	}
 	s.mu.Lock()
 	s.q.inFlight--
 	s.queueLocked(frame)

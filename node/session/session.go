@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
@@ -36,7 +37,8 @@ type Face struct {
 type Grant struct {
 	Face     *Face
 	Identity auth.Identity
-	Welcome  *pb.Welcome // the session fills in its limits
+	Welcome  *pb.Welcome    // the session fills in its limits
+	Audit    *audit.Session // nil for an ordinary user
 }
 
 // Backend is what sessions need of their node. Nothing in it may block but
@@ -68,6 +70,8 @@ type Session struct {
 	Face     atomic.Pointer[Face] // nil: the user has no profile
 	Holds    Holds                // of commands behind one that a rate limit has refused
 	Shed     Holds                // of commands behind one that was refused for overload
+
+	Audit *audit.Session // nil: its requests are not recorded
 
 	Background atomic.Bool // the user is not looking at the app
 

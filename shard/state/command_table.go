@@ -112,6 +112,11 @@ const (
 	// Of streaming messages.
 	kindAppendMessage kernel.Kind = 105
 	kindStopMessage   kernel.Kind = 106
+
+	// Of the audit log.
+	kindAppendAudit       kernel.Kind = 150
+	kindAppendEdgeAudit   kernel.Kind = 151
+	kindPseudonymizeAudit kernel.Kind = 152
 )
 
 // commandSpec declares one kind of command.
@@ -228,6 +233,11 @@ var commandTable = [...]commandSpec{
 	// Streaming messages.
 	kindAppendMessage: {"AppendMessage", 13, byClients, empty[AppendMessage]},
 	kindStopMessage:   {"StopMessage", 13, byClients, empty[StopMessage]},
+
+	// The audit log.
+	kindAppendAudit:       {"AppendAudit", 14, byNodes | onFullDisk, empty[AppendAudit]},
+	kindAppendEdgeAudit:   {"AppendEdgeAudit", 14, byClients | onFullDisk, func() kernel.Command { return &AppendAudit{FromEdge: true} }},
+	kindPseudonymizeAudit: {"PseudonymizeAudit", 14, byNodes | onFullDisk, empty[PseudonymizeAudit]},
 
 	// The kernel applies these itself.
 	kernel.KindScrub:         {"kernel.Scrub", 1, byNodes, empty[kernel.Scrub]},

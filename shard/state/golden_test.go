@@ -186,6 +186,9 @@ func conversationCommands() []kernel.Command {
 		&Restore{Rows: []Row{{conversationScope("app", "tea").Key(nil, tableHead), []byte("row")}}},
 		&Erase{User: "ann", Conversation: "tea", Rows: []Row{{Key: conversationScope("app", "tea").Key(nil, tableHead)}}},
 		&DeleteApp{Slots: []wire.Slot{1, 515}, UnlessData: true},
+		&AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditOperatorReads, 1000)}},
+		&AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditBackEnd, 1000)}, FromEdge: true},
+		&PseudonymizeAudit{User: "jerry", Entries: []AuditEntry{{Class: AuditBackEnd, ID: AuditID{1000, 7}}}},
 	}
 }
 

@@ -80,6 +80,7 @@ const (
 	tableBegin  byte = 0x61 // behind which offset new logs begin; none: 0
 
 	tableActiveUsers byte = 0x62 // | n, 1 | app, n |  how many of the slot's users signed in on each of the last days
+	tableAudit       byte = 0x65 // | 0xff | class, 1 | time, 8 | serial, 8 |  an entry of the audit log; without the last two, the head of a class
 )
 
 func conversationScope(app wire.AppID, id wire.ConversationID) kernel.Scope {

@@ -40,6 +40,9 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 	s.writeUsers()
 	s.writeCalls()
 	s.writeObjects()
+	if level >= LevelOf(kindAppendAudit) {
+		s.done("", &AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditBackEnd, s.stamp)}})
+	}
 	s.done("", &SkipOffsets{Slots: wire.SlotRange{First: 1, Last: 1}, By: 10})
 	s.done("", &outlet.Move{
 		Name: "hook", Upto: 1, Time: s.stamp, Late: []outlet.Late{{Conversation: "tea"}},

@@ -380,6 +380,12 @@ var rowTable = [256]rowKind{
 		conversation: notOfConversation(),
 		retention:    kept("it is capped at ActiveDays instead"),
 	},
+	tableAudit: {
+		name: "Audit", owner: ownerShard, restore: restoreNoApp,
+		user:         userRule{mayRemain: true, note: "the node replaces the id with PseudonymizeAudit"},
+		conversation: kept("it records who read or deleted the conversation"),
+		retention:    kept("AppendAudit drops entries by their age and number"),
+	},
 	tableBegin: {
 		name: "Begin", owner: ownerShard, restore: restoreNoApp,
 		user:         namesNoUser("it holds an offset"),

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/httpjson"
 )
 
@@ -33,6 +34,9 @@ func (h *AppKeys) describe(r *http.Request) []adminapi.AppKey {
 	keys := []adminapi.AppKey{}
 	for i, k := range app.Keys() {
 		one := adminapi.AppKey{ID: k.Secret.ID().String(), Master: k.Master, Begins: string(k.Secret[:min(len(k.Secret)/4, keyPrefixLen)]), Present: i < 2}
+		if audit.ActorOf(r.Context()).ReadOnly {
+			one.Begins = ""
+		}
 		if k.Signing {
 			one.Signing, one.Present = true, k == app.SigningKeys[0]
 		}

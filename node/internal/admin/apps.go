@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"net/url"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/wire"
@@ -33,28 +35,28 @@ func NewApps(meta *cluster.Meta, apps door.Apps, operator func() wire.AppID, val
 	return &Apps{meta: meta, apps: apps, operator: operator, validate: validate, logger: logger}
 }
 
-func (h *Apps) describe(app cluster.App) adminapi.AppInfo {
-	info := adminapi.AppInfo{ID: app.ID, Name: app.Name, Settings: door.Shown(app.Settings), Operator: app.ID == h.operator()}
+func (h *Apps) describe(r *http.Request, app cluster.App) adminapi.AppInfo {
+	info := adminapi.AppInfo{ID: app.ID, Name: app.Name, Settings: shownSettings(r, app.Settings), Operator: app.ID == h.operator()}
 	if info.Settings == nil {
 		info.Settings = map[string]string{}
 	}
 	return info
 }
 
-func (h *Apps) list(rw http.ResponseWriter, _ *http.Request) {
+func (h *Apps) list(rw http.ResponseWriter, r *http.Request) {
 	all := []adminapi.AppInfo{}
 	table := h.meta.Table()
 	for _, app := range table.Apps() {
-		all = append(all, h.describe(app))
+		all = append(all, h.describe(r, app))
 	}
 	for _, closed := range table.ClosedApps() {
-		all = append(all, h.describeClosed(closed))
+		all = append(all, h.describeClosed(r, closed))
 	}
 	httpjson.Write(rw, http.StatusOK, map[string][]adminapi.AppInfo{"apps": all})
 }
 
-func (h *Apps) describeClosed(closed cluster.ClosedApp) adminapi.AppInfo {
-	info := h.describe(closed.App)
+func (h *Apps) describeClosed(r *http.Request, closed cluster.ClosedApp) adminapi.AppInfo {
+	info := h.describe(r, closed.App)
 	if info.State = "restoring"; closed.Deleting {
 		info.State = "deleting"
 	}
@@ -78,11 +80,11 @@ func (h *Apps) delete(rw http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		h.logger.Info("deleting an app", "app", id, "remote", r.RemoteAddr)
 	}
-	respondIdempotent(rw, h.describeClosed(cluster.ClosedApp{App: cluster.App{ID: id}, Deleting: true}), err)
+	respondIdempotent(rw, h.describeClosed(r, cluster.ClosedApp{App: cluster.App{ID: id}, Deleting: true}), err)
 }
 
 func (h *Apps) get(rw http.ResponseWriter, r *http.Request) {
-	httpjson.Write(rw, http.StatusOK, h.describe(callerApp(h.meta.Table(), r)))
+	httpjson.Write(rw, http.StatusOK, h.describe(r, callerApp(h.meta.Table(), r)))
 }
 
 func (h *Apps) update(rw http.ResponseWriter, r *http.Request) {
@@ -101,7 +103,7 @@ func (h *Apps) update(rw http.ResponseWriter, r *http.Request) {
 
 // create creates an app, and responds with its keys.
 func (h *Apps) create(rw http.ResponseWriter, r *http.Request) {
-	warning, ok := h.mayCreate(callerID(r))
+	warning, ok := h.mayCreate(r)
 	if !ok {
 		httpjson.Error(rw, http.StatusForbidden, errNotOperator)
 		return
@@ -127,7 +129,7 @@ func (h *Apps) create(rw http.ResponseWriter, r *http.Request) {
 	if !proposeMeta(rw, r, h.meta, cluster.PutApp{App: app}) {
 		return
 	}
-	info := h.describe(app)
+	info := h.describe(r, app)
 	info.Warning = warning
 	info.Key, info.MasterKey = string(app.Key), string(app.MasterKey)
 	httpjson.Write(rw, http.StatusOK, info)
@@ -163,11 +165,26 @@ func (h *Apps) chooseOperator(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: adminapi.SettingOperator, Value: string(app.ID)}) {
-		httpjson.Write(rw, http.StatusOK, h.describe(app))
+		httpjson.Write(rw, http.StatusOK, h.describe(r, app))
 	}
 }
 
 // explainSettings lists the settings that an app can have.
 func explainSettings(rw http.ResponseWriter, _ *http.Request) {
 	httpjson.Write(rw, http.StatusOK, map[string][]door.Setting{"settings": door.SettingsList()})
+}
+
+// shownSettings returns an app's settings without secrets. Of a URL, a read-only key sees only the
+// host, because the rest often holds a token.
+func shownSettings(r *http.Request, settings map[string]string) map[string]string {
+	shown := door.Shown(settings)
+	if !audit.ActorOf(r.Context()).ReadOnly {
+		return shown
+	}
+	for name, value := range shown {
+		if u, err := url.Parse(value); err == nil && u.Host != "" && value != u.Scheme+"://"+u.Host {
+			shown[name] = u.Scheme + "://" + u.Host + "/…"
+		}
+	}
+	return shown
 }

@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/wire"
@@ -19,83 +22,134 @@ import (
 // command lines match on its text to add a hint.
 var errNotOperator = errors.New("this wants the master key of the operator's app")
 
-// Auth checks who calls a route.
-type Auth struct {
-	table    func() *cluster.Table
-	apps     door.Apps
-	firstApp wire.AppID
-	removed  func() bool
-}
+var errWrongKey = wire.Errorf(wire.CodeUnauthenticated, "", "send X-Quorate-App and Authorization: Bearer with its master key")
 
-// NewAuth returns the access check. firstApp is the first app in the node's
-// configuration. removed reports whether the node was removed from the cluster;
-// it then refuses all routes that need a key.
-func NewAuth(table func() *cluster.Table, apps door.Apps, firstApp wire.AppID, removed func() bool) *Auth {
-	return &Auth{table: table, apps: apps, firstApp: firstApp, removed: removed}
+// Auth checks who calls a route, and records the call in the audit log.
+type Auth struct {
+	Table     func() *cluster.Table
+	Apps      door.Apps
+	Operators audit.Authenticator
+	Audit     *audit.Recorder
+	// FirstApp is the first app in the node's configuration.
+	FirstApp wire.AppID
+	// Removed reports whether the node was removed from the cluster. It then refuses all routes that need a key.
+	Removed func() bool
 }
 
 // Mount registers routes with mux, each behind the checks that it declares.
 func (a *Auth) Mount(mux *http.ServeMux, routes []Route) {
 	for _, declared := range routes {
+		if declared.Access == Anyone {
+			mux.HandleFunc(declared.Pattern, declared.Handle)
+			continue
+		}
 		mux.HandleFunc(declared.Pattern, func(rw http.ResponseWriter, r *http.Request) {
+			actor, err := a.authenticate(r, declared)
 			switch {
-			case declared.Access != Anyone && !a.authenticate(rw, r, declared):
-			case !a.allows(declared.Access, r):
-				httpjson.Error(rw, http.StatusForbidden, errNotOperator)
-			case declared.AfterUpgrade && !cluster.KnowsLife(a.table()):
-				httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+			case a.Removed():
+				unavailable(rw, membership.ErrRemoved)
+			case err == nil:
+				a.serve(rw, r.WithContext(audit.WithActor(r.Context(), actor)), declared)
+			case wire.CodeOf(err) == wire.CodeUnauthenticated:
+				if key, _ := bearerKey(r); key != "" {
+					a.Audit.Refuse(a.describe(r, declared), strconv.Itoa(http.StatusUnauthorized))
+				}
+				refuse(rw, http.StatusUnauthorized, err)
+			case wire.CodeOf(err) == wire.CodeNotFound:
+				refuse(rw, http.StatusNotFound, err)
 			default:
-				declared.Handle(rw, r)
+				unavailable(rw, err)
 			}
 		})
 	}
 }
 
-// authenticate checks that the request has a master key of its app. If not, it
-// responds and returns false.
-func (a *Auth) authenticate(rw http.ResponseWriter, r *http.Request, route Route) bool {
+// serve runs an authenticated request, if its key allows that.
+func (a *Auth) serve(rw http.ResponseWriter, r *http.Request, route Route) {
+	if route.RecordsItself && a.allows(route.Access, r) && audit.ActorOf(r.Context()).May(route.Effect) {
+		route.Handle(rw, r)
+		return
+	}
+	q := a.describe(r, route)
+	route.describeTarget(r, q)
+	switch {
+	case !a.allows(route.Access, r):
+		a.Audit.Refuse(q, strconv.Itoa(http.StatusForbidden))
+		httpjson.Error(rw, http.StatusForbidden, errNotOperator)
+	case !q.Actor.May(q.Effect):
+		a.Audit.Refuse(q, strconv.Itoa(http.StatusForbidden))
+		refuse(rw, http.StatusForbidden, audit.ErrReadOnly)
+	case route.AfterUpgrade && !cluster.KnowsLife(a.Table()):
+		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+	default:
+		entry, response := a.Audit.Begin(q), &statusWriter{ResponseWriter: rw, status: http.StatusOK}
+		route.Handle(response, r)
+		a.Audit.EndHTTP(entry, response.status)
+	}
+}
+
+// authenticate checks that the request has an operator key, or a master key of its app.
+func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	key, ok := bearerKey(r)
-	table := a.table()
+	if ok && operatorkey.Is(key) {
+		return a.authenticateOperator(r, route, key)
+	}
+	table := a.Table()
 	app := callerApp(table, r)
 	if closed, ok := table.ClosedApp(callerID(r)); ok && route.aboutCluster() {
 		app = closed.App // a restore may be filling the operator's own app
 	}
 	app.ID = callerID(r) // an unknown app takes the same path as a wrong key
-	_, err := door.TryKeys(r.Context(), a.apps, app, key, func(keys auth.Keys) error {
+	_, err := door.TryKeys(r.Context(), a.Apps, app, key, func(keys auth.Keys) error {
 		if !ok || !keys.IsMaster(key) {
 			return auth.ErrRefused
 		}
 		return nil
 	})
-	switch {
-	case a.removed():
-		unavailable(rw, membership.ErrRemoved)
-	case err == nil:
-		return true
-	case wire.CodeOf(err) == wire.CodeUnavailable:
-		unavailable(rw, err)
-	default:
-		httpjson.Write(rw, http.StatusUnauthorized, map[string]string{
-			"error": "send X-Quorate-App and Authorization: Bearer with its master key", "code": wire.CodeUnauthenticated.String(),
-		})
+	if err != nil && wire.CodeOf(err) != wire.CodeUnavailable {
+		err = errWrongKey
 	}
-	return false
+	return audit.MasterActor(cluster.Secret(key).ID()), err
+}
+
+// authenticateOperator also selects the operator app for a request that names none.
+func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string) (audit.Actor, error) {
+	key, err := a.Operators(r.Context(), secret)
+	if err != nil {
+		return audit.Actor{}, err
+	}
+	if len(r.Header.Values("X-Quorate-App")) == 0 {
+		r.Header.Set("X-Quorate-App", string(a.Operator()))
+	}
+	if route.aboutCluster() {
+		return audit.OperatorActor(key), nil
+	}
+	_, known, err := a.Apps.App(r.Context(), callerID(r))
+	if err == nil && !known {
+		err = wire.Errorf(wire.CodeNotFound, "", "there is no app %.64q", callerID(r))
+	}
+	return audit.OperatorActor(key), err
+}
+
+// isOperator reports whether an authenticated request may manage the cluster.
+func isOperator(r *http.Request, operatorApp wire.AppID) bool {
+	return audit.ActorOf(r.Context()).Kind == audit.Operator || callerID(r) == operatorApp
 }
 
 // aboutCluster reports whether the route leaves the caller's own app alone.
 func (r Route) aboutCluster() bool {
-	return r.Access == Operator || strings.Contains(r.Pattern, " /v1/cluster/")
+	return r.Access == Operator || strings.Contains(r.Pattern, " /v1/cluster/") || r.Pattern == whoamiPattern
 }
 
 // allows reports whether an authenticated request has the given access.
 func (a *Auth) allows(access Access, r *http.Request) bool {
-	return access == Anyone || access == MasterKey || access == Operator && callerID(r) == a.Operator()
+	return access == MasterKey || access == Operator && isOperator(r, a.Operator())
 }
 
 // Operator returns the operator's app. Until one is chosen, it is the first app
 // in this node's configuration.
 func (a *Auth) Operator() wire.AppID {
-	return cmp.Or(wire.AppID(a.table().Setting(adminapi.SettingOperator)), a.firstApp)
+	return cmp.Or(wire.AppID(a.Table().Setting(adminapi.SettingOperator)), a.FirstApp)
 }
 
 func bearerKey(r *http.Request) (key string, ok bool) {
@@ -113,13 +167,13 @@ func callerApp(table *cluster.Table, r *http.Request) cluster.App {
 
 // mayCreate reports whether an app's master key may create apps. In a cluster
 // that has not chosen the operator's app, every master key may, with a warning.
-func (h *Apps) mayCreate(caller wire.AppID) (warning string, ok bool) {
-	if caller == h.operator() {
+func (h *Apps) mayCreate(r *http.Request) (warning string, ok bool) {
+	if isOperator(r, h.operator()) {
 		return "", true
 	}
 	if h.meta.Table().Setting(adminapi.SettingOperator) != "" {
 		return "", false
 	}
-	h.logger.Warn("an app is creating another app with its master key: choose the operator's app", "app", caller)
+	h.logger.Warn("an app is creating another app with its master key: choose the operator's app", "app", callerID(r))
 	return noOperatorWarning, true
 }

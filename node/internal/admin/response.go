@@ -28,3 +28,28 @@ func respondIdempotent(rw http.ResponseWriter, result any, err error) {
 		unavailable(rw, err)
 	}
 }
+
+// refuse responds with the text and the code of an error.
+func refuse(rw http.ResponseWriter, status int, err error) {
+	text := err.Error()
+	if e, ok := errors.AsType[*wire.Error](err); ok {
+		text = e.Text
+	}
+	httpjson.Write(rw, status, map[string]string{"error": text, "code": wire.CodeOf(err).String()})
+}
+
+// statusWriter remembers the status of a response.
+type statusWriter struct {
+	http.ResponseWriter
+
+	status int
+}
+
+// WriteHeader implements [http.ResponseWriter].
+func (w *statusWriter) WriteHeader(status int) {
+	w.status = status
+	w.ResponseWriter.WriteHeader(status)
+}
+
+// Unwrap lets an [http.ResponseController] set deadlines.
+func (w *statusWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

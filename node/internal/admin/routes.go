@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/audit"
 )
 
 // Access says who may call a route. With the zero value nobody may.
@@ -13,9 +14,9 @@ type Access int
 const (
 	// Anyone needs no credentials.
 	Anyone Access = iota + 1
-	// MasterKey needs a master key of the app that X-Quorate-App names.
+	// MasterKey needs an operator key, or a master key of the app that X-Quorate-App names.
 	MasterKey
-	// Operator needs a master key of the operator's app.
+	// Operator needs an operator key, or a master key of the operator's app.
 	Operator
 )
 
@@ -29,6 +30,16 @@ type Route struct {
 	// AfterUpgrade refuses the request with 409 until all nodes run a version that
 	// can carry it out; see cluster.KnowsLife.
 	AfterUpgrade bool
+
+	// Effect says whether read-only keys may call the route, and whether the audit log records it.
+	// The default is a change.
+	Effect audit.Effect
+	// Describe, if set, adds to the entry, which has the values in the path anyway.
+	Describe Describer
+	// Repeated marks a change that one command sends many times. Equal ones share an entry.
+	Repeated bool
+	// RecordsItself says that the handler records the requests that reach it.
+	RecordsItself bool
 }
 
 // Handlers has one handler for each subject of the admin API.
@@ -56,6 +67,8 @@ type Handlers struct {
 	Mail        *Mail
 	Erasure     *Erasure
 	Retention   *Retention
+	Operators   *OperatorKeys
+	Audit       *AuditLog
 }
 
 // Routes returns the table of the admin API.
@@ -66,60 +79,66 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /readyz", Access: Anyone, Handle: h.Probes.ready},
 		{Pattern: "GET /healthz", Access: Anyone, Handle: h.Probes.healthy},
 
-		{Pattern: "POST /v1/node/memory", Access: MasterKey, Handle: h.Usage.memory},
-		{Pattern: "GET /v1/node/usage", Access: MasterKey, Handle: h.Usage.usage},
+		{Pattern: "POST /v1/node/memory", Access: MasterKey, Repeated: true, Handle: h.Usage.memory},
+		{Pattern: "GET /v1/node/usage", Access: MasterKey, Effect: audit.Reads, Handle: h.Usage.usage},
 
-		{Pattern: "GET /v1/cluster/status", Access: MasterKey, Handle: h.Status.get},
+		{Pattern: "GET /v1/cluster/status", Access: MasterKey, Effect: audit.Reads, Handle: h.Status.get},
 		{Pattern: "POST /v1/cluster/scrub", Access: MasterKey, Handle: h.Scrub.run},
-		{Pattern: "POST /v1/cluster/doctor", Access: Operator, Handle: h.Doctor.run},
-		{Pattern: "POST /v1/cluster/tokens", Access: Operator, Handle: h.JoinTokens.create, AfterUpgrade: true},
-		{Pattern: "POST /v1/cluster/work", Access: Operator, Handle: h.Operations.step, AfterUpgrade: true},
+		{Pattern: "POST /v1/cluster/doctor", Access: Operator, Describe: describeDoctor, Handle: h.Doctor.run},
+		{Pattern: "POST /v1/cluster/tokens", Access: Operator, Describe: fields("role", "seconds"), Handle: h.JoinTokens.create, AfterUpgrade: true},
+		{Pattern: "POST /v1/cluster/work", Access: Operator, Describe: describeOperation, Repeated: true, Handle: h.Operations.step, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/gossip-key", Access: Operator, Handle: h.Operations.rotateGossipKey, AfterUpgrade: true},
-		{Pattern: "GET /v1/cluster/settings", Access: Operator, Handle: h.Settings.list},
-		{Pattern: "PATCH /v1/cluster/settings", Access: Operator, Handle: h.Settings.update},
+		{Pattern: "GET /v1/cluster/settings", Access: Operator, Effect: audit.Reads, Handle: h.Settings.list},
+		{Pattern: "PATCH /v1/cluster/settings", Access: Operator, Describe: describeClusterSettings, Handle: h.Settings.update},
 
-		{Pattern: "POST " + backup.PathCopy, Access: Operator, Handle: h.Backups.copyShards, AfterUpgrade: true},
-		{Pattern: "POST " + backup.PathFile, Access: Operator, Handle: h.Backups.copyFile, AfterUpgrade: true},
-		{Pattern: "POST " + backup.PathStep, Access: Operator, Handle: h.Backups.restoreStep, AfterUpgrade: true},
-		{Pattern: "POST " + backup.PathRows, Access: Operator, Handle: h.Backups.restoreRows, AfterUpgrade: true},
-		{Pattern: "POST " + backup.PathStore, Access: Operator, Handle: h.Backups.restoreFile, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathCopy, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyShards, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathFile, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyFile, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathStep, Access: Operator, Describe: describeRestore, Handle: h.Backups.restoreStep, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathRows, Access: Operator, Repeated: true, Handle: h.Backups.restoreRows, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathStore, Access: Operator, Repeated: true, Handle: h.Backups.restoreFile, AfterUpgrade: true},
 
-		{Pattern: "GET /v1/apps", Access: Operator, Handle: h.Apps.list},
-		{Pattern: "POST /v1/apps", Access: MasterKey, Handle: h.Apps.create}, // only the operator, once one is chosen
+		{Pattern: "GET /v1/apps", Access: Operator, Effect: audit.Reads, Handle: h.Apps.list},
+		{Pattern: "POST /v1/apps", Access: MasterKey, Describe: fields("name", "id"), Handle: h.Apps.create}, // only the operator, once one is chosen
 		{Pattern: "DELETE /v1/apps/{app}", Access: Operator, Handle: h.Apps.delete},
-		{Pattern: "PUT /v1/operator", Access: Operator, Handle: h.Apps.chooseOperator},
+		{Pattern: "PUT /v1/operator", Access: Operator, Describe: fields("app"), Handle: h.Apps.chooseOperator},
 
-		{Pattern: "GET /v1/app", Access: MasterKey, Handle: h.Apps.get},
-		{Pattern: "PATCH /v1/app", Access: MasterKey, Handle: h.Apps.update},
-		{Pattern: "GET /v1/app/stats", Access: MasterKey, Handle: h.Stats.get},
-		{Pattern: "GET /v1/app/keys", Access: MasterKey, Handle: h.Keys.list},
-		{Pattern: "POST /v1/app/keys", Access: MasterKey, Handle: h.Keys.create},
+		{Pattern: whoamiPattern, Access: MasterKey, Effect: audit.Reads, Handle: h.Operators.whoami},
+		{Pattern: "GET /v1/operator/keys", Access: Operator, Effect: audit.Reads, Handle: h.Operators.list},
+		{Pattern: "POST /v1/operator/keys", Access: Operator, Describe: fields("name", "read_only", "seconds"), Handle: h.Operators.create},
+		{Pattern: "DELETE /v1/operator/keys/{name}", Access: Operator, Handle: h.Operators.revoke},
+		{Pattern: "GET /v1/audit", Access: Operator, Effect: audit.Reads, Handle: h.Audit.list},
+
+		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.Apps.get},
+		{Pattern: "PATCH /v1/app", Access: MasterKey, Describe: describeAppSettings, Handle: h.Apps.update},
+		{Pattern: "GET /v1/app/stats", Access: MasterKey, Effect: audit.Reads, Handle: h.Stats.get},
+		{Pattern: "GET /v1/app/keys", Access: MasterKey, Effect: audit.Reads, Handle: h.Keys.list},
+		{Pattern: "POST /v1/app/keys", Access: MasterKey, Describe: fields("master", "signing"), Handle: h.Keys.create},
 		{Pattern: "DELETE /v1/app/keys/{key}", Access: MasterKey, Handle: h.Keys.revoke},
-		{Pattern: "POST /v1/app/import", Access: MasterKey, Handle: h.Import.batch},
-		{Pattern: "GET /v1/app/letters", Access: MasterKey, Handle: h.DeadLetters.list},
-		{Pattern: "POST /v1/app/letters", Access: MasterKey, Handle: h.DeadLetters.decide},
-		{Pattern: "GET /v1/app/words", Access: MasterKey, Handle: h.WordLists.get},
+		{Pattern: "POST /v1/app/import", Access: MasterKey, Repeated: true, Handle: h.Import.batch},
+		{Pattern: "GET /v1/app/letters", Access: MasterKey, Effect: audit.ReadsMessages, Handle: h.DeadLetters.list},
+		{Pattern: "POST /v1/app/letters", Access: MasterKey, Describe: fields("again", "drop", "outlet", "conversation"), Handle: h.DeadLetters.decide},
+		{Pattern: "GET /v1/app/words", Access: MasterKey, Effect: audit.Reads, Handle: h.WordLists.get},
 		{Pattern: "PATCH /v1/app/words", Access: MasterKey, Handle: h.WordLists.update},
-		{Pattern: "GET /v1/app/reports", Access: MasterKey, Handle: h.Reports.list},
-		{Pattern: "POST /v1/app/reports/{report}", Access: MasterKey, Handle: h.Reports.decide},
-		{Pattern: "GET /v1/app/push", Access: MasterKey, Handle: h.Push.list},
-		{Pattern: "POST /v1/app/push", Access: MasterKey, Handle: h.Push.test},
+		{Pattern: "GET /v1/app/reports", Access: MasterKey, Effect: audit.ReadsMessages, Handle: h.Reports.list},
+		{Pattern: "POST /v1/app/reports/{report}", Access: MasterKey, Describe: fields("verdict"), Handle: h.Reports.decide},
+		{Pattern: "GET /v1/app/push", Access: MasterKey, Effect: audit.Reads, Handle: h.Push.list},
+		{Pattern: "POST /v1/app/push", Access: MasterKey, Describe: fields("user"), Handle: h.Push.test},
 		{Pattern: "PUT /v1/app/push/{name...}", Access: MasterKey, Handle: h.Push.set},
 		{Pattern: "DELETE /v1/app/push/{name...}", Access: MasterKey, Handle: h.Push.remove},
 		{Pattern: "POST /v1/app/mail", Access: MasterKey, Handle: h.Mail.test},
-		{Pattern: "POST /v1/app/erase", Access: MasterKey, Handle: h.Erasure.run, AfterUpgrade: true},
+		{Pattern: "POST /v1/app/erase", Access: MasterKey, Describe: describeErasure, Handle: h.Erasure.run, AfterUpgrade: true},
 
 		{Pattern: "PUT /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
 		{Pattern: "DELETE /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
-		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Handle: h.Retention.set, AfterUpgrade: true},
-		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.get},
-		{Pattern: "GET /v1/app/settings", Access: MasterKey, Handle: explainSettings},
-		{Pattern: "GET /v1/app/usage", Access: MasterKey, Handle: h.Activity.appUsage},
+		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Describe: fields("keep"), Handle: h.Retention.set, AfterUpgrade: true},
+		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Effect: audit.Reads, Handle: h.Bans.get},
+		{Pattern: "GET /v1/app/settings", Access: MasterKey, Effect: audit.Reads, Handle: explainSettings},
+		{Pattern: "GET /v1/app/usage", Access: MasterKey, Effect: audit.Reads, Handle: h.Activity.appUsage},
 
-		{Pattern: "GET /v1/cluster/activity", Access: Operator, Handle: h.Activity.history},
-		{Pattern: "GET /v1/cluster/backups", Access: Operator, Handle: h.Schedule.list},
+		{Pattern: "GET /v1/cluster/activity", Access: Operator, Effect: audit.Reads, Handle: h.Activity.history},
+		{Pattern: "GET /v1/cluster/backups", Access: Operator, Effect: audit.Reads, Handle: h.Schedule.list},
 		{Pattern: "POST /v1/cluster/backups", Access: Operator, Handle: h.Schedule.start},
-		{Pattern: "PUT /v1/cluster/backups/schedule", Access: Operator, Handle: h.Schedule.set},
+		{Pattern: "PUT /v1/cluster/backups/schedule", Access: Operator, Describe: describeSchedule, Handle: h.Schedule.set},
 		{Pattern: "DELETE /v1/cluster/backups/schedule", Access: Operator, Handle: h.Schedule.remove},
 	}
 }

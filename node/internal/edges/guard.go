@@ -3,6 +3,7 @@ package edges
 import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
@@ -21,7 +22,7 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 		return nil
 	}
 	var app wire.AppID
-	forbidden := !allowed(method)
+	forbidden := !allowed(method) || method == route.MethodQuery && route.QueryKind(body) == peer.QueryAudit
 	if method == route.MethodPropose {
 		app, forbidden = route.InspectProposal(body)
 	}

@@ -71,6 +71,13 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 	if face := s.Face.Load(); face != nil {
 		caller.Face = &face.Face
 	}
+	if s.Audit != nil && Of(req) != nil {
+		q := Describe(s.Audit.Actor, &caller, req)
+		if err := s.Audit.Begin(req.GetId(), &q); err != nil {
+			s.Fail(req.GetId(), err)
+			return
+		}
+	}
 	d.Dispatch(s, caller, req)
 }
 

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -43,6 +44,9 @@ type Operation struct {
 	Names []protoreflect.Name
 	// Rate is the class of rate limit that the request belongs to.
 	Rate RateClass
+	// Effect says whether read-only operator keys may make the request, and whether the audit log
+	// records it. The default is a change.
+	Effect audit.Effect
 
 	// Prepare, if set, normalizes the request before hooks see it.
 	Prepare func(*call)

@@ -3,6 +3,7 @@ package operations
 import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/search"
 )
 
@@ -21,15 +22,15 @@ var table = []*Operation{
 		Handle: viaChat(chat.Client.OpenPair),
 	},
 	{
-		Name: "get_conversation", Label: "conversation.get", Response: "conversation", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads,
+		Name: "get_conversation", Label: "conversation.get", Response: "conversation", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: getConversation,
 	},
 	{
-		Name: "get_conversations", Response: "conversation_list", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads,
+		Name: "get_conversations", Response: "conversation_list", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Handle: viaChat(chat.Client.GetConversations),
 	},
 	{
-		Name: "list_conversations", Label: "conversation.list", Response: "conversations", Level: 1, Callers: UsersOnly, AllowsBanned: true, Rate: Reads,
+		Name: "list_conversations", Label: "conversation.list", Response: "conversations", Level: 1, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.Reads,
 		Query: listConversations,
 	},
 	{
@@ -47,10 +48,10 @@ var table = []*Operation{
 
 	// Live rooms.
 	{Name: "configure_room", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: configureRoom},
-	{Name: "get_room", Response: "room", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getRoom},
+	{Name: "get_room", Response: "room", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getRoom},
 	{Name: "set_attributes", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Rate: Sends, Command: setAttributes},
 	{Name: "change_counters", Response: "counters", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Rate: Sends, Command: changeCounters, Result: changedCounters},
-	{Name: "list_viewers", Response: "viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Handle: inSteps(listViewers)},
+	{Name: "list_viewers", Response: "viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Handle: inSteps(listViewers)},
 	{Name: "mark_viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(markViewers)},
 
 	// Members.
@@ -60,10 +61,10 @@ var table = []*Operation{
 		Command: removeMembers,
 	},
 	{
-		Name: "list_members", Label: "member.list", Response: "members", Level: 1, FieldLevel: chatFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads,
+		Name: "list_members", Label: "member.list", Response: "members", Level: 1, FieldLevel: chatFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listMembers,
 	},
-	{Name: "get_members", Response: "members", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getMembers},
+	{Name: "get_members", Response: "members", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getMembers},
 	{Name: "set_member", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("nickname"), Rate: Writes, Command: setMember},
 	{Name: "set_role", Label: "member.set_role", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setRole},
 	{
@@ -72,7 +73,7 @@ var table = []*Operation{
 	},
 	{Name: "decide_join", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeDecideJoin), Names: names("reason"), Rate: Writes, Command: decideJoin},
 	{
-		Name: "list_join_requests", Response: "join_requests", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads,
+		Name: "list_join_requests", Response: "join_requests", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listJoinRequests, Handle: handleListJoinRequests,
 	},
 	{Name: "mark_requests_read", Level: 8, Callers: UsersOnly, Rate: Housekeeping, Command: markRequestsRead},
@@ -80,7 +81,7 @@ var table = []*Operation{
 	// Moderation.
 	{Name: "mute", Label: "member.mute", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: mute},
 	{Name: "ban", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeBan), Names: names("reason"), Rate: Writes, Command: ban},
-	{Name: "list_bans", Response: "bans", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listBans},
+	{Name: "list_bans", Response: "bans", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listBans},
 	{Name: "kick_user", Level: 8, Callers: AppOnly, Rate: Writes, Command: kickUser},
 
 	// Messages.
@@ -93,8 +94,8 @@ var table = []*Operation{
 		Prepare: prepareEdit, Command: editMessage,
 	},
 	{Name: "recall_message", Label: "message.recall", Level: 1, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Recall, describeRecall), Rate: Writes, Command: recallMessage},
-	{Name: "history", Label: "message.history", Response: "messages", Level: 1, FieldLevel: historyFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: history},
-	{Name: "get_messages", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getMessages},
+	{Name: "history", Label: "message.history", Response: "messages", Level: 1, FieldLevel: historyFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: history},
+	{Name: "get_messages", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getMessages},
 	{Name: "hide_messages", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: hideMessages},
 	{Name: "clear_history", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: clearHistory},
 
@@ -104,81 +105,81 @@ var table = []*Operation{
 		Command: appendMessage, Result: appendedMessage, Handle: handleAppendMessage,
 	},
 	{Name: "stop_message", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: stopMessage},
-	{Name: "get_stream", Response: "stream", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getStream},
+	{Name: "get_stream", Response: "stream", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getStream},
 
 	// Polls, scheduled messages and disappearing messages.
 	{Name: "vote", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Sends, Command: vote},
 	{Name: "close_poll", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: closePoll},
-	{Name: "list_voters", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listVoters},
+	{Name: "list_voters", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listVoters},
 	{
 		Name: "schedule_message", Response: "scheduled", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSchedule, rewriteSchedule}, Rate: Sends,
 		Prepare: prepareSchedule, Command: scheduleMessage, Result: scheduledMessage,
 	},
 	{Name: "cancel_scheduled", Level: 13, Callers: Anyone, Rate: Writes, Command: cancelScheduled},
-	{Name: "list_scheduled", Response: "scheduled_page", Level: 13, Callers: Anyone, Rate: Reads, Query: listScheduled},
+	{Name: "list_scheduled", Response: "scheduled_page", Level: 13, Callers: Anyone, Rate: Reads, Effect: audit.ReadsMessages, Query: listScheduled},
 	{Name: "set_disappearing", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Command: setDisappearing},
 
 	// What is attached to messages.
 	{Name: "react", Level: 8, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("emoji"), Rate: Sends, Command: react},
-	{Name: "list_reactors", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listReactors},
+	{Name: "list_reactors", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listReactors},
 	{
 		Name: "set_extensions", Response: "extensions", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Sends,
 		Command: setExtensions, Result: changedExtensions,
 	},
-	{Name: "get_extensions", Response: "extensions", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getExtensions},
+	{Name: "get_extensions", Response: "extensions", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getExtensions},
 	{Name: "pin_message", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Sends, Command: pinMessage},
-	{Name: "list_pinned", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listPinned},
+	{Name: "list_pinned", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: listPinned},
 	{Name: "send_receipts", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Command: sendReceipts},
-	{Name: "get_receipts", Response: "receipts", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getReceipts},
-	{Name: "list_readers", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listReaders},
+	{Name: "get_receipts", Response: "receipts", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getReceipts},
+	{Name: "list_readers", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listReaders},
 
 	// Threads and topics.
-	{Name: "list_threads", Response: "threads", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listThreads},
+	{Name: "list_threads", Response: "threads", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: listThreads},
 	{Name: "follow_thread", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: followThread},
 	{Name: "mark_thread_read", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Command: markThreadRead},
-	{Name: "list_thread_followers", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listThreadFollowers},
+	{Name: "list_thread_followers", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listThreadFollowers},
 	{
 		Name: "create_topic", Response: "conversation", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Start, describeCreateTopic), Names: names("name"), Rate: NewConversations,
 		Command: createTopic, Result: createdTopic,
 	},
 	{Name: "delete_topics", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: deleteTopics},
-	{Name: "list_topics", Response: "topics", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listTopics},
+	{Name: "list_topics", Response: "topics", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: listTopics},
 
 	// Files.
 	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("name"), Rate: Writes, Handle: inSteps(beginUpload)},
 	{Name: "finish_upload", Response: "uploaded", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(finishUpload)},
-	{Name: "get_file_links", Response: "file_links", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Handle: inSteps(getFileLinks)},
+	{Name: "get_file_links", Response: "file_links", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(getFileLinks)},
 
 	// Logs and read cursors.
 	{
-		Name: "subscribe", Label: "log.subscribe", Response: "subscribed", Level: 1, Callers: Anyone, SessionOnly: true, StoppedBy: Ban, Rate: Housekeeping,
+		Name: "subscribe", Label: "log.subscribe", Response: "subscribed", Level: 1, Callers: Anyone, SessionOnly: true, StoppedBy: Ban, Rate: Housekeeping, Effect: audit.ReadsMessages,
 		Handle: subscribe,
 	},
-	{Name: "unsubscribe", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Handle: unsubscribe},
-	{Name: "read_log", Label: "log.read", Response: "log", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: readLog},
+	{Name: "unsubscribe", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: unsubscribe},
+	{Name: "read_log", Label: "log.read", Response: "log", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: readLog},
 	{Name: "move_cursor", Label: "cursor.move", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Handle: moveCursor},
-	{Name: "get_cursors", Label: "cursor.list", Response: "cursors", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getCursors},
+	{Name: "get_cursors", Label: "cursor.list", Response: "cursors", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getCursors},
 	{
-		Name: "get_unread", Label: "message.unread", Response: "unreads", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads,
+		Name: "get_unread", Label: "message.unread", Response: "unreads", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: getUnread, Handle: inSteps(gatherUnread),
 	},
 
 	// The chat list.
-	{Name: "list_chats", Response: "chats", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Handle: inSteps(listChats)},
-	{Name: "watch_chats", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Handle: watch},
+	{Name: "list_chats", Response: "chats", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
+	{Name: "watch_chats", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Handle: watch},
 	{Name: "set_chats", Level: 8, Callers: UsersOnly, Rate: Writes, Command: setChats},
 	{Name: "set_quiet", Label: "member.set_quiet", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: setQuiet},
 	{Name: "set_notify", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Handle: viaChat(chat.Client.SetNotify)},
 	{Name: "mark_all_read", Level: 8, Callers: UsersOnly, Rate: Writes, Handle: viaChat(chat.Client.MarkAllRead)},
 	{Name: "change_label", Level: 8, Callers: UsersOnly, Rate: Writes, Command: changeLabel},
-	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Handle: viaChat(chat.Client.ListLabels)},
+	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListLabels)},
 
 	// Profiles, presence and friends.
 	{Name: "set_profile", Level: 8, Callers: Anyone, Names: names("name"), Rate: Writes, Command: setProfile, Handle: handleSetProfile},
 	{Name: "set_status", Level: 8, Callers: UsersOnly, SessionOnly: true, Names: names("status"), Rate: Writes, Command: setStatus},
-	{Name: "get_people", Response: "people", Level: 8, Callers: Anyone, Rate: Reads, Handle: viaChat(chat.Client.GetPeople)},
-	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Handle: watch},
-	{Name: "list_contacts", Response: "people", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Handle: viaChat(chat.Client.ListContacts)},
+	{Name: "get_people", Response: "people", Level: 8, Callers: Anyone, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.GetPeople)},
+	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: watch},
+	{Name: "list_contacts", Response: "people", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListContacts)},
 	{Name: "add_friend", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Block, Names: names("text"), Rate: FriendRequests, Handle: viaChat(chat.Client.AddFriend)},
 	{Name: "decide_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block, Rate: Writes, Handle: viaChat(chat.Client.DecideFriend)},
 	{Name: "set_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Command: setFriend},
@@ -193,26 +194,26 @@ var table = []*Operation{
 	{Name: "accept_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Names: names("data"), Rate: Writes, Command: acceptCall},
 	{Name: "reject_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Names: names("data"), Rate: Writes, Command: rejectCall},
 	{Name: "cancel_call", Level: 13, Callers: Anyone, StoppedBy: Ban, Names: names("data"), Rate: Writes, Command: cancelCall},
-	{Name: "get_call", Response: "call", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getCall},
-	{Name: "list_calls", Response: "calls", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: listCalls, Handle: handleListCalls},
-	{Name: "get_call_token", Response: "call_token", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Rate: Reads, Handle: inSteps(getCallToken)},
+	{Name: "get_call", Response: "call", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getCall},
+	{Name: "list_calls", Response: "calls", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listCalls, Handle: handleListCalls},
+	{Name: "get_call_token", Response: "call_token", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Rate: Reads, Effect: audit.ReadsSecrets, Handle: inSteps(getCallToken)},
 
 	// Forwarding.
 	{Name: "prepare_forward", Response: "prepared_forward", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Handle: inSteps(prepareForward)},
-	{Name: "get_merged", Response: "messages", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Query: getMerged},
+	{Name: "get_merged", Response: "messages", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getMerged},
 
 	// Search.
-	{Name: "search_messages", Response: "found_messages", Level: 12, FieldLevel: searchFields, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Handle: viaSearch(search.Client.Messages)},
-	{Name: "search_friends", Response: "people", Level: 12, Callers: UsersOnly, Rate: Searches, Handle: viaSearch(search.Client.Friends)},
-	{Name: "search_groups", Response: "found_groups", Level: 12, Callers: UsersOnly, Rate: Searches, Handle: viaSearch(search.Client.Groups)},
-	{Name: "search_members", Response: "found_members", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Handle: viaSearch(search.Client.Members)},
+	{Name: "search_messages", Response: "found_messages", Level: 12, FieldLevel: searchFields, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Effect: audit.ReadsMessages, Handle: viaSearch(search.Client.Messages)},
+	{Name: "search_friends", Response: "people", Level: 12, Callers: UsersOnly, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Friends)},
+	{Name: "search_groups", Response: "found_groups", Level: 12, Callers: UsersOnly, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Groups)},
+	{Name: "search_members", Response: "found_members", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Members)},
 
 	// Devices and sessions.
 	{Name: "set_device", Label: "device.set", Level: 4, FieldLevel: deviceFields, Callers: UsersOnly, Rate: Writes, Handle: inSteps(setDevice)},
 	{Name: "remove_device", Label: "device.remove", Level: 4, Callers: UsersOnly, AllowsBanned: true, Rate: Writes, Handle: inSteps(removeDevice)},
-	{Name: "list_devices", Response: "devices", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Reads, Handle: inSteps(listDevices)},
+	{Name: "list_devices", Response: "devices", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: inSteps(listDevices)},
 	{Name: "sign_out", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Writes, Command: signOut},
-	{Name: "refresh_token", Response: "refreshed", Level: 11, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Handle: inSteps(refreshToken)},
+	{Name: "refresh_token", Response: "refreshed", Level: 11, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: inSteps(refreshToken)},
 	{Name: "set_foreground", Level: 11, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Handle: setForeground},
-	{Name: "close_session", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Handle: closeSession},
+	{Name: "close_session", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: closeSession},
 }

@@ -14,4 +14,5 @@ const (
 	QueryFiles         byte = 9 // see package attachments
 
 	QueryViewers byte = 13 // the viewers of a room; see package operations
+	QueryAudit   byte = 16 // a page of the audit log; see package audit
 )

@@ -21,6 +21,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/api"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -36,6 +37,7 @@ import (
 type Server struct {
 	Dispatcher *operations.Dispatcher
 	Bans       *userban.Checker
+	Audit      *audit.Recorder
 	// Face returns the name and avatar that a user's messages show, or nil.
 	Face func(context.Context, wire.AppID, wire.UserID) (*state.Face, error)
 }
@@ -89,6 +91,25 @@ func (s *Server) call(op api.Operation, rw http.ResponseWriter, r *http.Request)
 	if err != nil {
 		return nil, err
 	}
+	q := operations.Describe(audit.ActorOf(ctx), &caller, req)
+	q.Remote = r.RemoteAddr
+	entry := s.Audit.Begin(&q)
+	body, err = s.dispatch(ctx, op, caller, req)
+	s.Audit.End(entry, err)
+	return body, err
+}
+
+// Effect returns the effect of an operation, which the caller of [Server.Handler] must check.
+func Effect(op api.Operation) audit.Effect {
+	for _, row := range operations.All() {
+		if row.Name == op.Name {
+			return row.Effect
+		}
+	}
+	return audit.Changes
+}
+
+func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol.Caller, req *pb.Request) ([]byte, error) {
 	c := make(responder, 1)
 	s.Dispatcher.Dispatch(c, caller, req)
 	select {

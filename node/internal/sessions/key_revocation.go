@@ -19,7 +19,7 @@ var errAppClosed = wire.Errorf(wire.CodeUnauthenticated, "session", "the app was
 func (m *Manager) FollowKeys(changed func(*cluster.Table)) func(*cluster.Table) {
 	seen := m.opts.Table()
 	return func(now *cluster.Table) {
-		if sameKeys(seen, now) {
+		if sameKeys(seen, now) && slices.Equal(seen.OperatorKeys(), now.OperatorKeys()) {
 			return
 		}
 		seen = now
@@ -39,6 +39,12 @@ func checkSigningKey(t *cluster.Table, s *session.Session) {
 	app, ok := t.App(s.Identity.App)
 	if !ok {
 		s.Close(transport.CloseUnauthenticated, errAppClosed)
+		return
+	}
+	if hasOperatorKey(s) {
+		if _, ok := t.OperatorKey(s.Audit.Key.Hash); !ok {
+			s.Close(transport.CloseUnauthenticated, errOperatorKeyEnded)
+		}
 		return
 	}
 	if id := s.Token(); !auth.KeysOf(&app).Has(id.Signer, id.Through...) {

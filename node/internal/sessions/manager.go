@@ -23,6 +23,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -33,6 +34,9 @@ import (
 
 // Options are the dependencies of a [Manager].
 type Options struct {
+	Audit     *audit.Recorder
+	Operators audit.Authenticator
+
 	Limits  door.LimitHost
 	Self    wire.NodeID
 	Cluster string

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/protocol"
@@ -22,6 +23,9 @@ const signInOp = "session.open"
 // SignIn implements [session.Backend]. It verifies the token, checks that the user is neither
 // banned nor signed out, claims the session's tag and will, and records the device.
 func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, error) {
+	if key, user, ok := operatorkey.ParseToken(hello.GetToken()); ok {
+		return m.signInOperator(ctx, hello, key, wire.UserID(user))
+	}
 	app, id, err := m.authenticate(ctx, wire.AppID(hello.GetApp()), hello.GetToken())
 	if err == nil {
 		err = bindDevice(&id, hello.GetDevice(), hello.GetPlatform())
@@ -43,7 +47,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
-	return session.Grant{Identity: id, Face: user.face, Welcome: &pb.Welcome{
+	return session.Grant{Identity: id, Face: user.face, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
 		Session: name, Node: string(m.opts.Self), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(id.App),
 		ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
 		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id),

@@ -2,6 +2,7 @@ package sessions
 
 import (
 	"context"
+	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
@@ -58,6 +59,12 @@ func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int6
 func (m *Manager) watchToken(s *session.Session) {
 	table, id := m.opts.Table(), s.Token()
 	checkSigningKey(table, s) // the key may have been revoked before the registry had the session
+	if hasOperatorKey(s) {
+		if expires := s.Audit.Key.Expires; expires != 0 {
+			s.CloseAfter(time.UnixMilli(expires).Sub(m.opts.Wall()), transport.CloseUnauthenticated, errOperatorKeyEnded)
+		}
+		return
+	}
 	if deviceSettings(table, id.App).Expire {
 		s.CloseAfter(id.Expires.Sub(m.opts.Wall()), transport.CloseUnauthenticated, errTokenExpired)
 	} else {

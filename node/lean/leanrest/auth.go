@@ -3,10 +3,13 @@ package leanrest
 import (
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/wire"
 )
@@ -67,6 +70,11 @@ func (h *handler) admit(r *http.Request, way route) (*request, error) {
 // parameters are refused after the session is checked: "leancloud fetch" samples every
 // class with an order, and must learn that a class is not served to it at all.
 func (q *request) checkRoute() (err error) {
+	if q.actor.ReadOnly {
+		if err := q.checkReadOnlyQuery(); err != nil {
+			return err
+		}
+	}
 	if err := q.route.feature.check(&q.settings.Allow); err != nil {
 		return err
 	}
@@ -83,6 +91,13 @@ func (q *request) checkRoute() (err error) {
 
 // identify finds out which app asks, and in which role.
 func (q *request) identify() error {
+	if key, ok := operatorKeyOf(q.http); ok && q.door.operators != nil {
+		return q.identifyOperator(key)
+	}
+	return q.identifyByAppKey()
+}
+
+func (q *request) identifyByAppKey() error {
 	header := func(name, alias string) string {
 		if v := q.http.Header.Get(name); v != "" || alias == "" {
 			return v
@@ -98,9 +113,9 @@ func (q *request) identify() error {
 	q.app, q.settings = app, door.ParseSettings(app.Settings)
 	key, sign := header("X-LC-Key", "X-AVOSCloud-Application-Key"), q.http.Header.Get("X-LC-Sign")
 	err = q.tryKeys(key+sign, func(keys auth.Keys) error {
-		q.role = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Header(key) })
+		q.role, q.actor = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Header(key) })
 		if sign != "" && q.role == leansign.Nobody {
-			q.role = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Signed(sign, q.host.Millis()) })
+			q.role, q.actor = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Signed(sign, q.host.Millis()) })
 		}
 		if q.role == leansign.Nobody {
 			return auth.ErrRefused
@@ -111,7 +126,11 @@ func (q *request) identify() error {
 		return err
 	}
 	if !known || id == "" || q.role == leansign.Nobody {
-		return &failure{status: http.StatusUnauthorized, code: codeUnauthorized, text: "there is no app with this X-LC-Id and X-LC-Key (the master key is followed by ,master) or X-LC-Sign"}
+		f := &failure{status: http.StatusUnauthorized, code: codeUnauthorized, text: "there is no app with this X-LC-Id and X-LC-Key (the master key is followed by ,master) or X-LC-Sign"}
+		if strings.Contains(key+sign, ",master") {
+			return q.refuseKey(f)
+		}
+		return f
 	}
 	return nil
 }
@@ -123,14 +142,16 @@ func (q *request) tryKeys(shown string, try func(auth.Keys) error) error {
 	return err
 }
 
-// prove returns the role that any of the app's keys gives.
-func prove(keys auth.Keys, age time.Duration, role func(leansign.Keys) leansign.Role) leansign.Role {
+// prove returns the role that any of the app's keys gives, and for a master key the actor.
+func prove(keys auth.Keys, age time.Duration, role func(leansign.Keys) leansign.Role) (leansign.Role, audit.Actor) {
 	best := leansign.Nobody
 	for _, key := range append([]string{keys.Key}, keys.OlderKeys...) {
 		best = max(best, role(leansign.Keys{Key: key}))
 	}
 	for _, master := range keys.MasterKeys() {
-		best = max(best, role(leansign.Keys{MasterKey: master, SignAge: age}))
+		if best = max(best, role(leansign.Keys{MasterKey: master, SignAge: age})); best == leansign.Master {
+			return best, audit.MasterActor(cluster.Secret(master).ID())
+		}
 	}
-	return best
+	return best, audit.Actor{}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/upstream"
@@ -57,6 +58,9 @@ type handler struct {
 	contents *contents
 	classes  *classes.Classes
 	upstream *upstream.Passage
+
+	audit     *audit.Recorder // nil, as is operators, unless the host is an auditHost
+	operators audit.Authenticator
 }
 
 // Handler returns what answers requests under /1.1/, /1.2/ and /files/. It needs no
@@ -70,6 +74,9 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 	h.contents = newContents(host, accounts.Logger)
 	h.ends = &signingOut{host: host, places: make(chan struct{}, maxSigningOut), logger: accounts.Logger}
 	accounts.Millis, accounts.Ended, accounts.Since, h.upstream = host.Millis, h.ends.all, h.ends.since, servers
+	if audited, ok := host.(auditHost); ok {
+		h.audit, h.operators = audited.Audit()
+	}
 	h.bans = userban.NewChecker(host)
 	h.people = people.New(host.Objects(), accounts)
 	for _, r := range routes() {
@@ -200,7 +207,17 @@ func (h *handler) answer(hr *http.Request, r route) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return handleWithin(q)
+	entry := q.beginAudit()
+	answer, err := handleWithin(q)
+	if write, ok := answer.(written); ok && err == nil {
+		return written(func(rw http.ResponseWriter) error {
+			err := write(rw)
+			q.endAudit(entry, err)
+			return err
+		}), nil
+	}
+	q.endAudit(entry, err)
+	return answer, err
 }
 
 // there is the answer to a request that would have made something, and has found it.

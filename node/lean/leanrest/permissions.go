@@ -44,7 +44,7 @@ func (q objectRequest) document(o *data.Object) (map[string]any, error) {
 	case err != nil:
 		return nil, err
 	case o.Class == people.Class:
-		return accountDocument(people.Shown(o, &q.visit.By, q.visit.Contacts)), nil
+		return q.withoutSecrets(accountDocument(people.Shown(o, &q.visit.By, q.visit.Contacts))), nil
 	case o.Class == files.Class:
 		return shownFile(o), nil
 	default:
@@ -64,7 +64,7 @@ func (q objectRequest) account(u *people.User) (map[string]any, error) {
 	}
 	visible := *u
 	visible.Columns = o.Columns
-	return accountDocument(&visible), nil
+	return q.withoutSecrets(accountDocument(&visible)), nil
 }
 
 func objectOf(u *people.User) *data.Object {

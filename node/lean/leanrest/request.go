@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -29,8 +30,9 @@ type request struct {
 	app      cluster.App
 	settings door.Settings
 	role     leansign.Role
-	query    url.Values // and, of a request that reads or removes, what its body has
-	body     []byte     // JSON, or empty
+	actor    audit.Actor // zero unless the role is Master
+	query    url.Values  // and, of a request that reads or removes, what its body has
+	body     []byte      // JSON, or empty
 
 	sessionUser wire.UserID // the caller, on a route with needSession
 	limited     wire.UserID // whose rate limits apply; empty: nobody's

@@ -102,7 +102,10 @@ func (h *handler) absent(rw http.ResponseWriter, r *http.Request) {
 	}
 	q, err := h.admit(r, route{need: needKey, raw: true})
 	if err == nil && q.settings.REST.Upstream != "" {
-		switch err = q.forwardUpstream(rw); {
+		entry := q.beginAudit()
+		err = q.forwardUpstream(rw)
+		q.endAudit(entry, err)
+		switch {
 		case err == nil:
 			return
 		case r.Context().Value(batchedKey{}) != nil:

@@ -1,0 +1,84 @@
+package cluster
+
+import (
+	"regexp"
+	"slices"
+)
+
+// MaxOperatorKeys bounds the operator keys that have not expired.
+const MaxOperatorKeys = 1000
+
+// auditLevel is the format level with operator keys and the audit log.
+const auditLevel = 14
+
+// KnowsAudit reports whether every node can store operator keys and the audit log.
+func KnowsAudit(t *Table) bool { return Knows(t, auditLevel) }
+
+var operatorName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$`)
+
+// OperatorKey is a named key for the cluster and all its apps. Edge nodes do not get these.
+type OperatorKey struct {
+	Name      string `json:"name"`
+	Hash      string `json:"hash"` // SHA-256 of the key, in hex
+	ReadOnly  bool   `json:"read_only,omitempty"`
+	Created   int64  `json:"created"` // Unix milliseconds
+	CreatedBy string `json:"created_by"`
+	Expires   int64  `json:"expires,omitempty"` // Unix milliseconds; 0: never
+}
+
+// ID tells apart keys that have had the same name.
+func (k OperatorKey) ID() string { return k.Hash[:min(len(k.Hash), 8)] }
+
+// Expired reports whether the key has expired at a time in Unix milliseconds.
+func (k OperatorKey) Expired(now int64) bool { return k.Expires != 0 && k.Expires <= now }
+
+// OperatorKeys returns the operator keys, oldest first. Some may have expired.
+func (t *Table) OperatorKeys() []OperatorKey { return t.rec.OperatorKeys }
+
+// OperatorKey returns the key with a hash.
+func (t *Table) OperatorKey(hash string) (OperatorKey, bool) {
+	for _, k := range t.rec.OperatorKeys {
+		if k.Hash == hash {
+			return k, true
+		}
+	}
+	return OperatorKey{}, false
+}
+
+// AddOperatorKey adds a key, and drops those that had expired when it was created.
+type AddOperatorKey struct {
+	Key OperatorKey `json:"key"`
+}
+
+// RevokeOperatorKey removes the key with a hash, if there is one.
+type RevokeOperatorKey struct {
+	Hash string `json:"hash"`
+}
+
+func (AddOperatorKey) kind() string    { return "add_operator_key" }
+func (RevokeOperatorKey) kind() string { return "revoke_operator_key" }
+
+func (AddOperatorKey) level() uint32    { return auditLevel }
+func (RevokeOperatorKey) level() uint32 { return auditLevel }
+
+func (c AddOperatorKey) apply(t *Table) Result {
+	if _, ok := t.OperatorKey(c.Key.Hash); ok {
+		return Result{} // proposed again
+	}
+	keys := slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Expired(c.Key.Created) })
+	switch {
+	case !operatorName.MatchString(c.Key.Name):
+		return refuse(RefusedInvalid, "a key's name has 1 to 64 ASCII letters, digits and the characters ._@-, and begins with a letter or digit")
+	case slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Name == c.Key.Name }):
+		return refuse(RefusedConflict, "an operator key named %q exists: revoke it, or choose another name", c.Key.Name)
+	case len(keys) >= MaxOperatorKeys:
+		return refuse(RefusedLimit, "there are %d operator keys already: revoke one", len(keys))
+	}
+	t.rec.OperatorKeys = append(keys, c.Key)
+	return Result{}
+}
+
+func (c RevokeOperatorKey) apply(t *Table) Result {
+	t.rec.OperatorKeys = slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Hash == c.Hash })
+	return Result{}
+}

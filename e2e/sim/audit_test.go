@@ -1,0 +1,49 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node"
+)
+
+// auditTrail: apps are created while nodes fail, disks fill up and shards move. Each app that exists
+// afterwards has exactly one entry in the audit log, even if its request got no response, and no
+// entry reports a success that did not happen.
+func auditTrail(s *stage) {
+	const length = 40 * time.Second
+	ctx, cancel := context.WithTimeout(s.ctx, length)
+	defer cancel()
+	s.behind.Go(func() {
+		for i := 0; clock.Sleep(ctx, 200*time.Millisecond) == nil; i++ {
+			s.operate(ctx, http.MethodPost, "/v1/apps", node.NewApp{Name: fmt.Sprint("audited-", i)}, nil)
+		}
+	})
+	s.trouble(length)
+	s.mustOperate(http.MethodPost, "/v1/apps", node.NewApp{Name: "last"}) // settles the requests before it
+	time.Sleep(servesWithin)                                              // for the nodes' backlogs
+	var list struct{ Apps []node.AppInfo }
+	var page node.AuditPage
+	if s.operate(s.ctx, http.MethodGet, "/v1/apps", nil, &list) != http.StatusOK ||
+		s.operate(s.ctx, http.MethodGet, "/v1/audit?limit=1000&target=audited-", nil, &page) != http.StatusOK {
+		s.t.Fatal("A14: the apps or the audit log cannot be read after all faults have ended")
+	}
+	entries := map[string]int{}
+	for _, e := range page.Entries {
+		name := strings.TrimPrefix(e.Target, "name=")
+		if entries[name]++; e.Outcome == "ok" && !slices.ContainsFunc(list.Apps, func(a node.AppInfo) bool { return a.Name == name }) {
+			s.problem("A32: the audit log says that app %s was created, which does not exist", name)
+		}
+	}
+	for _, app := range list.Apps {
+		if strings.HasPrefix(app.Name, "audited-") && entries[app.Name] != 1 {
+			s.problem("A32: the creation of app %s has %d entries in the audit log", app.Name, entries[app.Name])
+		}
+	}
+	s.t.Logf("%d apps, %d entries", len(list.Apps), len(page.Entries))
+}

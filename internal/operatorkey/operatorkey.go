@@ -1,0 +1,43 @@
+// Package operatorkey defines the text of an operator key, for nodes and clients.
+package operatorkey
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+	"strings"
+)
+
+// Prefix begins every operator key, so that secret scanners can find one.
+const Prefix = "qop_"
+
+const randomBytes = 32
+
+// New returns a random key.
+func New() string {
+	var random [randomBytes]byte
+	_, _ = rand.Read(random[:]) // never fails
+	return Prefix + base64.RawURLEncoding.EncodeToString(random[:])
+}
+
+// Is reports whether a secret has the form of an operator key.
+func Is(secret string) bool {
+	return strings.HasPrefix(secret, Prefix) && len(secret) == len(Prefix)+base64.RawURLEncoding.EncodedLen(randomBytes)
+}
+
+// Hash returns what a cluster stores of a key. Keys are random, so a fast hash is enough.
+func Hash(key string) string {
+	sum := sha256.Sum256([]byte(key))
+	return hex.EncodeToString(sum[:])
+}
+
+// Token returns what signs a session in as a user, or as the app if user is empty. It contains the
+// key, because a node that has only the hash could not verify a signature.
+func Token(key, user string) string { return key + " " + user }
+
+// ParseToken reverses [Token]. It returns false for any other kind of token.
+func ParseToken(token string) (key, user string, ok bool) {
+	key, user, _ = strings.Cut(token, " ")
+	return key, user, Is(key)
+}

@@ -1,0 +1,149 @@
+package admin
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire/jsontext"
+)
+
+// maxDescribedBytes is the largest body that a [Describer] sees. Its route must not accept a larger one.
+const maxDescribedBytes = 64 << 10
+
+// Describer adds what a request's body says to its entry in the audit log. The body is a valid JSON object.
+type Describer func(body []byte, q *audit.Request)
+
+// describe returns a request's entry, without its target.
+func (a *Auth) describe(r *http.Request, route Route) *audit.Request {
+	q := &audit.Request{
+		Actor: audit.ActorOf(r.Context()), Source: audit.AppAdmin, App: callerApp(a.Table(), r).ID,
+		Effect: route.Effect, Action: route.Pattern, Remote: r.RemoteAddr, Repeated: route.Repeated,
+	}
+	if callerID(r) == a.Operator() {
+		q.Source = audit.ClusterAdmin
+	}
+	if q.Actor.Kind == audit.Operator && route.aboutCluster() {
+		q.App = ""
+	}
+	return q
+}
+
+// describeTarget adds the values in a request's path and body. The handler can still read the body.
+func (r Route) describeTarget(request *http.Request, q *audit.Request) {
+	for part := range strings.SplitSeq(r.Pattern, "/") {
+		if !strings.HasPrefix(part, "{") {
+			continue
+		}
+		name := strings.Trim(part, "{.}")
+		value := request.PathValue(name)
+		if _, err := cluster.ParseKeyID(value); name != "key" || err == nil { // the key itself may be given by mistake
+			q.Target = q.Target.With(name, value)
+		}
+	}
+	if r.Describe == nil {
+		return
+	}
+	body, err := io.ReadAll(io.LimitReader(request.Body, maxDescribedBytes+1))
+	request.Body = io.NopCloser(io.MultiReader(bytes.NewReader(body), request.Body))
+	if err != nil {
+		return
+	}
+	if body, err = jsontext.Clean(bytes.Clone(body)); err == nil && json.Valid(body) && body[0] == '{' {
+		r.Describe(body, q)
+	}
+}
+
+// fields records the named members of the body. None may hold a secret or a message.
+func fields(names ...string) Describer {
+	return func(body []byte, q *audit.Request) {
+		for _, name := range names {
+			q.Target = q.Target.WithJSON(name, audit.Member(body, name))
+		}
+	}
+}
+
+// describeAppSettings records the names of settings, and the valid values that are neither secrets nor URLs.
+func describeAppSettings(body []byte, q *audit.Request) {
+	var change adminapi.AppChange
+	_ = json.Unmarshal(body, &change) // the handler reports it
+	shown := door.Shown(change.Settings)
+	q.Target = withSettings(q.Target, change.Settings, func(name, value string) bool {
+		return shown[name] == value && !strings.Contains(value, "/") && door.CheckSettings(map[string]string{name: value}) == nil
+	})
+}
+
+func describeClusterSettings(body []byte, q *audit.Request) {
+	var settings map[string]string
+	_ = json.Unmarshal(body, &settings) // the handler reports it
+	q.Target = withSettings(q.Target, settings, func(name, value string) bool { return cluster.CheckPolicy(name, value) == nil })
+}
+
+func withSettings(t audit.Target, settings map[string]string, public func(name, value string) bool) audit.Target {
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		switch value := settings[name]; {
+		case t.Full():
+		case value == "":
+			t = t.With(name, "(default)")
+		case public(name, value):
+			t = t.With(name, value)
+		default:
+			t = t.With(name, "(hidden)")
+		}
+	}
+	return t
+}
+
+// describeDoctor makes an examination without repairs a plain read.
+func describeDoctor(body []byte, q *audit.Request) {
+	var request adminapi.Examination
+	if json.Unmarshal(body, &request) == nil && !request.Fix {
+		q.Effect = audit.Reads
+	}
+	fields("fix")(body, q)
+}
+
+func describeOperation(body []byte, q *audit.Request) {
+	fields("do", "node", "to", "fewer", "cancel")(body, q)
+	var op cluster.Wish
+	_ = json.Unmarshal(body, &op) // the handler reports it
+	for _, life := range op.Shards {
+		q.Target = q.Target.With("shard", fmt.Sprint(life.Shard))
+	}
+}
+
+func describeRestore(body []byte, q *audit.Request) {
+	var step backup.Step
+	_ = json.Unmarshal(body, &step) // the handler reports it
+	q.Target = q.Target.With("do", step.Do).With("app", string(step.App.ID)).With("conversation", string(step.Conversation))
+}
+
+func describeErasure(body []byte, q *audit.Request) {
+	var e state.Erasure
+	_ = json.Unmarshal(body, &e) // the handler reports it
+	if q.Target = q.Target.With("conversation", string(e.Conversation)); e.User != "" {
+		q.Target = q.Target.With("user", audit.Pseudonym(string(e.User)))
+	}
+}
+
+// describeSchedule leaves out a location that may have credentials in it.
+func describeSchedule(body []byte, q *audit.Request) {
+	var schedule adminapi.BackupSchedule
+	_ = json.Unmarshal(body, &schedule) // the handler reports it
+	if strings.ContainsAny(schedule.To, "@?") {
+		schedule.To = "(hidden)"
+	}
+	q.Target = q.Target.With("to", schedule.To)
+	fields("every", "keep", "nodes")(body, q)
+}

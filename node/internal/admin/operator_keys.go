@@ -1,0 +1,109 @@
+package admin
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	maxKeySeconds = 10 * 366 * 24 * 60 * 60
+	whoamiPattern = "GET /v1/whoami"
+)
+
+// OperatorKeys creates, lists and revokes the named keys of operators.
+type OperatorKeys struct {
+	meta     *cluster.Meta
+	operator func() wire.AppID
+	wall     clock.Wall
+}
+
+// NewOperatorKeys returns the handler. operator returns the operator app.
+func NewOperatorKeys(meta *cluster.Meta, operator func() wire.AppID, wall clock.Wall) *OperatorKeys {
+	return &OperatorKeys{meta: meta, operator: operator, wall: wall}
+}
+
+func shownOperatorKey(k cluster.OperatorKey) adminapi.OperatorKey {
+	shown := adminapi.OperatorKey{ID: k.ID(), Name: k.Name, ReadOnly: k.ReadOnly, Created: time.UnixMilli(k.Created).UTC(), CreatedBy: k.CreatedBy}
+	if k.Expires != 0 {
+		shown.Expires = time.UnixMilli(k.Expires).UTC()
+	}
+	return shown
+}
+
+func (h *OperatorKeys) whoami(rw http.ResponseWriter, r *http.Request) {
+	a := audit.ActorOf(r.Context())
+	httpjson.Write(rw, http.StatusOK, adminapi.Caller{
+		Kind: a.Kind, Name: a.Name, KeyID: a.KeyID, ReadOnly: a.ReadOnly, Operator: isOperator(r, h.operator()), App: callerID(r),
+	})
+}
+
+func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
+	keys := []adminapi.OperatorKey{}
+	for _, k := range h.meta.Table().OperatorKeys() {
+		if !k.Expired(h.wall.Millis()) {
+			keys = append(keys, shownOperatorKey(k))
+		}
+	}
+	httpjson.Write(rw, http.StatusOK, adminapi.OperatorKeys{Keys: keys})
+}
+
+func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
+	var body json.RawMessage
+	if !httpjson.Read(rw, r, &body) {
+		return
+	}
+	var request adminapi.NewOperatorKey
+	strict := json.NewDecoder(bytes.NewReader(body))
+	strict.DisallowUnknownFields() // a misspelled "read_only" must not create a full key
+	if err := strict.Decode(&request); err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf(`the body must be an object with "name", and may have "read_only" and "seconds": %w`, err))
+		return
+	}
+	if request.Seconds < 0 || request.Seconds > maxKeySeconds {
+		httpjson.Error(rw, http.StatusBadRequest, errors.New(`a key expires within ten years, or never ("seconds": 0)`))
+		return
+	}
+	secret := operatorkey.New()
+	key := cluster.OperatorKey{
+		Name: request.Name, Hash: operatorkey.Hash(secret), ReadOnly: request.ReadOnly, Created: h.wall.Millis(), CreatedBy: audit.ActorOf(r.Context()).Name,
+	}
+	if request.Seconds > 0 {
+		key.Expires = key.Created + 1000*request.Seconds
+	}
+	if proposeMeta(rw, r, h.meta, cluster.AddOperatorKey{Key: key}) {
+		shown := shownOperatorKey(key)
+		shown.Key = secret
+		httpjson.Write(rw, http.StatusOK, shown)
+	}
+}
+
+// revoke removes a key, which ends its sessions, and lists the others.
+func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
+	defer cancel()
+	if err := h.meta.Refresh(ctx); err != nil { // another node may have just created the key
+		unavailable(rw, err)
+		return
+	}
+	keys := h.meta.Table().OperatorKeys()
+	i := slices.IndexFunc(keys, func(k cluster.OperatorKey) bool { return k.Name == r.PathValue("name") })
+	if i < 0 {
+		httpjson.Error(rw, http.StatusNotFound, errors.New(`no operator key has this name: "quorate operator key list" shows the names`))
+	} else if proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: keys[i].Hash}) {
+		h.list(rw, r)
+	}
+}

@@ -1,0 +1,40 @@
+package adminapi
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// OperatorKey describes a named operator key.
+type OperatorKey struct {
+	ID        string    `json:"id"`
+	Name      string    `json:"name"`
+	ReadOnly  bool      `json:"read_only"`
+	Created   time.Time `json:"created"`
+	CreatedBy string    `json:"created_by"`
+	Expires   time.Time `json:"expires,omitzero"`
+	Key       string    `json:"key,omitempty"` // only in the response that creates it
+}
+
+// OperatorKeys lists the valid operator keys, oldest first.
+type OperatorKeys struct {
+	Keys []OperatorKey `json:"keys"`
+}
+
+// NewOperatorKey requests an operator key.
+type NewOperatorKey struct {
+	Name     string `json:"name"`
+	ReadOnly bool   `json:"read_only,omitempty"`
+	Seconds  int64  `json:"seconds,omitempty"` // until it expires; 0: never
+}
+
+// Caller describes the key of a request.
+type Caller struct {
+	Kind     string     `json:"kind"` // "operator" or "master"
+	Name     string     `json:"name"`
+	KeyID    string     `json:"key_id"`
+	ReadOnly bool       `json:"read_only"`
+	Operator bool       `json:"operator"` // it may call the routes about the cluster
+	App      wire.AppID `json:"app"`
+}

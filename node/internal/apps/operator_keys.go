@@ -1,0 +1,25 @@
+package apps
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/wire"
+)
+
+// OperatorKey returns the operator key with a secret, if it is valid at a time in Unix milliseconds.
+func (d *Directory) OperatorKey(ctx context.Context, secret string, now int64) (cluster.OperatorKey, error) {
+	hash := operatorkey.Hash(secret)
+	key, ok := d.table().OperatorKey(hash)
+	if !ok {
+		if err := d.refresher.await(ctx, "", hash); err != nil {
+			return key, &wire.Error{Code: wire.CodeUnavailable, Text: "it is not known yet whether the key is valid", Err: err}
+		}
+		key, ok = d.table().OperatorKey(hash)
+	}
+	if !ok || key.Expired(now) {
+		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "the operator key is wrong, was revoked or has expired")
+	}
+	return key, nil
+}

@@ -1,0 +1,69 @@
+package audit
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
+
+// The kinds of actors.
+const (
+	Operator = "operator" // a named operator key
+	Master   = "master"   // an app's master key
+	Token    = "token"    // the command line with a user's access token
+	Unknown  = "unknown"  // a key that was not accepted
+)
+
+// Actor is who makes a request.
+type Actor struct {
+	Kind     string
+	Name     string
+	KeyID    string
+	ReadOnly bool
+}
+
+// OperatorActor returns the holder of an operator key.
+func OperatorActor(k cluster.OperatorKey) Actor {
+	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly}
+}
+
+// MasterActor returns the holder of a master key. No operator key can have its name.
+func MasterActor(id cluster.KeyID) Actor {
+	return Actor{Kind: Master, Name: "master key", KeyID: id.String()}
+}
+
+// Authenticator returns the valid operator key with a secret. Its error has the code
+// "unauthenticated", or "unavailable" if the node cannot tell.
+type Authenticator func(ctx context.Context, secret string) (cluster.OperatorKey, error)
+
+// Effect says what a request does. It decides whether a read-only key may make the request, and
+// whether the request is recorded.
+type Effect uint8
+
+// The effects.
+const (
+	Changes       Effect = iota // refused to read-only keys; recorded
+	ReadsSecrets                // refused to read-only keys; recorded
+	ReadsMessages               // recorded
+	Reads                       // recorded only if the key is refused
+)
+
+// ErrReadOnly is the response to a request that [Actor.May] refuses.
+var ErrReadOnly = wire.Errorf(wire.CodeForbidden, "", "this operator key is read-only: use a full key to change something or to see secrets")
+
+// May reports whether the actor may make a request with an effect.
+func (a Actor) May(e Effect) bool { return !a.ReadOnly || e == Reads || e == ReadsMessages }
+
+type actorKey struct{}
+
+// WithActor returns the context of an authenticated request.
+func WithActor(ctx context.Context, a Actor) context.Context {
+	return context.WithValue(ctx, actorKey{}, a)
+}
+
+// ActorOf returns the actor of an authenticated request, or the zero value.
+func ActorOf(ctx context.Context) Actor {
+	a, _ := ctx.Value(actorKey{}).(Actor)
+	return a
+}

@@ -1,0 +1,84 @@
+package audit
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// pageTimeout bounds the reading of one page.
+const pageTimeout = 5 * time.Second
+
+// Log reads the cluster's audit log, and takes erased users out of it.
+type Log struct {
+	Recorder *Recorder
+	// Query has [Answer] called at the leader of the log's shard.
+	Query func(ctx context.Context, request []byte) ([]byte, error)
+	// Propose commits a command about an app.
+	Propose func(context.Context, wire.AppID, kernel.Command) error
+}
+
+// Read returns a page. It includes all that this node has recorded, unless the shard takes no writes.
+func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error) {
+	if !l.Recorder.opts.Enabled() {
+		return page, cluster.ErrOldNodes
+	}
+	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
+	defer cancel()
+	flushCtx, cancelFlush := context.WithTimeout(ctx, replicationWait)
+	defer cancelFlush()
+	_ = l.Recorder.flush(flushCtx) // full disks can still be read
+	request, err := json.Marshal(q)
+	if err != nil {
+		return page, err
+	}
+	response, err := l.Query(ctx, request)
+	if err != nil {
+		return page, fmt.Errorf("read the audit log from the shard with slot %d: %w", state.AuditSlot, err)
+	}
+	err = json.Unmarshal(response, &page)
+	return page, err
+}
+
+// Waiting returns how many entries this node holds because the shard takes no writes.
+func (l *Log) Waiting() int {
+	r := l.Recorder
+	if !r.degraded.Load() {
+		return 0
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.backlog)
+}
+
+// Pseudonymize replaces a user's id in all entries of an app. It is safe to repeat.
+func (l *Log) Pseudonymize(ctx context.Context, app wire.AppID, user wire.UserID) error {
+	if user == "" || !l.Recorder.opts.Enabled() {
+		return nil
+	}
+	value := escape(string(user))
+	q := &Query{AuditRange: state.AuditRange{Before: Newest(), Limit: kernel.MaxListed}, App: app, Target: "=" + value}
+	for q.Before != (state.AuditID{}) {
+		page, err := l.Read(ctx, q)
+		if err != nil {
+			return err
+		}
+		c := &state.PseudonymizeAudit{User: value}
+		for i := range page.Entries {
+			c.Entries = append(c.Entries, state.AuditEntry{Class: page.Entries[i].Class, ID: page.Entries[i].ID})
+		}
+		if len(c.Entries) > 0 {
+			if err := l.Propose(ctx, app, c); err != nil {
+				return fmt.Errorf("remove the user from the audit log: %w", err)
+			}
+		}
+		q.Before = page.Next
+	}
+	return nil
+}

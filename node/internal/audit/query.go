@@ -1,0 +1,87 @@
+package audit
+
+import (
+	"encoding/json"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// The outcomes of requests, beside [Unknown].
+const (
+	OK      = "ok"
+	Refused = "refused"
+	Failed  = "failed"
+)
+
+// The kinds of entries.
+const (
+	KindChange = "change"
+	KindRead   = "read"
+)
+
+// Query selects entries. An empty filter matches all.
+type Query struct {
+	state.AuditRange
+
+	App     wire.AppID
+	Actor   string // a name or a key id
+	Action  string // a part of it
+	Target  string // a part of it, or the id of an erased user
+	Kind    string
+	Outcome string // of any of the entry's requests
+}
+
+// Newest is the Before of a first page.
+func Newest() state.AuditID { return state.AuditID{Time: math.MaxInt64} }
+
+// KindOf returns the kind of an entry.
+func KindOf(e *state.AuditEntry) string {
+	if e.Read {
+		return KindRead
+	}
+	return KindChange
+}
+
+// Outcomes returns the outcomes that an entry's requests have had, the most effective first. There is at least one.
+func Outcomes(e *state.AuditEntry) (all []string) {
+	names := [...]string{OK, Unknown, Failed, Refused}
+	for i, had := range [...]bool{e.OK > 0, e.OK+e.Failed+e.Refused < max(e.Count, 1), e.Failed > 0, e.Refused > 0} {
+		if had {
+			all = append(all, names[i])
+		}
+	}
+	return all
+}
+
+func (q *Query) matcher() func(*state.AuditEntry) bool {
+	targets := []string{q.Target, escape(q.Target), Pseudonym(strings.TrimPrefix(q.Target, "user="))}
+	return func(e *state.AuditEntry) bool {
+		return (q.App == "" || q.App == e.App) &&
+			slices.Contains([]string{"", e.Actor, e.KeyID}, q.Actor) &&
+			strings.Contains(e.Action, q.Action) &&
+			slices.ContainsFunc(targets, func(part string) bool { return strings.Contains(e.Target, part) }) &&
+			(q.Kind == "" || q.Kind == KindOf(e)) &&
+			(q.Outcome == "" || slices.Contains(Outcomes(e), q.Outcome))
+	}
+}
+
+// Answer is the shard's side of [Log.Read].
+func Answer(st *state.State, request []byte) ([]byte, error) {
+	var q Query
+	if err := json.Unmarshal(request, &q); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a query of the audit log: %v", err)
+	}
+	view, err := st.View()
+	if err != nil {
+		return nil, err
+	}
+	page := state.ReadAudit(view, q.AuditRange, q.matcher())
+	if err := view.Close(); err != nil {
+		return nil, err
+	}
+	return json.Marshal(page)
+}

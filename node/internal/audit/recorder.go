@@ -1,0 +1,217 @@
+package audit
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/binary"
+	"log/slog"
+	"net/http"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// replicationWait is how long a request waits for the shard before its entry goes to the spool.
+// Later requests do not wait for the shard until it has taken a write again.
+const replicationWait = time.Second
+
+// Options are what a [Recorder] needs.
+type Options struct {
+	Self wire.NodeID
+	// Enabled reports whether all nodes can store entries. Until then, they go only to the logger.
+	Enabled func() bool
+	// Append commits entries to the log's shard.
+	Append func(context.Context, []state.AuditEntry) error
+	Spool  *Spool // nil on an edge node
+	Wall   clock.Wall
+	Logger *slog.Logger
+}
+
+// Recorder writes a node's entries. A nil Recorder records nothing.
+type Recorder struct {
+	opts Options
+
+	changed  chan struct{} // the backlog has grown
+	urgent   chan struct{} // it has more than new counts
+	save     chan struct{} // the spool should be rewritten
+	stopped  chan struct{}
+	degraded atomic.Bool // the shard takes no writes
+
+	mu       sync.Mutex
+	enabled  bool
+	serial   uint64
+	windows  [state.AuditWrongKeys + 1]window
+	backlog  []*Entry // what the shard lacks, or has with older counts
+	overflow *Entry
+}
+
+// Entry is the entry of a request that has begun. The recorder's mutex guards its fields.
+type Entry struct {
+	data       state.AuditEntry
+	stored     chan struct{} // closed when its requests may run
+	released   bool          // stored is closed
+	queued     bool          // it is in the backlog
+	replicated bool          // the shard has it
+}
+
+func (e *Entry) release() {
+	if !e.released {
+		e.released = true
+		close(e.stored)
+	}
+}
+
+// NewRecorder returns a recorder whose backlog is what the spool has. Call [Recorder.Run].
+func NewRecorder(opts Options) *Recorder {
+	var random [8]byte
+	_, _ = rand.Read(random[:]) // never fails
+	r := &Recorder{
+		opts: opts, serial: binary.BigEndian.Uint64(random[:]) >> 1,
+		changed: make(chan struct{}, 1), urgent: make(chan struct{}, 1), save: make(chan struct{}, 1), stopped: make(chan struct{}),
+	}
+	entries, err := opts.Spool.load()
+	if err != nil {
+		opts.Logger.Error("audit entries that were not replicated cannot be read", "error", err)
+	}
+	for i := range entries {
+		r.queueLocked(&Entry{data: entries[i], released: true})
+	}
+	return r
+}
+
+// Begin records a request, and returns when it may run. Pass the result, which may be nil, to
+// [Recorder.End] or [Recorder.EndHTTP].
+func (r *Recorder) Begin(q *Request) *Entry {
+	if r == nil || q.Effect == Reads {
+		return nil
+	}
+	e, stored := r.count(q)
+	if !stored {
+		r.await(e)
+	}
+	return e
+}
+
+// Refuse records a request that its key does not allow. It does not wait.
+func (r *Recorder) Refuse(q *Request, status string) {
+	if r == nil {
+		return
+	}
+	refused := *q
+	if refused.Repeated = true; q.Actor == (Actor{}) {
+		refused.Actor, refused.Target = Actor{Kind: Unknown, Name: "wrong key"}, ""
+	}
+	e, _ := r.count(&refused)
+	r.end(e, &e.data.Refused, status)
+}
+
+func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
+	request, p, now := q.stored(r.opts.Self), q.policy(), r.opts.Wall.Millis()
+	enabled := r.opts.Enabled()
+	r.mu.Lock()
+	if enabled != r.enabled { // the shard does not have the entries from before the upgrade
+		r.enabled = enabled
+		clear(r.windows[:])
+	}
+	e := r.entryForLocked(request, p)
+	overflows := e == nil
+	if overflows {
+		e = r.overflowLocked()
+	}
+	e.data.Count++
+	e.data.Last = max(e.data.Last, e.data.ID.Time, now)
+	r.queueLocked(e)
+	stored = e.released
+	r.mu.Unlock()
+	if overflows && p.class < state.AuditCommandLine {
+		r.log(&request, "the backlog is full")
+	}
+	return e, stored
+}
+
+func (r *Recorder) await(e *Entry) {
+	if !r.degraded.Load() {
+		timeout := time.NewTimer(replicationWait)
+		defer timeout.Stop()
+		select {
+		case <-e.stored:
+			return
+		case <-r.stopped:
+		case <-timeout.C:
+			r.degrade(context.DeadlineExceeded)
+		}
+	}
+	signal(r.save)
+	select {
+	case <-e.stored:
+	case <-r.stopped:
+		r.log(&e.data.AuditRequest, "the node is stopping")
+	}
+}
+
+// EndHTTP records the status of a request's response.
+func (r *Recorder) EndHTTP(e *Entry, status int) {
+	switch {
+	case e == nil:
+	case status >= http.StatusInternalServerError:
+		r.end(e, &e.data.Failed, strconv.Itoa(status))
+	case status >= http.StatusBadRequest:
+		r.end(e, &e.data.Refused, strconv.Itoa(status))
+	default:
+		r.end(e, &e.data.OK, "")
+	}
+}
+
+// End records the result of an operation of the native protocol.
+func (r *Recorder) End(e *Entry, err error) {
+	if e == nil {
+		return
+	}
+	if err == nil {
+		r.end(e, &e.data.OK, "")
+		return
+	}
+	switch code := wire.CodeOf(err); code {
+	case wire.CodeInternal, wire.CodeUnavailable, wire.CodeNotLeader, wire.CodeStaleRoute, wire.CodeClosed:
+		r.end(e, &e.data.Failed, code.String())
+	default:
+		r.end(e, &e.data.Refused, code.String())
+	}
+}
+
+func (r *Recorder) end(e *Entry, counter *uint64, status string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	*counter++
+	e.data.Status = cmp.Or(e.data.Status, status)
+	if r.queueLocked(e); e.data.Count == 1 {
+		signal(r.urgent)
+	}
+}
+
+func (r *Recorder) queueLocked(e *Entry) {
+	if !e.queued {
+		e.queued = true
+		r.backlog = append(r.backlog, e)
+		signal(r.changed)
+	}
+}
+
+// log is the last resort for an entry that is on no disk.
+func (r *Recorder) log(q *state.AuditRequest, reason string) {
+	r.opts.Logger.Info("audit entry is not stored", "reason", reason,
+		"actor", q.Actor, "key_id", q.KeyID, "app", q.App, "action", q.Action, "target", q.Target, "remote", q.Remote)
+}
+
+func signal(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,101 @@
+package audit
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/internal/truncate"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire/jsontext"
+)
+
+const (
+	maxTargetBytes = 1024
+	maxValueBytes  = 128
+	// omitted ends a target that has no room for all its pairs.
+	omitted = " …"
+)
+
+// Target says what a request is about, as NAME=VALUE pairs that are separated by spaces. A user's id
+// must have the name "user" or "as", or an erasure will not find it.
+type Target string
+
+// With returns the target with one more pair, unless the value is empty.
+func (t Target) With(name, value string) Target {
+	if value == "" || t.Full() {
+		return t
+	}
+	if operatorkey.Is(value) { // it was mistaken for its name
+		value = "(hidden)"
+	}
+	switch pair := Target(escape(name) + "=" + escape(value)); {
+	case t == "":
+		return pair
+	case len(t)+len(pair) >= maxTargetBytes:
+		return t + omitted
+	default:
+		return t + " " + pair
+	}
+}
+
+// Full reports whether the target takes no more pairs.
+func (t Target) Full() bool { return strings.HasSuffix(string(t), omitted) }
+
+// WithJSON is With for a JSON string, number or true, or for each one in an array.
+func (t Target) WithJSON(name string, value json.RawMessage) Target {
+	var decoded any
+	if json.Unmarshal(value, &decoded) != nil {
+		return t
+	}
+	list, ok := decoded.([]any)
+	if !ok {
+		list = []any{decoded}
+	}
+	for _, one := range list {
+		switch one := one.(type) {
+		case string:
+			t = t.With(name, one)
+		case float64:
+			t = t.With(name, strconv.FormatFloat(one, 'f', -1, 64))
+		case bool:
+			if one {
+				t = t.With(name, "true")
+			}
+		}
+	}
+	return t
+}
+
+// Member returns the member of a valid JSON object that package json would decode into a field
+// with that name: the last one that is not null, in any case.
+func Member(object []byte, name string) (found json.RawMessage) {
+	for key, value := range jsontext.Members(object) {
+		if strings.EqualFold(string(key), name) && string(value) != "null" {
+			found = value
+		}
+	}
+	return found
+}
+
+// escape percent-encodes what could be mistaken for the end of a pair or a line.
+func escape(text string) string {
+	if len(text) > maxValueBytes {
+		text = truncate.UTF8(text, maxValueBytes) + "…"
+	}
+	var b strings.Builder
+	b.Grow(len(text))
+	for _, r := range text {
+		if r <= ' ' || r == '%' || r == '=' || r == 0x7f {
+			fmt.Fprintf(&b, "%%%02X", r)
+		} else {
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+// Pseudonym returns the value that stands for an erased user in targets.
+func Pseudonym(user string) string { return state.AuditPseudonym(escape(user)) }

@@ -1,0 +1,115 @@
+package leanrest
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/lean/leansign"
+	"github.com/quorate/quorate/wire"
+)
+
+// operatorKeyOf returns the operator key of a request, if it has one.
+func operatorKeyOf(r *http.Request) (string, bool) {
+	key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+	return key, ok && operatorkey.Is(key)
+}
+
+// identifyOperator gives an operator key the rights of the master key, in the app that the request names.
+func (q *request) identifyOperator(secret string) error {
+	key, err := q.door.operators(q.ctx(), secret)
+	if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeUnauthenticated {
+		return q.refuseKey(&failure{status: http.StatusUnauthorized, code: codeUnauthorized, text: e.Text})
+	} else if err != nil {
+		return err
+	}
+	app, known, err := q.host.App(q.ctx(), wire.AppID(q.http.Header.Get("X-Quorate-App")))
+	if err != nil {
+		return err
+	}
+	if !known {
+		return &failure{status: http.StatusNotFound, code: codeOther, text: "X-Quorate-App names no app"}
+	}
+	q.app, q.settings, q.role, q.actor = app, door.ParseSettings(app.Settings), leansign.Master, audit.OperatorActor(key)
+	if !q.actor.May(q.effect()) {
+		return q.refuseKey(&failure{status: http.StatusForbidden, code: codeForbidden, text: audit.ErrReadOnly.Text})
+	}
+	return nil
+}
+
+// The GET routes that read-only keys may call, beside those that return messages.
+var (
+	plainReads = regexp.MustCompile(`^/1\.1/(schemas|classes|scan|roles|files)(/|$)|^/1\.1/users(/\{id\})?$|` +
+		`^/1\.1/rtm/(messages/unread|transient_group|conversation)/|` +
+		`^/1\.2/rtm.*[/-](conversations|chatrooms|members|mutes|blacklists|member-infos|silenceds|subscribers|count|stats)$`)
+	pushReads = regexp.MustCompile(`^/1\.1/(notifications|tables/Notifications|scheduledPushMessages)(/|$)`)
+)
+
+// effect says what a request does when it has the rights of the master key.
+func (q *request) effect() audit.Effect {
+	switch r := q.route; {
+	case r.path == v1+"/online", r.path == v2+"/clients/check-online":
+		return audit.Reads
+	case r.method != get:
+		return audit.Changes
+	case q.exporting(), q.http.PathValue("class") == classes.InstallationClass: // installations have push tokens
+		return audit.ReadsSecrets
+	case r.answer == "user" && !q.actor.ReadOnly: // it comes with the session token
+		return audit.ReadsSecrets
+	case r.answer == "messages", pushReads.MatchString(r.path):
+		return audit.ReadsMessages
+	case plainReads.MatchString(r.path):
+		return audit.Reads
+	default:
+		return audit.ReadsSecrets
+	}
+}
+
+// checkReadOnlyQuery keeps a read-only key's query to the class in its path, and off hidden
+// columns. Otherwise its results could reveal what the key may not read.
+func (q *request) checkReadOnlyQuery() error {
+	refuse := func(what string) error {
+		return q.refuseKey(&failure{status: http.StatusForbidden, code: codeForbidden, text: "a read-only operator key cannot use " + what})
+	}
+	for _, name := range []string{"include", "redirectClassNameForKey"} {
+		if strings.Join(q.query[name], "") != "" {
+			return refuse(name)
+		}
+	}
+	words := slices.Concat(q.query["order"], q.query["scan_key"])
+	for _, condition := range q.query["where"] {
+		d := json.NewDecoder(strings.NewReader(condition))
+		d.UseNumber()
+		for token, err := d.Token(); !errors.Is(err, io.EOF); token, err = d.Token() {
+			if err != nil {
+				return wrong(codeJSON, "where is not JSON: %v", err)
+			}
+			if word, ok := token.(string); ok {
+				words = append(words, word)
+			}
+		}
+	}
+	if word := revealing.FindString(strings.Join(words, " ")); word != "" {
+		return refuse(word)
+	}
+	return nil
+}
+
+var revealing = regexp.MustCompile(`\$(select|dontSelect|inQuery|notInQuery)|sessionDigest|authDigests|authData`)
+
+// withoutSecrets removes what would let a read-only key sign in as an account.
+func (q *request) withoutSecrets(account map[string]any) map[string]any {
+	if q.actor.ReadOnly {
+		delete(account, "sessionToken")
+		delete(account, "authData")
+	}
+	return account
+}

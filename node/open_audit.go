@@ -1,0 +1,61 @@
+package node
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// auditQueue names the proposal queue of the audit log.
+const auditQueue = "audit"
+
+// openAudit starts the recorder of the audit log. It needs the router.
+func (n *Node) openAudit() {
+	opts := audit.Options{
+		Self: n.cfg.Node, Wall: n.env.Wall, Logger: n.env.Logger,
+		Enabled: func() bool { return cluster.KnowsAudit(n.table()) },
+		Append: func(ctx context.Context, entries []state.AuditEntry) error {
+			return n.proposeAudit(ctx, "", &state.AppendAudit{Entries: entries, FromEdge: n.cfg.isEdge()})
+		},
+	}
+	if !n.cfg.isEdge() {
+		opts.Spool = audit.NewSpool(n.env.FS, n.cfg.Dir)
+	}
+	n.audit = audit.NewRecorder(opts)
+	n.parts.run("audit log", n.audit.Run)
+}
+
+func (n *Node) proposeAudit(ctx context.Context, app wire.AppID, c kernel.Command) error {
+	_, err := propose.As(ctx, n.router, kernel.Header{App: app}, auditQueue, c)
+	return err
+}
+
+func (n *Node) auditLog() *audit.Log {
+	return &audit.Log{Recorder: n.audit, Propose: n.proposeAudit, Query: func(ctx context.Context, request []byte) ([]byte, error) {
+		return n.router.Query(ctx, route.Query{Slot: state.AuditSlot, Request: append([]byte{peer.QueryAudit}, request...)})
+	}}
+}
+
+// operatorKey is the node's [audit.Authenticator].
+func (n *Node) operatorKey(ctx context.Context, secret string) (cluster.OperatorKey, error) {
+	if n.cfg.isEdge() {
+		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "an edge node accepts no operator key: send the request to a storage node")
+	}
+	return n.apps.OperatorKey(ctx, secret, n.env.Wall.Millis())
+}
+
+// erase changes the audit log first, so that the eraser purges its old rows from the disks too.
+func (n *Node) erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
+	if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
+		return adminapi.Erased{}, err
+	}
+	return n.eraser.Erase(ctx, target)
+}

@@ -1,0 +1,125 @@
+package state
+
+import (
+	"bytes"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// The retention of the audit log. It is no setting, so that no key can shorten it. Apply depends on
+// these numbers, so changing one needs a format level.
+const (
+	auditRetentionMillis = 400 * 24 * 60 * 60 * 1000
+	maxAuditEntries      = 200_000 // of each class
+	maxAuditEntryBytes   = 2048
+	auditTrimBatch       = 1000 // of each class in one command; no command adds more
+)
+
+// AppendAudit adds entries to the audit log, and drops those past its retention. Of an entry that
+// exists, it only raises the counters, so it is harmless to repeat. An entry without an action is
+// only such an update.
+type AppendAudit struct {
+	Entries  []AuditEntry
+	FromEdge bool // it has a kind that edge nodes may propose
+}
+
+func (c *AppendAudit) Kind() kernel.Kind {
+	if c.FromEdge {
+		return kindAppendEdgeAudit
+	}
+	return kindAppendAudit
+}
+
+func (*AppendAudit) Subject() kernel.Subject { return kernel.Subject{Slots: true, Slot: AuditSlot} }
+
+func (c *AppendAudit) Append(b []byte) []byte { return appendAuditEntries(b, c.Entries) }
+
+func (c *AppendAudit) Decode(in *bin.Reader) { c.Entries = kernel.ReadMany(in, ReadAuditEntry) }
+
+func appendAuditEntries(b []byte, entries []AuditEntry) []byte {
+	b = bin.AppendUvarint(b, uint64(len(entries)))
+	for i := range entries {
+		b = entries[i].Append(b)
+	}
+	return b
+}
+
+func (c *AppendAudit) apply(t *txn, _ *kernel.Header) kernel.Result {
+	for i := range c.Entries {
+		switch e := &c.Entries[i]; {
+		case c.FromEdge && e.Class < AuditCommandLine:
+			return kernel.Refuse(kernel.Forbidden, "an edge node serves no operators")
+		case len(e.Append(nil)) > maxAuditEntryBytes:
+			return kernel.Refuse(kernel.Invalid, "an audit entry is too large")
+		}
+	}
+	for class := range auditClasses {
+		before := readAuditHead(t, class)
+		head := before
+		for i := range c.Entries {
+			if e := &c.Entries[i]; e.Class == class {
+				head.put(t, e)
+			}
+		}
+		if head.trim(t, class); head != before {
+			t.Put(auditHeadKey(class), bin.AppendUvarint(bin.AppendUvarint([]byte{1}, head.entries), uint64(head.oldest)))
+		}
+	}
+	return kernel.Result{}
+}
+
+// auditHead is the row that counts a class: | version, 1 | entries | oldest |.
+type auditHead struct {
+	entries uint64
+	oldest  int64 // no entry is older; scans start here, behind the tombstones of dropped entries
+}
+
+func readAuditHead(r kernel.Reader, class AuditClass) (h auditHead) {
+	if value := r.Get(auditHeadKey(class)); value != nil {
+		in := kernel.OpenRow(value)
+		h = auditHead{entries: in.Uvarint(), oldest: int64(in.Uvarint())}
+		if err := kernel.CloseRow(in, "head of the audit log"); err != nil {
+			r.Fail(err)
+		}
+	}
+	return h
+}
+
+func (h *auditHead) put(t *txn, e *AuditEntry) {
+	key := auditKey(e.Class, e.ID)
+	if value := t.Get(key); value != nil {
+		stored := decodeAuditEntry(t, value)
+		stored.merge(&e.AuditOutcome)
+		t.Put(key, stored.Append(nil))
+		return
+	}
+	if e.Action == "" {
+		return
+	}
+	if h.entries++; h.entries == 1 || e.ID.Time < h.oldest {
+		h.oldest = e.ID.Time
+	}
+	t.Put(key, e.Append(nil))
+}
+
+func (h *auditHead) trim(t *txn, class AuditClass) {
+	due := func() bool {
+		return h.entries > maxAuditEntries || h.entries > 0 && h.oldest < t.Stamp-auditRetentionMillis
+	}
+	if !due() {
+		return
+	}
+	var keys [][]byte
+	t.Scan(auditKey(class, AuditID{Time: h.oldest}), auditHeadKey(class+1), func(key, value []byte) bool {
+		if h.oldest = decodeAuditEntry(t, value).ID.Time; !due() {
+			return false
+		}
+		keys = append(keys, bytes.Clone(key))
+		h.entries--
+		return len(keys) < auditTrimBatch
+	})
+	for _, key := range keys {
+		t.Delete(key)
+	}
+}

@@ -1,0 +1,118 @@
+package state
+
+import (
+	"cmp"
+	"encoding/binary"
+	"fmt"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// AuditSlot is the slot that holds the cluster's audit log.
+const AuditSlot wire.Slot = 0
+
+// AuditClass is a part of the audit log. Each is capped separately, so that a flood of one kind of
+// request cannot push out the entries of another.
+type AuditClass uint8
+
+// The classes. Their numbers are stored. Edge nodes write only those from AuditCommandLine on.
+const (
+	AuditOperatorChanges AuditClass = iota // by full operator keys, and the operator app's master key on the admin API
+	AuditOperatorReads                     // by the same keys, and all requests of read-only keys
+	AuditAppAdmin                          // by other master keys on the admin API
+	AuditCommandLine                       // by the command line's sessions without an operator key, and changes of class permissions
+	AuditBackEnd                           // by master keys on all other APIs
+	AuditWrongKeys
+	auditClasses
+)
+
+// AuditID identifies and orders entries.
+type AuditID struct {
+	Time   int64  // of the first request, in Unix milliseconds
+	Serial uint64 // each run of a node counts on from a random number
+}
+
+// Compare orders ids from old to new.
+func (id AuditID) Compare(other AuditID) int {
+	return cmp.Or(cmp.Compare(id.Time, other.Time), cmp.Compare(id.Serial, other.Serial))
+}
+
+// AuditRequest says who asked for what. Only an erasure changes it once it is stored.
+type AuditRequest struct {
+	Actor, ActorKind, KeyID string
+	App                     wire.AppID
+	Read                    bool
+	Action                  string
+	Target                  string // NAME=VALUE pairs, separated by spaces
+	Remote, Node            string
+}
+
+// AuditOutcome counts the requests of an entry. Its numbers only grow.
+type AuditOutcome struct {
+	Count               uint64 // requests that have begun
+	OK, Refused, Failed uint64 // those that have ended
+	Last                int64  // when the last one began, in Unix milliseconds
+	Status              string // of the first one that was refused or failed
+}
+
+// AuditEntry records one request, or several that are alike.
+type AuditEntry struct {
+	Class AuditClass
+	ID    AuditID
+	AuditRequest
+	AuditOutcome
+}
+
+func (o *AuditOutcome) merge(newer *AuditOutcome) {
+	*o = AuditOutcome{
+		Count: max(o.Count, newer.Count), OK: max(o.OK, newer.OK), Refused: max(o.Refused, newer.Refused), Failed: max(o.Failed, newer.Failed),
+		Last: max(o.Last, newer.Last), Status: cmp.Or(o.Status, newer.Status),
+	}
+}
+
+// Append appends the form that an entry has in commands, rows and files.
+func (e *AuditEntry) Append(b []byte) []byte {
+	b = bin.AppendBool(append(b, 1, byte(e.Class)), e.Read)
+	for _, n := range []uint64{uint64(e.ID.Time), e.ID.Serial, e.Count, e.OK, e.Refused, e.Failed, uint64(e.Last)} {
+		b = bin.AppendUvarint(b, n)
+	}
+	for _, s := range []string{e.Actor, e.ActorKind, e.KeyID, string(e.App), e.Action, e.Target, e.Remote, e.Node, e.Status} {
+		b = bin.AppendString(b, s)
+	}
+	return b
+}
+
+// ReadAuditEntry reads what [AuditEntry.Append] wrote.
+func ReadAuditEntry(in *bin.Reader) (e AuditEntry) {
+	kernel.CheckVersion(in, 1)
+	e.Class, e.Read = AuditClass(in.Byte()), in.Bool()
+	e.ID = AuditID{Time: int64(in.Uvarint()), Serial: in.Uvarint()}
+	e.Count, e.OK, e.Refused, e.Failed, e.Last = in.Uvarint(), in.Uvarint(), in.Uvarint(), in.Uvarint(), int64(in.Uvarint())
+	e.Actor, e.ActorKind, e.KeyID, e.App = in.String(), in.String(), in.String(), wire.AppID(in.String())
+	e.Action, e.Target, e.Remote, e.Node, e.Status = in.String(), in.String(), in.String(), in.String(), in.String()
+	if e.Class >= auditClasses || e.ID.Time < 0 {
+		in.Fail(fmt.Errorf("%w: an audit entry of class %d at %d", bin.ErrRange, e.Class, e.ID.Time))
+	}
+	return e
+}
+
+func decodeAuditEntry(r kernel.Reader, value []byte) AuditEntry {
+	in := bin.NewReader(value)
+	e := ReadAuditEntry(in)
+	if err := kernel.CloseRow(in, "audit entry"); err != nil {
+		r.Fail(err)
+	}
+	return e
+}
+
+// auditHeadKey is also the prefix of a class's entries. Where other keys have the length of an app's
+// id, it has one that is too long for the key, so [OwnerOf] assigns these rows to no app.
+func auditHeadKey(class AuditClass) []byte {
+	return append(kernel.AppendTable(nil, AuditSlot, tableAudit), 0xff, byte(class))
+}
+
+func auditKey(class AuditClass, id AuditID) []byte {
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(auditHeadKey(class), uint64(id.Time)), id.Serial)
+}

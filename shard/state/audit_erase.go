@@ -1,0 +1,64 @@
+package state
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"strings"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// PseudonymizeAudit replaces an erased user's id in the targets of some entries of the header's app.
+type PseudonymizeAudit struct {
+	User    string       // as it is written in targets
+	Entries []AuditEntry // only their classes and ids count
+}
+
+// AuditPseudonym returns what stands for an erased user. Whoever knows the id can still find the entries.
+func AuditPseudonym(user string) string {
+	sum := sha256.Sum256([]byte(user))
+	return "erased:" + hex.EncodeToString(sum[:8])
+}
+
+func (*PseudonymizeAudit) Kind() kernel.Kind { return kindPseudonymizeAudit }
+
+func (*PseudonymizeAudit) Subject() kernel.Subject {
+	return kernel.Subject{Slots: true, Slot: AuditSlot}
+}
+
+func (c *PseudonymizeAudit) Append(b []byte) []byte {
+	return appendAuditEntries(bin.AppendString(b, c.User), c.Entries)
+}
+
+func (c *PseudonymizeAudit) Decode(in *bin.Reader) {
+	c.User, c.Entries = in.String(), kernel.ReadMany(in, ReadAuditEntry)
+}
+
+func (c *PseudonymizeAudit) apply(t *txn, h *kernel.Header) kernel.Result {
+	for i := range c.Entries {
+		key := auditKey(c.Entries[i].Class, c.Entries[i].ID)
+		value := t.Get(key)
+		if value == nil {
+			continue
+		}
+		e := decodeAuditEntry(t, value)
+		if target := c.replace(e.Target); e.App == h.App && target != e.Target {
+			e.Target = target
+			t.Put(key, e.Append(nil))
+		}
+	}
+	return kernel.Result{}
+}
+
+// replace leaves other names alone, and pseudonyms too. Otherwise erasing a made-up user could hide any value.
+func (c *PseudonymizeAudit) replace(target string) string {
+	pairs := strings.Split(target, " ")
+	for i, pair := range pairs {
+		name, value, _ := strings.Cut(pair, "=")
+		if value == c.User && (name == "user" || name == "as") && !strings.HasPrefix(value, "erased:") {
+			pairs[i] = name + "=" + AuditPseudonym(value)
+		}
+	}
+	return strings.Join(pairs, " ")
+}

@@ -1,0 +1,59 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+const (
+	auditScanRows  = 5000      // of each class for one page
+	auditPageBytes = 128 << 10 // of the targets in one page
+)
+
+// AuditRange selects a page of the audit log.
+type AuditRange struct {
+	Since  int64   // Unix milliseconds, included
+	Before AuditID // not included
+	Limit  int
+}
+
+// AuditPage has entries, newest first. It may be short, or empty, and still have a successor.
+type AuditPage struct {
+	Entries []AuditEntry
+	Next    AuditID // the next page's Before; zero at the end
+}
+
+// ReadAudit returns the entries in a range that match.
+func ReadAudit(r kernel.Reader, rng AuditRange, match func(*AuditEntry) bool) (page AuditPage) {
+	for class := range auditClasses {
+		from := AuditID{Time: max(rng.Since, readAuditHead(r, class).oldest)}
+		if from.Compare(rng.Before) >= 0 {
+			continue
+		}
+		rows, found := 0, 0
+		r.ScanBack(auditKey(class, from), auditKey(class, rng.Before), func(_, value []byte) bool {
+			e := decodeAuditEntry(r, value)
+			if match(&e) {
+				page.Entries = append(page.Entries, e)
+				found++
+			}
+			rows++
+			more := rows < auditScanRows && found <= rng.Limit
+			if !more && e.ID.Compare(page.Next) > 0 {
+				page.Next = e.ID
+			}
+			return more
+		})
+	}
+	// Below Next, some class has not been read.
+	page.Entries = slices.DeleteFunc(page.Entries, func(e AuditEntry) bool { return e.ID.Compare(page.Next) < 0 })
+	slices.SortFunc(page.Entries, func(a, b AuditEntry) int { return b.ID.Compare(a.ID) })
+	size := 0
+	for i := range page.Entries {
+		if size += len(page.Entries[i].Target); i > 0 && (i >= rng.Limit || size > auditPageBytes) {
+			return AuditPage{Entries: page.Entries[:i], Next: page.Entries[i-1].ID}
+		}
+	}
+	return page
+}
