@@ -64,6 +64,7 @@ func TestAuditLog(t *testing.T) {
 			if _, err := q.Conversation("none").History(t.Context(), client.Range{}); err == nil {
 				t.Error("a conversation that does not exist has a history")
 			}
+			c.shut(q)
 		}
 		hello := rawHello(t, "tom")
 		hello.Token = bob

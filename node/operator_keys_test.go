@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -126,7 +127,7 @@ func TestReadOnlyKey(t *testing.T) {
 		mustWeb[any](c, n, "POST /1.1/installations", `{"deviceType":"ios","deviceToken":"SECRET"}`, full)
 		mustWeb[any](c, n, "POST /v1/create_conversation", `{"id":"C","members":["cal","ann"]}`, full)
 		mustWeb[any](c, n, "PATCH /v1/app", `{"settings":{"users.mail.secret":"SECRET","livekit.url":"wss://calls.example/SECRET"}}`, full)
-		secrets := regexp.MustCompile(strings.Join([]string{"SECRET", testKey, testMaster, full, operatorkey.Hash(full), user.SessionToken, `"begins":"[^"]`}, "|"))
+		secrets := regexp.MustCompile(strings.Join([]string{"SECRET", strconv.Quote(testKey), strconv.Quote(testMaster), full, operatorkey.Hash(full), user.SessionToken, `"begins":"[^"]`}, "|"))
 		time.Sleep(5 * time.Second)
 		rows, index, handler := n.appRows(t), n.node.table().Index(), n.node.web().Plain
 		refused := func(request, body, export string) bool {
