@@ -45,7 +45,7 @@ func TestAuditLog(t *testing.T) {
 			{bob, "POST /v1/cluster/doctor", "{}"},
 			{bob, "GET /v1/app/reports"},
 			{bob, "GET /v1/app/reports"},
-			{bob, "POST /v1/search_messages", `{"conversation":"tea","keywords":["SECRET"]}`},
+			{bob, "POST /v1/search_messages", `{"conversation":"tea","query":"SECRET"}`},
 			{bob, "GET /1.2/rtm/clients/jerry/messages"},
 			{ann, "POST /1.1/rtm/messages", `{"conv_id":"tea","from_peer":"tom","message":"SECRET"}`},
 			{ann, "POST /1.1/batch", `{"requests":[{"method":"POST","path":"/1.1/classes/Note","body":{"from":"SECRET"}}]}`},

@@ -10,7 +10,6 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -123,11 +122,11 @@ func (c *testCluster) allRoutes(n *testNode) (patterns []string) {
 func TestReadOnlyKey(t *testing.T) {
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		n, full, key := c.nodes[0], c.operatorKey(`{"name":"ann"}`), c.operatorKey(`{"name":"bob","read_only":true}`)
-		user := mustWeb[struct{ ObjectID, SessionToken string }](c, n, "POST /1.1/users", `{"username":"cal","password":"SECRET","authData":{"anonymous":{"id":"SECRET-0123456789abcdef"}}}`, full)
-		mustWeb[any](c, n, "POST /1.1/installations", `{"deviceType":"ios","deviceToken":"SECRET"}`, full)
+		user := mustWeb[struct{ ObjectID, SessionToken string }](c, n, "POST /1.1/users", `{"username":"cal","password":"S3CR3T","authData":{"anonymous":{"id":"S3CR3T-0123456789abcdef"}}}`, full)
+		mustWeb[any](c, n, "POST /1.1/installations", `{"deviceType":"ios","deviceToken":"S3CR3T"}`, full)
 		mustWeb[any](c, n, "POST /v1/create_conversation", `{"id":"C","members":["cal","ann"]}`, full)
-		mustWeb[any](c, n, "PATCH /v1/app", `{"settings":{"users.mail.secret":"SECRET","livekit.url":"wss://calls.example/SECRET"}}`, full)
-		secrets := regexp.MustCompile(strings.Join([]string{"SECRET", strconv.Quote(testKey), strconv.Quote(testMaster), full, operatorkey.Hash(full), user.SessionToken, `"begins":"[^"]`}, "|"))
+		mustWeb[any](c, n, "PATCH /v1/app", `{"settings":{"users.mail.secret":"S3CR3T","livekit.url":"wss://calls.example/S3CR3T"}}`, full)
+		secrets := regexp.MustCompile(strings.Join([]string{"S3CR3T", testKey, testMaster, full, operatorkey.Hash(full), user.SessionToken, `"begins":"[^"]`}, "|"))
 		time.Sleep(5 * time.Second)
 		rows, index, handler := n.appRows(t), n.node.table().Index(), n.node.web().Plain
 		refused := func(request, body, export string) bool {
