@@ -3,6 +3,7 @@ package node
 import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/join"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/node/internal/recovery"
@@ -11,6 +12,9 @@ import (
 // ErrDamaged is wrapped by the error of a node that stops because of a damaged
 // file, and that will rebuild its data from its peers when it is restarted.
 var ErrDamaged = recovery.ErrDamaged
+
+// ErrEdgeRemoved is wrapped by the error of an edge that stops because it was removed.
+var ErrEdgeRemoved = edges.ErrRemoved
 
 // Token is a join token, which lets one node join the cluster. Its method Text
 // returns the form that operators copy.

@@ -34,6 +34,7 @@ type Config struct {
 	Gossip    Gossip    `toml:"gossip"`
 	Proxy     Proxy     `toml:"proxy,omitempty"`
 	Tracing   Tracing   `toml:"tracing,omitempty"`
+	Join      Join      `toml:"join,omitempty"`
 	Storage   Storage   `toml:"storage"`
 	Files     Files     `toml:"files,omitempty"`
 	Backup    Backup    `toml:"backup,omitempty"`
@@ -154,6 +155,7 @@ func (c Config) Validate() error {
 	check(wire.ValidID(string(c.Node)) == nil, "node %v", wire.ValidID(string(c.Node)))
 	check(c.Dir != "", "dir is empty")
 	errs = append(errs, c.Listen.validate()...)
+	errs = append(errs, c.Join.Validate(c.Role))
 	errs = append(errs, c.Proxy.validate(), c.Tracing.validate())
 	for _, server := range c.Webhooks {
 		check(server != "" && !strings.ContainsAny(server, "/ "), "webhooks has %q, expected host or host:port", server)
@@ -231,6 +233,9 @@ func (c Config) bootstrap() cluster.Bootstrap {
 	b := cluster.Bootstrap{ClusterID: c.Cluster, Shards: c.Bootstrap.Shards}
 	if first := c.firstApp(); first != "" {
 		b.Settings = map[string]string{adminapi.SettingOperator: string(first)}
+		if c.Join.EdgeSecret != "" { // with the operator's key, an edge could make a storage node's token
+			b.Settings[cluster.SettingEdgesOperator] = "off"
+		}
 	}
 	for _, n := range c.Bootstrap.Nodes {
 		b.Nodes = append(b.Nodes, n.node())

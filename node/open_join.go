@@ -18,6 +18,8 @@ import (
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/join"
 	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
 
 // JoinRequest is what a machine sends to join the cluster.
@@ -28,6 +30,8 @@ type JoinRequest struct {
 	Level  uint32        `json:"level"`          // cluster.FormatLevel of its program
 	Lost   bool          `json:"lost,omitempty"` // see [cluster.Join]
 	Role   string        `json:"role,omitempty"` // the role that the token must be for; empty: any
+
+	provenRole string // the role whose join secret the machine knows; it then needs no token
 }
 
 // Welcome is the response to a [JoinRequest].
@@ -49,9 +53,25 @@ func (n *Node) acceptJoins(context.Context) error {
 	if ca == nil {
 		return nil
 	}
+	withSecret := map[*transport.JoinSecret]transport.JoinHandler{}
+	for _, role := range []string{RoleStorage, RoleEdge} {
+		if text := n.cfg.Join.SecretOf(role); text != "" {
+			secret, err := transport.NewJoinSecret(role, text)
+			if err != nil {
+				return err
+			}
+			withSecret[secret] = n.joinHandler(role)
+		}
+	}
+	n.env.Certificates.NodeCredentials().ReceiveWithSecrets(ca, n.joinHandler(""), withSecret)
+	return nil
+}
+
+// joinHandler serves the machines that know the join secret of a role or, without a role, those with a token.
+func (n *Node) joinHandler(provenRole string) transport.JoinHandler {
 	logged := rate.Sometimes{First: 10, Interval: time.Second}
-	n.env.Certificates.NodeCredentials().Receive(ca, func(ctx context.Context, remote string, request []byte) []byte {
-		w, err := n.serveJoin(ctx, request)
+	return func(ctx context.Context, remote string, request []byte) []byte {
+		w, err := n.serveJoin(ctx, request, provenRole)
 		if err != nil {
 			logged.Do(func() { n.env.Logger.Warn("a machine that wants to join is refused", "remote", remote, "error", err) })
 			w = Welcome{Error: err.Error()}
@@ -61,12 +81,11 @@ func (n *Node) acceptJoins(context.Context) error {
 		}
 		response, _ := json.Marshal(w) // every field can be encoded
 		return response
-	})
-	return nil
+	}
 }
 
-func (n *Node) serveJoin(ctx context.Context, request []byte) (w Welcome, err error) {
-	var r JoinRequest
+func (n *Node) serveJoin(ctx context.Context, request []byte, provenRole string) (w Welcome, err error) {
+	r := JoinRequest{provenRole: provenRole}
 	if err := json.Unmarshal(request, &r); err != nil {
 		return w, fmt.Errorf("decode the request: %w", err)
 	}
@@ -86,11 +105,12 @@ func (n *Node) serveJoin(ctx context.Context, request []byte) (w Welcome, err er
 // paths and listen addresses.
 func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) {
 	joiner := r.Node.node()
-	id, err := n.joins.Redeem(ctx, &join.Request{Secret: r.Secret, Node: joiner, Store: r.Store, Level: r.Level, Lost: r.Lost, OnlyEdge: r.Role == RoleEdge, OnlyStorage: r.Role == RoleStorage})
+	id, err := n.admit(ctx, r)
 	if err != nil {
 		return Config{}, err
 	}
 	cfg := n.cfg
+	cfg.Join.Secret, cfg.Join.EdgeSecret = "", "" // a token must not give lasting access
 	cfg.Node, cfg.Dir, cfg.Web, cfg.Start, cfg.Bootstrap = id, "", "", Start{}, Bootstrap{}
 	cfg.Backup, cfg.Listen, cfg.TLS = Backup{}, Listen{PerAddress: n.cfg.Listen.PerAddress}, TLS{PlainClients: n.cfg.TLS.PlainClients}
 	if n.table().Setting(adminapi.SettingOperator) == "" { // then the configuration names the operator app
@@ -107,6 +127,14 @@ func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) 
 		return edgeConfig(&cfg, r.Node), nil
 	}
 	return cfg, nil
+}
+
+func (n *Node) admit(ctx context.Context, r *JoinRequest) (wire.NodeID, error) {
+	request := &join.Request{Secret: r.Secret, Node: r.Node.node(), Store: r.Store, Level: r.Level, Lost: r.Lost, OnlyEdge: r.Role == RoleEdge, OnlyStorage: r.Role == RoleStorage}
+	if r.provenRole == "" {
+		return n.joins.Redeem(ctx, request)
+	}
+	return n.joins.Admit(ctx, request, r.provenRole == RoleEdge)
 }
 
 // edgeConfig returns the part of a storage node's configuration that an edge gets. It names each

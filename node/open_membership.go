@@ -85,6 +85,10 @@ func (n *Node) runMembershipJobs() {
 		LostLinks: func() uint64 { return n.mux.Metrics().Losses },
 	})
 	n.parts.run("removal watch", n.removal.Run)
+	if after := n.cfg.Join.RemoveEdgesAfter; after > 0 {
+		reaper := &edges.Reaper{Meta: n.meta, Directory: n.edges, After: after, Logger: n.env.Logger}
+		n.parts.run("removal of dead edges", reaper.Run)
+	}
 }
 
 // openGossip runs after all that serves clients, and so closes before it. A node that

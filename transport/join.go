@@ -28,17 +28,23 @@ func (ca *CA) Fingerprint() Fingerprint { return sha256.Sum256(ca.pair.Leaf.Raw)
 
 type reception struct {
 	authority *x509.Certificate
-	answer    func(ctx context.Context, remote string, question []byte) []byte
+	answer    JoinHandler
+	secrets   map[*JoinSecret]JoinHandler
 }
 
 // Receive has the questions of those who want to join answered from now on.
 func (c *Credentials) Receive(ca *CA, answer func(ctx context.Context, remote string, question []byte) []byte) {
-	c.reception.Store(&reception{ca.pair.Leaf, answer})
+	c.ReceiveWithSecrets(ca, answer, nil)
 }
 
 // configForJoin returns the TLS configuration for who wants to join, and nil for all others.
 func (c *Credentials) configForJoin(hello *tls.ClientHelloInfo) (config *tls.Config, _ error) {
 	if r := c.reception.Load(); r != nil && slices.Equal(hello.SupportedProtos, []string{joinProtocol}) {
+		for secret := range r.secrets {
+			if secret.config.ServerName == hello.ServerName {
+				return secret.config, nil
+			}
+		}
 		own := c.pair.Load()
 		config = &tls.Config{
 			MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol}, SessionTicketsDisabled: true,
@@ -49,24 +55,28 @@ func (c *Credentials) configForJoin(hello *tls.ClientHelloInfo) (config *tls.Con
 }
 
 // serve answers the question and closes the connection.
-func (r *reception) serve(ctx context.Context, conn *tls.Conn) {
+func (h JoinHandler) serve(ctx context.Context, conn *tls.Conn) {
 	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.NetConn().Close() })()
 	if question, err := io.ReadAll(io.LimitReader(conn, maxJoinBytes)); err == nil {
-		_, _ = conn.Write(r.answer(ctx, conn.RemoteAddr().String(), question)) // else it asks again
+		_, _ = conn.Write(h(ctx, conn.RemoteAddr().String(), question)) // else it asks again
 	}
 }
 
 // AskToJoin asks the node at an address, if it is of the authority with that fingerprint. Question
 // is told this machine's address on the way there.
 func AskToJoin(ctx context.Context, addr string, want Fingerprint, question func(local string) ([]byte, error)) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*handshakeTimeout)
-	defer cancel()
-	dialer := tls.Dialer{Config: &tls.Config{
+	return askToJoin(ctx, addr, &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol},
 		InsecureSkipVerify: true, //nolint:gosec // verify does it
 		VerifyConnection:   want.verify,
-	}}
+	}, question)
+}
+
+func askToJoin(ctx context.Context, addr string, config *tls.Config, question func(local string) ([]byte, error)) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*handshakeTimeout)
+	defer cancel()
+	dialer := tls.Dialer{Config: config}
 	raw, err := dialer.DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return nil, fmt.Errorf("reach the node at %s: %w", addr, err)

@@ -130,7 +130,7 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	secured := tls.Server(raw, l.config)
 	err := secured.HandshakeContext(ctx)
 	if err == nil && secured.ConnectionState().NegotiatedProtocol == joinProtocol {
-		l.credentials.reception.Load().serve(ctx, secured)
+		l.credentials.reception.Load().handler(secured.ConnectionState()).serve(ctx, secured)
 		return
 	}
 	var conn *tlsConn

@@ -32,7 +32,8 @@ const (
 	freshTimeout = 5 * time.Second
 )
 
-var errRemoved = errors.New(identity.WasRemoved + " from the cluster: delete its directory, and join again under a new name")
+// ErrRemoved ends an edge that is no longer a member.
+var ErrRemoved = errors.New(identity.WasRemoved + " from the cluster: delete its directory, and join again under a new name")
 
 // FollowerOptions are the dependencies of a [Follower].
 type FollowerOptions struct {
@@ -63,7 +64,7 @@ func (f *Follower) Start(ctx context.Context) (Secrets, error) {
 		secrets, err := f.tryStart(ctx)
 		switch {
 		case wire.CodeOf(err) == wire.CodeGone:
-			return secrets, errRemoved
+			return secrets, ErrRemoved
 		case err == nil, wire.CodeOf(err) == wire.CodeForbidden, clock.Sleep(ctx, retryDelay) != nil:
 			return secrets, err
 		case time.Since(logged) >= startup.LogInterval:
@@ -106,7 +107,7 @@ func (f *Follower) Run(ctx context.Context) error {
 		err := f.fetch(ctx, to, tableRequest{Wait: linked})
 		switch code := wire.CodeOf(err); {
 		case code == wire.CodeGone:
-			return errRemoved
+			return ErrRemoved
 		case err != nil && code != wire.CodeUnavailable && ctx.Err() == nil: // package connectivity reports lost links
 			logged.Do(func() { f.opts.Logger.Warn("the edge's apps and settings were not updated", "peer", to, "error", err) })
 		}
