@@ -14,15 +14,21 @@ import (
 	"github.com/quorate/quorate/textfile"
 )
 
-// readConfig reads a node's configuration. Paths in it are relative to it. If it is
+// readConfig reads the configuration in a node's directory.
+func readConfig(path string) (node.Config, error) { return loadConfig(path, filepath.Dir(path)) }
+
+// loadConfig reads a node's configuration from a file, if there is a path, and then from the
+// environment. Paths in it are relative to the file. flagDir is the value of --dir, if any. If it is
 // wrong, the error says everything that is wrong with it and with the files it names.
-func readConfig(path string) (node.Config, error) {
-	text, err := os.ReadFile(path)
-	if err != nil {
+func loadConfig(path, flagDir string) (_ node.Config, err error) {
+	var text []byte
+	var cfg node.Config
+	if path == "" {
+		cfg.Dir = flagDir
+	} else if text, err = os.ReadFile(path); err != nil {
 		return node.Config{}, misused("read the configuration: %v", err)
 	}
 	text = textfile.Decode(text)
-	var cfg node.Config
 	meta, err := toml.Decode(string(text), &cfg)
 	if err != nil {
 		return node.Config{}, misused("%s: %v", path, err)
@@ -30,6 +36,11 @@ func readConfig(path string) (node.Config, error) {
 	var unknown []error
 	for _, key := range meta.Undecoded() {
 		unknown = append(unknown, fmt.Errorf("%s:%d: unknown key %s", path, lineOf(text, key), key))
+	}
+	dir := cfg.Dir
+	unknown = append(unknown, applyEnvironment(&cfg))
+	if flagDir != "" { // QUORATE_DIR stood for the flag, or the flag overrides it
+		cfg.Dir = dir
 	}
 	base, err := filepath.Abs(filepath.Dir(path))
 	if err != nil {
@@ -42,12 +53,23 @@ func readConfig(path string) (node.Config, error) {
 	}
 	wrong := errors.Join(unknown...)
 	if err := cfg.Validate(); err != nil {
-		wrong = errors.Join(wrong, fmt.Errorf("%s:\n%w", path, err))
+		wrong = errors.Join(wrong, fmt.Errorf("%s:\n%w", configSources(path), err))
 	}
 	if wrong != nil { // a node that starts says the same of its files
 		return node.Config{}, misused("%v", errors.Join(wrong, node.CheckFiles(cfg)))
 	}
 	return cfg, nil
+}
+
+// configSources names the file and the variables that a configuration comes from.
+func configSources(path string) string {
+	sources := []string{path}
+	for _, key := range configKeys(new(node.Config)) {
+		if hasVariable(key.variable) {
+			sources = append(sources, key.variable)
+		}
+	}
+	return strings.Join(trimmed(sources), ", ")
 }
 
 // lineOf returns the line of an unknown setting: the last of the fewest lines

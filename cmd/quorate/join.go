@@ -28,27 +28,40 @@ func (c *serveCmd) join(ctx context.Context, e *env) error {
 	if err != nil {
 		return fmt.Errorf("--join: %w", err)
 	}
-	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
+	store, err := c.beginJoin(ctx)
+	if err != nil {
 		return err
 	}
-	// The name of the store is kept first: with it the same token works again, if the answer is lost.
-	pending := filepath.Join(c.Dir, "joining")
+	w, err := c.askToJoin(ctx, e, &token, store)
+	if err != nil {
+		return fmt.Errorf("join the cluster: %w", err)
+	}
+	return c.finishJoin(e, &w, store)
+}
+
+// pendingJoin is the file that keeps the name of a joining node's store. With it the same request
+// works again, if the answer is lost.
+const pendingJoin = "joining"
+
+// beginJoin makes the directory, and returns the name of its store.
+func (c *serveCmd) beginJoin(ctx context.Context) (_ string, err error) {
+	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
+		return "", err
+	}
+	pending := filepath.Join(c.Dir, pendingJoin)
 	if !exists(pending) {
 		err = writeSecret(pending, []byte(identity.New("", "", 0).Store))
 	}
 	store, unread := os.ReadFile(pending)
-	if err = errors.Join(err, unread); err != nil {
-		return err
-	}
-	w, err := c.askToJoin(ctx, e, &token, string(store))
-	if err != nil {
-		return fmt.Errorf("join the cluster: %w", err)
-	}
-	if err := c.writeNodeDir(&w, string(store)); err != nil {
+	return string(store), errors.Join(err, unread)
+}
+
+func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
+	if err := c.writeNodeDir(w, store); err != nil {
 		return err
 	}
 	e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
-	return os.Remove(pending)
+	return os.Remove(filepath.Join(c.Dir, pendingJoin))
 }
 
 func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
@@ -106,6 +119,10 @@ func (c *serveCmd) askPeer(ctx context.Context, peer string, token *node.Token, 
 	if err != nil {
 		return w, err
 	}
+	return parseWelcome(peer, answer)
+}
+
+func parseWelcome(peer string, answer []byte) (w node.Welcome, _ error) {
 	if len(answer) == 0 {
 		return w, fmt.Errorf("the node at %s closed the connection without a response", peer)
 	}
@@ -118,13 +135,21 @@ func (c *serveCmd) askPeer(ctx context.Context, peer string, token *node.Token, 
 	return w, nil
 }
 
-// request says who this node is. Without flags it is at the address from which it reaches the cluster.
-func (c *serveCmd) request(token *node.Token, store, local string) ([]byte, error) {
+// chooseHost puts a node without flags at the address from which it reaches the cluster.
+func (c *serveCmd) chooseHost(local string) error {
 	if c.Host == "" && c.Port == 0 {
 		c.Host = local
 	}
 	if c.loopback() && !net.ParseIP(local).IsLoopback() {
-		return nil, misused("the cluster's nodes could not reach this node on loopback: add --host %s", local)
+		return misused("the cluster's nodes could not reach this node on loopback: add --host %s", local)
+	}
+	return nil
+}
+
+// request says who this node is.
+func (c *serveCmd) request(token *node.Token, store, local string) ([]byte, error) {
+	if err := c.chooseHost(local); err != nil {
+		return nil, err
 	}
 	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.reached(), Store: store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role})
 }

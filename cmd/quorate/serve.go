@@ -26,14 +26,17 @@ type serveCmd struct {
 	AcceptLoss []wire.NodeID `placeholder:"NODE" help:"These nodes are permanently lost, along with any data that only they had. Where this node holds a shard's last replica, it continues without a quorum of the old replicas."`
 	Found      bool          `name:"bootstrap" aliases:"found" help:"Bootstrap a new cluster with only a majority of its initial nodes. The others must never have had data."`
 
-	Join        string `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. Ignored once DIR holds a node."`
-	Role        string `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge."`
+	AdvertiseURL advertisedURL `name:"advertise-url" placeholder:"URL" help:"The URL that clients are given for this node, such as that of a load balancer."`
+
+	Seeds       []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
+	Join        string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. Ignored once DIR holds a node."`
+	Role        string   `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge. With --seeds, the role to join in."`
 	whereabouts `group:"Joining"`
 }
 
 // Help is what --help adds.
 func (serveCmd) Help() string {
-	return "The log goes to stderr. SIGTERM and Ctrl-C stop the node gracefully: it hands over its leaderships and clients first. SIGHUP reloads the certificates, which the node also does automatically when they change.\n\nExamples:\n\n    quorate serve --join TOKEN --dir /var/lib/quorate\n    quorate serve --dir /var/lib/quorate\n    quorate serve --config /etc/quorate/n1.toml"
+	return "The log goes to stderr. SIGTERM and Ctrl-C stop the node gracefully: it hands over its leaderships and clients first. SIGHUP reloads the certificates, which the node also does automatically when they change.\n\nEvery flag and configuration key can also come from the environment, such as QUORATE_LOG_LEVEL or QUORATE_LISTEN_METRICS. With _FILE appended, a variable names a file that holds the value.\n\nExamples:\n\n    quorate serve --join TOKEN --dir /var/lib/quorate\n    quorate serve --dir /var/lib/quorate\n    quorate serve --config /etc/quorate/n1.toml"
 }
 
 // Where a node is that the unit of systemd or the image starts.
@@ -89,7 +92,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 		if errors.Is(err, node.ErrDamaged) {
 			fatal(err)
 		}
-		return fmt.Errorf("node %s: %w", cfg.Node, err)
+		return fmt.Errorf("node %s: %w", cfg.Node, c.forgetRemovedEdge(err))
 	}
 	return nil
 }
@@ -110,24 +113,47 @@ func (c *serveCmd) config(ctx context.Context, e *env) (node.Config, error) {
 			c.Dir, c.Config = "", usualConfig
 		}
 	}
-	path := cmp.Or(c.Config, filepath.Join(c.Dir, nodeConfig))
-	switch {
-	case c.Join != "" && c.Dir == "":
-		return node.Config{}, misused("--join needs --dir, where the configuration is written")
-	case exists(path):
-		if c.whereabouts != (whereabouts{}) && c.Join == "" {
-			e.say("--name, --host, --port and --zone apply only to joining: this node uses the values in %s", path)
+	if len(c.Seeds) > 0 {
+		if c.Join != "" || c.Dir == "" {
+			return node.Config{}, misused("--seeds writes the configuration into --dir, and cannot be used with --join or a configuration file")
 		}
-	case c.Join == "" && c.DiskLost:
-		return node.Config{}, misused(`the certificates were in %s too: add --join TOKEN, from "quorate cluster join-token", and the node's --name and --host`, c.Dir)
-	case c.Join == "":
-		return node.Config{}, misused(`%s has no node: mount its disk, choose another with --dir or --config, or create one with "quorate cluster init" or "quorate serve --join TOKEN"`, c.Dir)
-	default:
-		if err := c.join(ctx, e); err != nil {
+		if err := awaitOwnName(ctx, e, c.Host); err != nil {
 			return node.Config{}, err
 		}
 	}
-	return readConfig(path)
+	path, err := c.configFile(ctx, e)
+	if err != nil {
+		return node.Config{}, err
+	}
+	cfg, err := loadConfig(path, c.Dir)
+	if err == nil {
+		c.advertise(&cfg)
+	}
+	return cfg, err
+}
+
+// configFile returns the path of the configuration, or "" if the environment has all of it.
+func (c *serveCmd) configFile(ctx context.Context, e *env) (string, error) {
+	path := cmp.Or(c.Config, filepath.Join(c.Dir, nodeConfig))
+	switch {
+	case c.Join != "" && c.Dir == "":
+		return "", misused("--join needs --dir, where the configuration is written")
+	case exists(path):
+		if c.whereabouts != (whereabouts{}) && c.Join == "" && len(c.Seeds) == 0 {
+			e.say("--name, --host, --port and --zone apply only to joining: this node uses the values in %s", path)
+		}
+		return path, nil
+	case c.Join != "":
+		return path, c.join(ctx, e)
+	case len(c.Seeds) > 0:
+		return path, c.joinSeeds(ctx, e)
+	case hasVariable(variableOf("cluster")):
+		return "", nil
+	case c.DiskLost:
+		return "", misused(`the certificates were in %s too: add --join TOKEN, from "quorate cluster join-token", and the node's --name and --host`, c.Dir)
+	default:
+		return "", misused(`%s has no node: mount its disk, choose another with --dir or --config, or create one with "quorate cluster init" or "quorate serve --join TOKEN"`, c.Dir)
+	}
 }
 
 func (c *serveCmd) logger(e *env) (*slog.Logger, error) {

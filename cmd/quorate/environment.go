@@ -1,0 +1,139 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/alecthomas/kong"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/textfile"
+)
+
+const (
+	variablePrefix   = "QUORATE_"
+	fileSuffix       = "_FILE"
+	maxVariableBytes = 1 << 20
+)
+
+// serviceLink matches the NAME=value that Kubernetes injects for each Service. One that is called
+// quorate gives QUORATE_PORT=tcp://10.0.0.1:7400, which is not meant for --port.
+var serviceLink = regexp.MustCompile(`^\w+_(SERVICE_HOST=|SERVICE_PORT(_\w+)?=|PORT_\d+_(TCP|UDP|SCTP)\w*=|PORT=(tcp|udp|sctp)://)`)
+
+// variableOf returns the environment variable for a flag of serve or a key of the configuration.
+func variableOf(name string) string {
+	return variablePrefix + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
+}
+
+// getVariable returns a variable without surrounding space. The nodes of "quorate dev" have none:
+// they would all inherit the same directory and ports.
+func getVariable(name string) string {
+	value := strings.TrimSpace(os.Getenv(name))
+	if os.Getenv(parentFD) != "" || serviceLink.MatchString(name+"="+value) {
+		return ""
+	}
+	return value
+}
+
+func hasVariable(name string) bool { return getVariable(name)+getVariable(name+fileSuffix) != "" }
+
+// readVariable returns the value of NAME, or the text of the file at NAME_FILE. An empty variable is
+// not set. Errors never quote the value, which may be a secret.
+func readVariable(name string, kind reflect.Kind) (value string, err error) {
+	value = getVariable(name)
+	if path := getVariable(name + fileSuffix); path != "" {
+		if value != "" {
+			return "", fmt.Errorf("both %s and %[1]s%s are set: remove one", name, fileSuffix)
+		}
+		if value, err = readValueFile(path); err != nil {
+			return "", fmt.Errorf("%s%s: %w", name, fileSuffix, err)
+		}
+	}
+	switch {
+	case !utf8.ValidString(value) || strings.ContainsRune(value, 0):
+		return "", fmt.Errorf("the value for %s is not UTF-8 text", name)
+	case kind == reflect.String && strings.ContainsAny(value, "\r\n"):
+		return "", fmt.Errorf("the value for %s has several lines: if the setting names a file, put its path into %[1]s", name)
+	}
+	return value, nil
+}
+
+func readValueFile(path string) (string, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return "", err
+	}
+	defer f.Close()
+	text, err := io.ReadAll(io.LimitReader(f, maxVariableBytes+1))
+	value := strings.TrimSpace(string(textfile.Decode(text)))
+	if err == nil && (value == "" || len(text) > maxVariableBytes) {
+		err = fmt.Errorf("%s is empty, or larger than 1 MiB", path)
+	}
+	return value, err
+}
+
+// resolveServeFlag gives kong the value of a flag of serve that the command line lacks, or nil.
+func resolveServeFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, error) {
+	given := func(name string) bool {
+		return slices.ContainsFunc(ctx.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == name })
+	}
+	switch {
+	case parent.Command == nil || parent.Command.Name != "serve",
+		flag.Name == "config" && given("dir"),
+		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // it is the key dir then
+		return nil, nil
+	}
+	name := variableOf(flag.Name)
+	value, err := readVariable(name, flag.Target.Kind())
+	if value == "" {
+		return nil, err
+	}
+	// A trial, because kong's own error would not say where the value is from.
+	trial := *flag.Value
+	if err := trial.Parse(kong.Scan().PushTyped(value, kong.FlagValueToken), reflect.New(flag.Target.Type()).Elem()); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, errors.Unwrap(err))
+	}
+	return value, nil
+}
+
+// AfterApply warns of variables that nothing reads. They are no error, since scripts may have their own.
+func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
+	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING"}
+	for _, flag := range ctx.Selected().Flags {
+		known = append(known, variableOf(flag.Name), variableOf(flag.Name)+fileSuffix)
+	}
+	for _, key := range configKeys(new(node.Config)) {
+		known = append(known, key.variable, key.variable+fileSuffix)
+	}
+	err := kong.Visit(ctx.Model, func(v kong.Visitable, next kong.Next) error {
+		if flag, ok := v.(*kong.Flag); ok {
+			known = append(known, flag.Envs...)
+		}
+		return next(nil)
+	})
+	for _, entry := range os.Environ() {
+		if name, _, _ := strings.Cut(entry, "="); strings.HasPrefix(name, variablePrefix) && getVariable(name) != "" && !slices.Contains(known, name) {
+			closest := slices.MinFunc(known, func(a, b string) int { return difference(name, a) - difference(name, b) })
+			e.say("quorate: warning: %s is not a setting, and is ignored. The most similar one is %s.", name, closest)
+		}
+	}
+	return err
+}
+
+// difference returns how many bytes two names have besides their common beginning and end.
+func difference(a, b string) int {
+	for a != "" && b != "" && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return len(a) + len(b)
+}

@@ -1,0 +1,85 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node"
+)
+
+// advertisedURL is where clients reach a node through a load balancer or a published port.
+type advertisedURL string
+
+// Validate is called by kong.
+func (a advertisedURL) Validate() error {
+	if a != "" && a.hostPort() == "" {
+		return errors.New("expected a URL without a path, such as https://chat.example.org")
+	}
+	return nil
+}
+
+func (a advertisedURL) origin() string { return strings.TrimSuffix(string(a), "/") }
+
+// hostPort is empty unless the URL is valid.
+func (a advertisedURL) hostPort() string {
+	u, err := url.Parse(a.origin())
+	if err != nil {
+		return ""
+	}
+	port, ok := map[string]string{"http": "80", "https": "443"}[u.Scheme]
+	if !ok || u.Hostname() == "" || a.origin() != u.Scheme+"://"+u.Host {
+		return ""
+	}
+	return net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port))
+}
+
+// advertise updates the node's own addresses in a valid configuration. With seeds, --host and --zone
+// count at every start, because a container can move and its file is hard to edit.
+func (c *serveCmd) advertise(cfg *node.Config) {
+	own := &cfg.Bootstrap.Nodes[slices.IndexFunc(cfg.Bootstrap.Nodes, func(n node.BootstrapNode) bool { return n.ID == cfg.Node })]
+	if len(c.Seeds) > 0 {
+		own.Zone = cmp.Or(c.Zone, own.Zone)
+		for _, address := range []*string{&own.Peer, &own.Gossip, &own.HTTP, &own.QUIC} {
+			if host, port, err := net.SplitHostPort(*address); err == nil && !strings.Contains(*address, "/") {
+				*address = net.JoinHostPort(cmp.Or(c.Host, host), port)
+			}
+		}
+	}
+	if c.AdvertiseURL != "" {
+		own.HTTP, own.QUIC = c.AdvertiseURL.origin(), c.AdvertiseURL.hostPort()
+		if cfg.TLS.PlainClients { // a proxy that terminates TLS passes no QUIC
+			own.QUIC = ""
+		}
+	}
+}
+
+// ownNameTimeout is twice the time for which the DNS of Kubernetes usually caches a name.
+const ownNameTimeout = time.Minute
+
+// awaitOwnName waits until a host name leads to this machine. Gossip resolves it once, and a new
+// pod's name is at first unknown, or still has the address of the pod before.
+func awaitOwnName(ctx context.Context, e *env, host string) error {
+	if host == "" || net.ParseIP(host) != nil {
+		return nil
+	}
+	for try, began := 0, time.Now(); time.Since(began) < ownNameTimeout; try++ {
+		l, err := new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(host, "0"))
+		if err == nil {
+			return l.Close()
+		}
+		if try == 0 {
+			e.say("waiting up to %v until %s leads to this machine: %v", ownNameTimeout, host, err)
+		}
+		if clock.Sleep(ctx, time.Second) != nil {
+			return errEnded
+		}
+	}
+	return nil // its ports may be forwarded
+}

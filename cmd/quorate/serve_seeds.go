@@ -1,0 +1,200 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+// seedRequest is a join request to a seed, which may not be a node yet.
+type seedRequest struct {
+	node.JoinRequest
+
+	FirstSeed string `json:"first_seed"` // the only one that the sender lets found a cluster
+}
+
+// seeker asks the seeds to admit a new node.
+type seeker struct {
+	flags   *serveCmd
+	secret  *transport.JoinSecret
+	store   string
+	founder *founder // nil unless this node may found the cluster
+}
+
+// joinSeeds makes the directory that of a node of the seeds' cluster, or founds that cluster. It waits
+// as long as that takes, so nodes can start in any order.
+func (c *serveCmd) joinSeeds(ctx context.Context, e *env) error {
+	var given node.Config
+	c.Role = cmp.Or(c.Role, node.RoleStorage)
+	if err := errors.Join(applyEnvironment(&given), c.checkSeeds(&given)); err != nil {
+		return misused("%v", err)
+	}
+	secret, err := transport.NewJoinSecret(c.Role, given.Join.SecretOf(c.Role))
+	if err != nil {
+		return err
+	}
+	store, err := c.beginJoin(ctx)
+	if err != nil {
+		return err
+	}
+	if err := c.chooseName(store); err != nil {
+		return err
+	}
+	s := seeker{flags: c, secret: secret, store: store}
+	if c.isFirstSeed() {
+		if s.founder, err = listenAsFounder(ctx, cmp.Or(given.Listen.Peer, c.peerListener()), c.Seeds, secret); err != nil {
+			return err
+		}
+		defer s.founder.close()
+	}
+	w, err := s.await(ctx, e)
+	switch {
+	case errors.Is(err, errNoCluster):
+		s.founder.close()
+		return c.foundCluster(ctx, e, &given)
+	case err != nil:
+		return err
+	}
+	clearEnvironment(&w.Config)
+	return c.finishJoin(e, &w, store)
+}
+
+// checkSeeds reports what a node lacks to use its seeds, and gives them their default port.
+func (c *serveCmd) checkSeeds(given *node.Config) error {
+	var seeds []string
+	for _, seed := range trimmed(c.Seeds) {
+		address, err := seedAddress(seed)
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(seeds, address) {
+			seeds = append(seeds, address)
+		}
+	}
+	switch c.Seeds = seeds; {
+	case len(seeds) == 0, len(seeds) == 1 && seeds[0] == c.reached().Peer:
+		return errors.New(`--seeds names no other node: list all storage nodes, or create a single node with "quorate cluster init"`)
+	case given.Cluster+string(given.Node) != "" || len(given.Bootstrap.Nodes) > 0:
+		return errors.New("--seeds replaces QUORATE_CLUSTER, QUORATE_NODE and QUORATE_BOOTSTRAP_NODES: remove them, and name the node with QUORATE_NAME")
+	case given.Join.SecretOf(c.Role) == "":
+		return errors.New("--seeds needs QUORATE_JOIN_SECRET on a storage node, or QUORATE_JOIN_EDGE_SECRET with --role edge")
+	}
+	return given.Join.Validate(c.Role)
+}
+
+func seedAddress(seed string) (string, error) {
+	host, port, err := net.SplitHostPort(seed)
+	if err != nil {
+		host, port = strings.Trim(seed, "[]"), strconv.Itoa(usualPort+1)
+	}
+	if _, err := strconv.ParseUint(port, 10, 16); err != nil || host == "" || strings.ContainsAny(host, " /\n") {
+		return "", fmt.Errorf("--seeds has %q, expected a host, or host:port with its peer port", seed)
+	}
+	return net.JoinHostPort(host, port), nil
+}
+
+func (c *serveCmd) isFirstSeed() bool {
+	return c.Role == node.RoleStorage && !c.DiskLost && c.Seeds[0] == c.reached().Peer
+}
+
+func (c *serveCmd) peerListener() string {
+	if c.loopback() {
+		return c.reached().Peer
+	}
+	return c.address("", 1)
+}
+
+// chooseName defaults to the host name, by which the cluster recognises a storage node that has lost
+// its disk. An edge without its directory is a new one, so its name gets a random end.
+func (c *serveCmd) chooseName(store string) error {
+	if c.Name == "" {
+		host, err := os.Hostname()
+		if err != nil {
+			return fmt.Errorf("name this node, or add --name: %w", err)
+		}
+		c.Name = wire.NodeID(host)
+	}
+	if c.Role == node.RoleEdge {
+		c.Name = wire.NodeID(fmt.Sprintf("%.50s-%.6s", c.Name, store))
+	}
+	return nil
+}
+
+// errNoCluster says that none of the seeds has a cluster, and that this node is to found it.
+var errNoCluster = errors.New("no seed has a cluster")
+
+// await asks the seeds in turn until one admits or refuses the node.
+func (s *seeker) await(ctx context.Context, e *env) (node.Welcome, error) {
+	logged := rate.Sometimes{Interval: 10 * time.Second}
+	for {
+		var reasons []string
+		for _, seed := range s.flags.Seeds {
+			if seed == s.flags.reached().Peer {
+				continue
+			}
+			w, err := s.ask(ctx, seed)
+			switch {
+			case err == nil:
+				return w, nil
+			case w.Refused, errors.As(err, new(*misuseError)):
+				return w, fmt.Errorf("%s holds no node, and cannot join the cluster: %w", s.flags.Dir, err)
+			}
+			reasons = append(reasons, err.Error())
+		}
+		if s.founder != nil {
+			reason := s.founder.obstacle()
+			if reason == "" {
+				return node.Welcome{}, errNoCluster
+			}
+			reasons = append(reasons, reason)
+		}
+		logged.Do(func() { e.say("waiting for the cluster:\n\t%s", strings.Join(reasons, "\n\t")) })
+		if clock.Sleep(ctx, time.Second) != nil {
+			return node.Welcome{}, errEnded
+		}
+	}
+}
+
+func (s *seeker) ask(ctx context.Context, seed string) (node.Welcome, error) {
+	c := s.flags
+	response, err := s.secret.Ask(ctx, seed, func(local string) ([]byte, error) {
+		if err := c.chooseHost(local); err != nil {
+			return nil, err
+		}
+		r := node.JoinRequest{Node: c.reached(), Store: s.store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role}
+		if c.Role == node.RoleEdge { // its certificates are for the host in this request
+			r.Node.HTTP = cmp.Or(c.AdvertiseURL.hostPort(), r.Node.HTTP)
+		}
+		return json.Marshal(seedRequest{JoinRequest: r, FirstSeed: c.Seeds[0]})
+	})
+	if err != nil {
+		return node.Welcome{}, err
+	}
+	return parseWelcome(seed, response)
+}
+
+// forgetRemovedEdge has an edge with seeds join anew at its next start. A pod keeps its directory
+// when its container restarts, and would fail for ever.
+func (c *serveCmd) forgetRemovedEdge(cause error) error {
+	if len(c.Seeds) == 0 || !errors.Is(cause, node.ErrEdgeRemoved) {
+		return cause
+	}
+	return errors.Join(errors.New("this edge was removed, and joins under a new name at its next start"), os.Remove(filepath.Join(c.Dir, nodeConfig)))
+}
