@@ -1,4 +1,4 @@
-# An image with the program alone. docs/operations/running.md says how to run a node with it.
+# An image with the program alone. docs/operations/containers.md says how to run a node with it.
 
 FROM golang:1.26 AS build
 WORKDIR /src

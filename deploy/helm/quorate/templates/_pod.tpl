@@ -1,0 +1,96 @@
+{{/* The prefix of all names. It is short enough for a StatefulSet's labels. */}}
+{{- define "quorate.name" -}}
+{{ ternary .Release.Name (print .Release.Name "-quorate") (contains "quorate" .Release.Name) | replace "." "-" | trunc 36 | trimSuffix "-" }}
+{{- end }}
+
+{{- define "quorate.selector" -}}
+app.kubernetes.io/name: quorate
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{/* The metadata that all objects share. */}}
+{{- define "quorate.metadata" -}}
+namespace: {{ .Release.Namespace | quote }}
+labels:
+  {{- include "quorate.selector" . | nindent 2 }}
+  app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+  app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{- define "quorate.secret" -}}
+{{ .Values.existingSecret | default (include "quorate.name" .) }}
+{{- end }}
+
+{{- define "quorate.url" -}}
+{{- if or .Values.url .Values.ingress.enabled .Values.edge.tlsSecret (ne .Values.service.type "ClusterIP") -}}
+{{ required "set url to the address at which clients reach the edges, such as https://chat.example.org" .Values.url }}
+{{- else -}}
+http://{{ include "quorate.name" . }}.{{ .Release.Namespace }}.svc:{{ .Values.service.port }}
+{{- end }}
+{{- end }}
+
+{{/* The pod's fields that both roles share. It takes a list: the root, and "storage" or "edge". */}}
+{{- define "quorate.pod" -}}
+{{- $root := first . }}{{ $role := get $root.Values (last .) -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+imagePullSecrets: {{ toJson $root.Values.image.pullSecrets }}
+nodeSelector: {{ toJson $role.nodeSelector }}
+tolerations: {{ toJson $role.tolerations }}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  # Otherwise each mount opens the key files to the group, and the node refuses them.
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+{{- end }}
+
+{{/* The same for the container. It ends in env, which the caller continues. */}}
+{{- define "quorate.container" -}}
+{{- $root := first . }}{{ $values := $root.Values }}{{ $role := get $values (last .) }}
+{{- $tls := not (empty $role.tlsSecret) }}{{ $scheme := ternary "HTTPS" "HTTP" $tls -}}
+image: "{{ required "set image.repository to where you have pushed the image" $values.image.repository }}:{{ $values.image.tag | default $root.Chart.AppVersion }}"
+imagePullPolicy: {{ $values.image.pullPolicy }}
+resources: {{ toJson $role.resources }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+ports:
+  - {name: client, containerPort: 7400}
+  - {name: peer, containerPort: 7401}
+  {{- if $values.metrics }}
+  - {name: metrics, containerPort: 7403}
+  {{- end }}
+# The port opens when the node has joined. A restart before that does no harm.
+startupProbe:
+  httpGet: {path: /livez, port: client, scheme: {{ $scheme }}}
+  periodSeconds: 2
+  timeoutSeconds: 2
+  failureThreshold: 300
+livenessProbe:
+  httpGet: {path: /livez, port: client, scheme: {{ $scheme }}}
+  timeoutSeconds: 5
+  failureThreshold: 6
+readinessProbe:
+  httpGet: {path: /readyz, port: client, scheme: {{ $scheme }}}
+  periodSeconds: 2
+  timeoutSeconds: 2
+envFrom: {{ toJson $role.envFrom }}
+env:
+  {{- /* The directory is below the volume's root, whose permissions belong to Kubernetes. */}}
+  {{- $env := dict "QUORATE_DIR" "/var/lib/quorate/node" "QUORATE_TLS_PLAIN_CLIENTS" (toString (not $tls)) }}
+  {{- if $values.metrics }}{{ $_ := set $env "QUORATE_LISTEN_METRICS" ":7403" }}{{ end }}
+  {{- range $name, $value := mergeOverwrite $env $values.env $role.env }}
+  - name: {{ $name }}
+    value: {{ ternary $value (toJson $value) (kindIs "string" $value) | quote }}
+  {{- end }}
+  - name: QUORATE_NAME
+    valueFrom: {fieldRef: {fieldPath: metadata.name}}
+  - name: QUORATE_SEEDS
+    valueFrom: {configMapKeyRef: {name: {{ include "quorate.name" $root }}, key: seeds}}
+  - name: QUORATE_JOIN_EDGE_SECRET
+    valueFrom: {secretKeyRef: {name: {{ include "quorate.secret" $root }}, key: edge-secret}}
+{{- end }}

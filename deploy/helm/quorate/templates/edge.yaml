@@ -1,0 +1,69 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "quorate.name" . }}
+  {{- include "quorate.metadata" . | nindent 2 }}
+  annotations: {{ toJson .Values.service.annotations }}
+spec:
+  type: {{ .Values.service.type }}
+  {{- if eq .Values.service.type "LoadBalancer" }}
+  # Limits are counted by the clients' addresses.
+  externalTrafficPolicy: Local
+  {{- end }}
+  selector:
+    {{- include "quorate.selector" . | nindent 4 }}
+    app.kubernetes.io/component: edge
+  ports:
+    - {name: client, port: {{ .Values.service.port }}, targetPort: 7400, protocol: TCP}
+    {{- if .Values.edge.tlsSecret }}
+    - {name: quic, port: {{ .Values.service.port }}, targetPort: 7400, protocol: UDP}
+    {{- end }}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "quorate.name" . }}-edge
+  {{- include "quorate.metadata" . | nindent 2 }}
+spec:
+  replicas: {{ .Values.edge.replicas }}
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector:
+    matchLabels:
+      {{- include "quorate.selector" . | nindent 6 }}
+      app.kubernetes.io/component: edge
+  template:
+    metadata:
+      annotations: {{ toJson .Values.edge.podAnnotations }}
+      labels:
+        {{- include "quorate.selector" . | nindent 8 }}
+        app.kubernetes.io/component: edge
+    spec:
+      {{- include "quorate.pod" (list . "edge") | nindent 6 }}
+      containers:
+        - name: quorate
+          args: [serve, --role=edge]
+          {{- include "quorate.container" (list . "edge") | nindent 10 }}
+            - name: QUORATE_HOST
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            - name: QUORATE_ADVERTISE_URL
+              value: {{ include "quorate.url" . | quote }}
+            {{- if .Values.edge.tlsSecret }}
+            - {name: QUORATE_TLS_CLIENT, value: /etc/quorate/tls/tls.crt}
+            - {name: QUORATE_TLS_CLIENT_KEY, value: /etc/quorate/tls/tls.key}
+            {{- end }}
+          lifecycle:
+            # Load balancers must drop the pod before it sends its clients away.
+            preStop: {sleep: {seconds: 5}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/quorate}
+            - {name: tmp, mountPath: /tmp}
+            {{- if .Values.edge.tlsSecret }}
+            - {name: tls, mountPath: /etc/quorate/tls, readOnly: true}
+            {{- end }}
+      volumes:
+        - {name: data, emptyDir: {medium: Memory}}
+        - {name: tmp, emptyDir: {}}
+        {{- with .Values.edge.tlsSecret }}
+        - {name: tls, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
+        {{- end }}

@@ -1,0 +1,88 @@
+{{- $name := print (include "quorate.name" .) "-storage" }}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}
+  {{- include "quorate.metadata" . | nindent 2 }}
+spec:
+  clusterIP: None
+  # Pods must find each other to become ready.
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "quorate.selector" . | nindent 4 }}
+    app.kubernetes.io/component: storage
+  ports:
+    - {name: client, port: 7400}
+    - {name: peer, port: 7401}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  {{- include "quorate.metadata" . | nindent 2 }}
+spec:
+  serviceName: {{ $name }}
+  replicas: {{ .Values.storage.replicas }}
+  # No pod becomes ready alone. Updates still go one pod at a time.
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  selector:
+    matchLabels:
+      {{- include "quorate.selector" . | nindent 6 }}
+      app.kubernetes.io/component: storage
+  template:
+    metadata:
+      annotations: {{ toJson .Values.storage.podAnnotations }}
+      labels:
+        {{- include "quorate.selector" . | nindent 8 }}
+        app.kubernetes.io/component: storage
+    spec:
+      {{- include "quorate.pod" (list . "storage") | nindent 6 }}
+      {{- if .Values.storage.onePerMachine }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  {{- include "quorate.selector" . | nindent 18 }}
+                  app.kubernetes.io/component: storage
+      {{- end }}
+      containers:
+        - name: quorate
+          args: [serve]
+          {{- include "quorate.container" (list . "storage") | nindent 10 }}
+            - name: QUORATE_HOST
+              value: $(QUORATE_NAME).{{ $name }}
+            - name: QUORATE_DISK_LOST
+              valueFrom: {configMapKeyRef: {name: {{ include "quorate.name" . }}, key: disk-lost}}
+            - name: QUORATE_JOIN_SECRET
+              valueFrom: {secretKeyRef: {name: {{ include "quorate.secret" . }}, key: join-secret}}
+            - name: QUORATE_JOIN_REMOVE_EDGES_AFTER
+              value: {{ quote .Values.edge.removeAfter }}
+            # These four are also for commands in "kubectl exec".
+            - name: QUORATE_SERVER
+              value: http://127.0.0.1:7400
+            - name: QUORATE_APP
+              value: operator-app
+            - name: QUORATE_KEY
+              valueFrom: {secretKeyRef: {name: {{ include "quorate.secret" . }}, key: app-key}}
+            - name: QUORATE_MASTER_KEY
+              valueFrom: {secretKeyRef: {name: {{ include "quorate.secret" . }}, key: master-key}}
+            - name: QUORATE_BOOTSTRAP_APPS
+              value: '[{id = "$(QUORATE_APP)", name = "operator", key = "$(QUORATE_KEY)", master_key = "$(QUORATE_MASTER_KEY)"}]'
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/quorate}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.storage.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ quote .Values.storage.size }}}
