@@ -45,10 +45,12 @@ func calmMonitor(logger *slog.Logger) {
 	if err != nil || len(threads) < 2 {
 		return // not Linux
 	}
+	self, _ := os.Readlink("/proc/self") // differs from Getpid if /proc belongs to another PID namespace
+	pid, _ := strconv.Atoi(self)
 	monitor := 0
 	for _, t := range threads {
 		id, err := strconv.Atoi(t.Name())
-		if err == nil && id > os.Getpid() && (monitor == 0 || id < monitor) {
+		if err == nil && id > pid && (monitor == 0 || id < monitor) {
 			monitor = id
 		}
 	}
