@@ -1,0 +1,119 @@
+package quorate.client
+
+import com.google.protobuf.ByteString
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.delay
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.withContext
+import kotlinx.coroutines.withTimeoutOrNull
+import okhttp3.HttpUrl
+import okhttp3.OkHttpClient
+import quorate.v1.Hello
+import quorate.v1.Welcome
+
+/** How long a session must last for the backoff to start again. Clients that are admitted and dropped must not flood the cluster. */
+private const val LASTING_MILLIS = 5000
+
+/** Opens sessions, one at a time. [onFailure] hears of each attempt that will be repeated. */
+internal class Connector(
+    private val options: Options,
+    private val http: OkHttpClient,
+    private val scope: CoroutineScope,
+    private val onFailure: (QuorateException) -> Unit,
+) {
+    private val servers = Servers(options.servers)
+    private val instance = ByteString.copyFrom(randomBytes(16))
+    private var last: Welcome? = null
+    private var failures = 0
+
+    /** Whether the next session starts in the background. */
+    var background = options.background
+
+    /** That of the last welcome or refresh, until it is refused. */
+    var sessionToken = ""
+
+    /** Tries the servers round after round, until one admits the client or refuses it for good. */
+    suspend fun connect(lost: Session? = null): Session {
+        if (lost != null) failures = if (now() - lost.began >= LASTING_MILLIS) 0 else failures + 1
+        var hintMillis = lost?.ended?.retryAfterMillis ?: 0
+        while (true) {
+            for (server in serversAfter(lost)) {
+                if (failures > 0 || hintMillis > 0) delay(hintMillis + backoff(failures))
+                try {
+                    return open(server)
+                } catch (e: QuorateException) {
+                    if (e.fatal) throw e
+                    failures++
+                    hintMillis = e.retryAfterMillis
+                    onFailure(e)
+                }
+            }
+        }
+    }
+
+    /** Looks for a session at another node, for as long as the old one serves. */
+    suspend fun replace(old: Session): Session? {
+        var rounds = 0
+        while (old.ended == null) {
+            for (server in serversAfter(old) - old.server) {
+                val next = attempt { open(server) }.getOrNull() ?: continue
+                // With a tag, the new session has ended the old one.
+                if (next.welcome.node != old.welcome.node || options.tag.isNotEmpty()) return next
+                next.end(QuorateException(Code.CLOSED, "it is the same node"))
+            }
+            old.scope.launch { delay(backoff(++rounds)) }.join()
+        }
+        return null
+    }
+
+    /** Calls the app's token function, which may block. */
+    suspend fun fetchToken(): String = attempt { withContext(Dispatchers.IO) { options.token() } }
+        .getOrElse { throw it.wrapped(Code.UNAVAILABLE, "fetch a token") }
+
+    private fun serversAfter(session: Session?): List<HttpUrl> {
+        if (session != null) servers.learn(session.server, session.nodes)
+        return servers.order(session?.server, session?.recommended)
+    }
+
+    private suspend fun open(server: HttpUrl): Session {
+        try {
+            if (sessionToken.isNotEmpty()) return signIn(server, sessionToken)
+        } catch (e: QuorateException) {
+            if (!e.needsToken) throw e
+            sessionToken = ""
+        }
+        return signIn(server, fetchToken())
+    }
+
+    private suspend fun signIn(server: HttpUrl, token: String): Session {
+        val session = Session(server, http, scope)
+        try {
+            withTimeoutOrNull(options.attemptMillis) { session.signIn(hello(token)) }
+                ?: throw QuorateException(Code.UNAVAILABLE, "$server does not respond")
+            if (session.welcome.user != (last ?: session.welcome).user) {
+                throw QuorateException(Code.UNAUTHENTICATED, "the token is another user's: make a new client for them")
+            }
+        } catch (e: QuorateException) {
+            throw session.end(e)
+        }
+        last = session.welcome
+        sessionToken = session.welcome.sessionToken
+        return session
+    }
+
+    private fun hello(token: String): Hello = Hello.newBuilder()
+        .setVersion(1)
+        .setAgent("quorate-kotlin")
+        .setApp(options.app)
+        .setToken(token)
+        .setInstance(instance)
+        .setDevice(options.device)
+        .setPlatform(options.platform)
+        .setBackground(background)
+        .setLogin(last?.login ?: 0)
+        .setTag(options.tag)
+        .setReconnect(last != null && options.tag.isNotEmpty()) // whoever has taken the tag meanwhile keeps it
+        .apply { options.will?.let { will = it } }
+        .build()
+}

@@ -1,0 +1,41 @@
+package quorate.client
+
+import okhttp3.OkHttpClient
+import quorate.v1.Will
+
+/**
+ * Says where and as whom a client signs in.
+ *
+ * @property servers Where to begin: `https://`, `wss://`, `http://` or `ws://` URLs. The client learns the other nodes.
+ * @property app The app's id.
+ * @property device Names the device among the user's.
+ * @property platform Shown in the list of devices: android, windows, mac or linux.
+ * @property background Whether the client starts in the background. See [Client.setForeground].
+ * @property tag A sign-in with a tag ends the user's other client with that tag.
+ * @property will A message that the cluster sends when the user's last session is lost without a close.
+ * @property store Keeps the chat list, timelines and the outbox between runs. It belongs to one user, and to one client at a time.
+ * @property http The app's own OkHttp client, for its proxy and TLS settings.
+ * @property silenceMillis How long a node may be silent while it owes a response, before the client leaves it.
+ * @property attemptMillis How long connecting to one node and signing in may take.
+ * @property maxPending How many calls may wait for their responses. One more fails with [Code.LIMIT].
+ * @property token Fetches an access token from the app's server: at the start, before the last one expires, and again if it throws.
+ */
+public class Options(
+    public val servers: List<String>,
+    public val app: String,
+    public val device: String = "",
+    public val platform: String = "",
+    public val background: Boolean = false,
+    public val tag: String = "",
+    public val will: Will? = null,
+    public val store: Store? = null,
+    public val http: OkHttpClient? = null,
+    public val silenceMillis: Long = 10_000,
+    public val attemptMillis: Long = 10_000,
+    public val maxPending: Int = 16_384,
+    public val token: suspend () -> String,
+) {
+    init {
+        require(silenceMillis > 0 && attemptMillis > 0 && maxPending > 0) { "silenceMillis, attemptMillis and maxPending must be positive" }
+    }
+}

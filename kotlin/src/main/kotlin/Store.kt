@@ -1,0 +1,25 @@
+package quorate.client
+
+/**
+ * Keeps one user's data between runs. [FileStore] is one. Implement it to use the app's database, or to encrypt the records.
+ *
+ * A client makes one call at a time, on an I/O thread. Keys have up to 100 lowercase ASCII letters, digits and hyphens.
+ */
+public interface Store {
+    /** Returns all keys, in any order. */
+    public fun keys(): List<String>
+
+    /** Returns a record, or null if there is none. */
+    public fun get(key: String): ByteArray?
+
+    /** Replaces a record atomically, and returns when it is durable. */
+    public fun put(key: String, record: ByteArray)
+
+    /** Deletes a record, if there is one. */
+    public fun delete(key: String)
+
+    /** Deletes everything, as after a sign-out. Close the client first. */
+    public fun clear() {
+        for (key in keys().sortedBy { it == OWNER_KEY }) delete(key) // after a crash, what is left still has its owner
+    }
+}

@@ -1,0 +1,161 @@
+package quorate.client
+
+import com.google.gson.Gson
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.CoroutineStart
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.async
+import kotlinx.coroutines.awaitAll
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.launch
+import okio.Buffer
+import quorate.v1.Join
+import quorate.v1.LogEntry
+import quorate.v1.Message
+import java.io.File
+import java.io.IOException
+import java.util.concurrent.ConcurrentHashMap
+import java.util.concurrent.atomic.AtomicInteger
+
+/** Drives Kotlin clients for the scenarios in e2e/clients, which defines the commands and replies. */
+fun main() {
+    Thread.setDefaultUncaughtExceptionHandler { _, e ->
+        e.printStackTrace()
+        Runtime.getRuntime().halt(1) // as it would crash an Android app
+    }
+    val gson = Gson()
+    val actors = HashMap<String, Actor>()
+    val scope = CoroutineScope(Dispatchers.Default)
+    System.`in`.reader().forEachLine { line ->
+        val command = gson.fromJson(line, Command::class.java)
+        val actor = actors.getOrPut(command.client) { Actor() }
+        scope.launch {
+            val reply = try {
+                actor.execute(command) + mapOf("node" to actor.client.node, "tokens" to actor.tokens.get())
+            } catch (e: QuorateException) {
+                mapOf("error" to e.code.toString(), "text" to e.message)
+            }
+            System.out.write((gson.toJson(reply + ("id" to command.id)) + "\n").toByteArray())
+        }
+    }
+    Runtime.getRuntime().halt(0)
+}
+
+private class Login(
+    val server: String,
+    val app: String,
+    val key: String,
+    val user: String,
+    val tag: String,
+    val lifeSeconds: Long,
+    val store: String?,
+    val offline: Boolean,
+)
+
+private class Command(
+    val id: Int,
+    val client: String,
+    val op: String,
+    val login: Login,
+    val conversation: String,
+    val message: String,
+    val text: String,
+    val texts: List<String>,
+    val users: List<String>,
+    val size: Int,
+    val strong: Boolean,
+)
+
+private typealias Json = Map<String, Any?>
+
+/** One client, and what earlier commands have opened. */
+private class Actor {
+    lateinit var client: Client
+    val tokens = AtomicInteger()
+    private val logs = ConcurrentHashMap<String, Subscription>()
+    private lateinit var timeline: Timeline
+    private lateinit var chats: ChatList
+    private lateinit var stream: Stream
+
+    suspend fun execute(c: Command): Json {
+        if (c.op == "connect") start(c.client, c.login)
+        val talk = client.conversation(c.conversation)
+        when (c.op) {
+            "connect", "status" -> client.error?.let { throw it }
+            "close" -> client.close()
+            "create" -> client.call(Requests.createConversation) { setId(talk.id).addAllMembers(c.users).setJoin(Join.JOIN_INVITED) }
+            "edit" -> talk.edit(Message.newBuilder().setId(c.message).build(), c.text)
+            "recall" -> talk.recall(c.message)
+            "react" -> talk.call(Requests.react) { setId(c.message).setEmoji(c.text) }
+            "follow" -> logs[talk.id] = talk.subscribe(0)
+            "open" -> timeline = Timeline(talk, c.size, c.message, withoutReplies = c.message.isEmpty())
+            "older" -> timeline.loadOlder()
+            "watch" -> chats = ChatList(client, c.size)
+            "stream" -> stream = talk.stream(c.text)
+            "append" -> stream.append(c.text)
+            "end" -> stream.end(c.text)
+            "queue" -> for (text in c.texts) client.outbox.send(talk.id, text, if (c.text.isEmpty()) emptyList() else listOf(File(c.text)))
+            else -> return query(talk, c)
+        }
+        return emptyMap()
+    }
+
+    private suspend fun query(talk: Conversation, c: Command): Json = when (c.op) {
+        "send" -> coroutineScope {
+            val sent = c.texts.map { async(start = CoroutineStart.UNDISPATCHED) { talk.send(it) { thread = c.message } } }.awaitAll()
+            mapOf("messages" to sent.map { mapOf("id" to it.id, "seq" to it.seq, "offset" to it.offset, "time" to it.timestampMillis) })
+        }
+        "history" -> {
+            val page = talk.history { if (c.strong) setLimit(c.size).setAtLeastOffset(0) else setLimit(c.size) }
+            mapOf("messages" to page.messagesList.map { it.json() }, "more" to page.more, "last" to page.lastOffset, "lastSeq" to page.lastSeq)
+        }
+        "next" -> mapOf("entry" to logs.getValue(talk.id).next().json())
+        "timeline" -> timeline.state.value.run { mapOf("messages" to messages.map { it.json() }, "more" to more) }
+        "chats" -> {
+            chats.loadMore()
+            mapOf("chats" to chats.state.value.chats.map { "${it.conversation} ${it.unread}" })
+        }
+        "upload" -> {
+            val content = c.text.repeat(c.size).toByteArray()
+            val element = talk.upload(FileSource("data.bin", content.size.toLong()) { content.inputStream() })
+            talk.send { addElements(element) }
+            mapOf("text" to element.file.fileId)
+        }
+        "download" -> mapOf("text" to Buffer().also { talk.download(c.text, it.outputStream()) }.sha256().hex())
+        "flush" -> {
+            client.outbox.flush()
+            mapOf("text" to client.outbox.unsent.value.joinToString { "${it.draft.text}: ${it.failure}" })
+        }
+        else -> error("unknown operation ${c.op}")
+    }
+
+    private suspend fun start(device: String, login: Login) {
+        val options = Options(listOf(login.server), login.app, device, tag = login.tag, store = login.store?.let { FileStore(File(it)) }) {
+            if (login.offline) throw IOException("offline")
+            signToken(login.app, login.user, login.key, lifeSeconds = if (tokens.incrementAndGet() == 1) login.lifeSeconds else 3600)
+        }
+        client = if (login.offline) Client(options) else connect(options)
+    }
+}
+
+private fun Message.json(): Json = mapOf(
+    "id" to id,
+    "seq" to seq,
+    "offset" to offset,
+    "from" to from,
+    "time" to timestampMillis,
+    "body" to text,
+    "edited" to editedMillis,
+    "recalled" to recalled,
+    "streaming" to streaming,
+    "replies" to threadSummary.replies,
+    "reactions" to reactionsList.map { "${it.emoji} ${it.count} ${it.own}" },
+)
+
+private fun LogEntry.json(): Json = mapOf(
+    "offset" to offset,
+    "actor" to actor,
+    "kind" to whatCase.name.lowercase().removePrefix("members_"),
+    "users" to membersAdded.usersList,
+    "message" to listOf(message, edited, recalled).find { it.seq > 0 }?.json(),
+)
