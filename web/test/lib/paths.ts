@@ -4,5 +4,5 @@ import path from "node:path";
 export const web = path.resolve(import.meta.dirname, "../..");
 
 /** Returns the path of a program that "make web" has built. WEB_BIN names another directory. */
-export const program = (name: "quorate" | "judge") =>
+export const program = (name: "quorate") =>
   path.resolve(web, "..", process.env.WEB_BIN ?? "bin", name);

@@ -1,0 +1,195 @@
+//go:build e2e
+
+package clients
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/wire"
+)
+
+// goDriver drives Go clients in the test's process. They end with the test.
+type goDriver struct {
+	t       *testing.T
+	clients sync.Map // of *goClient, by name
+}
+
+type goClient struct {
+	*client.Client
+	t        *testing.T
+	tokens   atomic.Int64
+	logs     sync.Map // of *client.Subscription, by conversation
+	chats    client.ChatList
+	timeline *client.Timeline
+	stream   *client.Stream
+}
+
+func (d *goDriver) do(ctx context.Context, c command) reply {
+	stored, _ := d.clients.LoadOrStore(c.Client, &goClient{t: d.t})
+	g := stored.(*goClient)
+	r, err := g.do(ctx, c)
+	if err != nil {
+		return reply{Error: wire.CodeOf(err).String(), Text: err.Error()}
+	}
+	r.Node, r.Tokens = g.Node(), int(g.tokens.Load())
+	return r
+}
+
+func (g *goClient) do(ctx context.Context, c command) (r reply, err error) {
+	if c.Op == "connect" {
+		return r, g.connect(ctx, c.Client, c.Login)
+	}
+	talk := g.Conversation(c.Conversation)
+	switch c.Op {
+	case "status":
+		err = g.Err()
+	case "close":
+		err = g.Close()
+	case "create":
+		_, err = g.Create(ctx, client.NewConversation{ID: c.Conversation, Members: c.Users, Join: client.InvitedJoins})
+	case "send":
+		return sendAll(ctx, talk, c)
+	case "edit":
+		err = talk.Edit(ctx, c.Message, client.Text(c.Text))
+	case "recall":
+		err = talk.Recall(ctx, c.Message)
+	case "react":
+		err = talk.Message(c.Message).React(ctx, c.Text, true)
+	case "history":
+		page, err := talk.History(ctx, client.Range{Limit: c.Size, Strong: c.Strong})
+		if err != nil {
+			return r, err
+		}
+		r = reply{Messages: messagesOf(page.Messages...), More: page.More, Last: page.LastOffset, LastSeq: page.LastSeq}
+	case "follow":
+		log, err := talk.Subscribe(ctx, 0)
+		g.logs.Store(c.Conversation, log)
+		return r, err
+	case "next":
+		log, _ := g.logs.Load(c.Conversation)
+		entry, err := log.(*client.Subscription).Next(ctx)
+		return reply{Entry: entryOf(entry)}, err
+	case "open":
+		err = g.open(ctx, c)
+	case "older":
+		err = g.timeline.LoadOlder(ctx)
+	case "timeline":
+		messages, more := g.timeline.Messages()
+		r = reply{Messages: messagesOf(messages...), More: more}
+	case "watch":
+		err = g.Chats().Watch(ctx, c.Size)
+	case "chats": // with one more page
+		_, err = g.chats.More(ctx, g.Chats())
+		all, _ := g.chats.All()
+		for _, chat := range all {
+			r.Chats = append(r.Chats, fmt.Sprintf("%s %d", chat.ID, chat.Unread))
+		}
+	case "stream":
+		g.stream, err = talk.Stream(ctx, client.Text(c.Text))
+	case "append":
+		err = g.stream.Append(ctx, c.Text)
+	case "end":
+		err = g.stream.End(ctx, c.Text)
+	case "upload":
+		content := strings.NewReader(strings.Repeat(c.Text, c.Size))
+		element, err := talk.Upload(ctx, client.Upload{Name: "data.bin", Content: content, Size: content.Size()})
+		if err != nil {
+			return r, err
+		}
+		_, err = talk.Send(ctx, client.Draft{Elements: []client.Element{element}})
+		return reply{Text: element.File.FileID}, err
+	case "download":
+		sum := sha256.New()
+		err = talk.Download(ctx, c.Text, sum)
+		r.Text = hex.EncodeToString(sum.Sum(nil))
+	default:
+		err = fmt.Errorf("unknown operation %q", c.Op)
+	}
+	return r, err
+}
+
+func (g *goClient) connect(ctx context.Context, device string, l *login) (err error) {
+	g.Client, err = client.Dial(ctx, client.Options{
+		Servers: []string{l.Server}, App: l.App, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.chats.Apply},
+		TokenFunc: func(context.Context) (string, error) {
+			life := time.Hour
+			if g.tokens.Add(1) == 1 {
+				life = time.Duration(l.LifeSeconds) * time.Second
+			}
+			return client.SignToken(l.App, l.User, l.Key, time.Now(), life)
+		},
+	})
+	if err == nil {
+		g.t.Cleanup(func() { _ = g.Close() })
+	}
+	return err
+}
+
+func (g *goClient) open(ctx context.Context, c command) (err error) {
+	timeline := g.ThreadedTimeline(c.Conversation, c.Size)
+	var running sync.WaitGroup
+	running.Go(func() { _ = timeline.Run(g.t.Context(), nil) }) // the scenarios notice a timeline that has stopped
+	g.t.Cleanup(running.Wait)
+	if g.timeline = timeline; c.Message != "" {
+		g.timeline, err = timeline.OpenThread(ctx, c.Message)
+	}
+	return err
+}
+
+// sendAll starts all sends before it waits for any.
+func sendAll(ctx context.Context, talk *client.Conversation, c command) (reply, error) {
+	sent, errs := make([]message, len(c.Texts)), make([]error, len(c.Texts))
+	var pending sync.WaitGroup
+	pending.Add(len(c.Texts))
+	for i, text := range c.Texts {
+		talk.SendAsync(ctx, client.Draft{Body: []byte(text), Thread: c.Message}, func(s client.Sent, err error) {
+			sent[i].Message, errs[i] = history.Message{ID: s.ID, Seq: s.Seq, Offset: s.Offset, Time: s.Time.UnixMilli()}, err
+			pending.Done()
+		})
+	}
+	pending.Wait()
+	return reply{Messages: sent}, errors.Join(errs...)
+}
+
+func messagesOf(messages ...client.Message) (all []message) {
+	for _, m := range messages {
+		text, _ := m.Text()
+		one := message{Streaming: m.Streaming, Message: history.Message{
+			ID: m.ID, Seq: m.Seq, Offset: m.Offset, From: m.From, Time: m.Time.UnixMilli(),
+			Body: text, Edited: max(m.Edited.UnixMilli(), 0), Recalled: m.Recalled,
+		}}
+		for _, r := range m.Reactions {
+			one.Reactions = append(one.Reactions, fmt.Sprintf("%s %d %t", r.Emoji, r.Count, r.Own))
+		}
+		if m.ThreadSummary != nil {
+			one.Replies = m.ThreadSummary.Replies
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+var entryKinds = map[client.EntryKind]history.EntryKind{
+	client.EntryMessage: history.EntryMessage, client.EntryEdited: history.EntryEdited, client.EntryRecalled: history.EntryRecalled,
+	client.EntryCreated: history.EntryCreated, client.EntryMembersAdded: history.EntryAdded,
+}
+
+func entryOf(e client.Entry) history.Entry {
+	entry := history.Entry{Offset: e.Offset, Actor: e.Actor, Users: e.Users, Kind: cmp.Or(entryKinds[e.Kind], history.EntryOther)}
+	if e.Message != nil {
+		entry.Message = &messagesOf(*e.Message)[0].Message
+	}
+	return entry
+}
