@@ -78,6 +78,7 @@ func TestClients(t *testing.T) {
 		}
 	}
 	t.Run("checkers", func(t *testing.T) { load.judge(t) })
+	t.Run("late-sign-in", func(t *testing.T) { lateSignIn(t, talkers[0].login) })
 
 	if drivers["kotlin"] != nil {
 		t.Run("kotlin/outbox", func(t *testing.T) { outboxSurvivesKill(t, newActor(t, "kotlin", "outbox")) })

@@ -19,6 +19,8 @@ var (
 	errReplaced = loginEnded(wire.EndTagTaken)
 	// The node was taken for dead meanwhile. The client signs in again, and claims its tag anew.
 	errLeaseExpired = wire.Errorf(wire.CodeUnavailable, "session", "the node was away: sign in again")
+	// A sign-in that the client gave up on, as during an election, can be applied after its next one.
+	errOwnSignIn = wire.Errorf(wire.CodeUnavailable, "session", "another sign-in of this client has taken the tag: sign in again")
 )
 
 // loginEnded returns the error for a login that has ended. Released clients stop at "conflict", so
@@ -121,9 +123,12 @@ func (m *Manager) Refresh(s *session.Session) {
 			s.Close(transport.CloseInternal, err)
 		case ended != wire.NotEnded:
 			closeEnded(s, ended)
-		case s.Tag != "" && user.session == "":
+		case s.Tag == "" || user.session == s.Name:
+		case user.session == "":
 			s.Close(transport.CloseOverloaded, errLeaseExpired)
-		case s.Tag != "" && user.session != s.Name:
+		case sameClient(user.session, s.Name):
+			s.Close(transport.CloseOverloaded, errOwnSignIn)
+		default:
 			s.Close(transport.CloseReplaced, errReplaced)
 		}
 		return

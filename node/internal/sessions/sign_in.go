@@ -33,7 +33,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
-	name := newName()
+	name := nativeName(hello.GetInstance(), id.Device)
 	var user userState
 	if id.User != "" { // the app itself has no such state, and leaves nothing behind
 		if user, err = m.admit(ctx, &id, hello.GetLogin()); err == nil {
