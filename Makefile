@@ -20,14 +20,18 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint api unit race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate web-bench kotlin kotlin-guide clients containers dist deb sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
 	$(GO) build -buildvcs=auto -o $(BIN)/quorate ./cmd/quorate
 
 run: build
-	$(BIN)/quorate dev --dir data/dev $(ARGS)
+	$(BIN)/quorate dev --dir data/dev --samples $(ARGS)
+
+# The files of a release, in dist/. TARGETS=linux/amd64 builds only that one.
+dist:
+	GO="$(GO)" deploy/dist.sh $(TARGETS)
 
 # Prints what it needs and what it skips first, and what failed last.
 test:
@@ -134,19 +138,44 @@ leanmessage-java: build
 	  node ../leanmessage-js/with-cluster.js rate.send=0 rate.history=0 rate.other=0 roles=on edit=on recall=on -- \
 	  java -cp target/classes quorate.e2e.Main $(ARGS)
 
-# The TypeScript client and the demo chat: format, types and lint, and their tests in Node 20 and in
+# The TypeScript client, the React kit, the demo, the console and the tutorial: format, types and lint, and their tests in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is skipped). ARGS=demo selects files by name.
 web: build web/node_modules/.package-lock.json
-	$(GO) build -o $(BIN)/judge ./web/judge
 	cd web && npm run --silent check && npm run --silent test -- $(ARGS)
 
-# Regenerates the committed files after a change to wire/quorate.proto, the client or the demo.
+# Regenerates the committed files after a change to wire/quorate.proto, the client, the kit, the demo or the console.
 web-generate: web/node_modules/.package-lock.json
 	cd web && npm run --silent generate && npm run --silent build
 
 web/node_modules/.package-lock.json: web/package-lock.json
 	cd web && npm ci --no-audit --no-fund --ignore-scripts
 	@touch $@
+
+# Scrolls through 50,000 messages in Chromium, and measures the cost of a new one.
+web-bench: build web/node_modules/.package-lock.json
+	cd web && npm run --silent bench
+
+# The Kotlin client: unit tests, ktlint and Android's API level 24. It is installed into the local Maven repository.
+kotlin: kotlin/target/installed
+kotlin/target/installed: wire/quorate.proto kotlin/pom.xml $(shell find kotlin/src)
+	mvn -B -ntp -f kotlin install
+	@touch $@
+
+# The code of the Kotlin guide, in a new project outside the checkout.
+kotlin-guide: build kotlin
+	$(GO) test -vet=off -count=1 -tags=e2e -run TestKotlinGuide ./e2e/clients
+
+# One suite of scenarios with the Go, TypeScript and Kotlin clients, while nodes are killed.
+clients: build kotlin web/node_modules/.package-lock.json
+	$(GO) test -vet=off -count=1 -tags=e2e -run TestClients ./e2e/clients
+
+# What Compose and Helm render from deploy/, run as plain processes. It needs helm, Docker Compose, ip and user namespaces.
+containers: build
+	$(GO) test -vet=off -count=1 -tags=e2e -v -parallel=4 ./e2e/containers
+
+# Installs, upgrades and purges the Debian package in a private root. It needs root.
+deb: build
+	GO="$(GO)" deploy/dist.sh --binary $(BIN)/quorate --out $(BIN)/deb && deploy/deb/check.sh $(BIN)/deb/*.deb
 
 # Simulates whole clusters with injected faults in virtual time, one process per seed.
 sim:
@@ -197,4 +226,4 @@ generate: $(TOOLS)/protoc-gen-go
 	PATH=$(TOOLS):$$PATH protoc --go_out=. --go_opt=module=github.com/quorate/quorate wire/quorate.proto wire/leanmessage.proto
 
 clean:
-	rm -rf $(BIN)
+	rm -rf $(BIN) dist kotlin/target
