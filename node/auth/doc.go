@@ -21,6 +21,6 @@
 // anew, as after a day.
 //
 // What always holds: only HS256 is accepted, a token is good for one app and
-// one user, and a wrong signature, an unknown app and an expired token are
-// refused alike.
+// one user, and a wrong signature and an unknown app are refused alike. [Explain]
+// names only the flaws that the token itself shows.
 package auth

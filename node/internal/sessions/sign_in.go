@@ -77,7 +77,7 @@ func (m *Manager) authenticate(ctx context.Context, name wire.AppID, token strin
 	case errors.Is(err, auth.ErrPublicKey):
 		return app, id, wire.Errorf(wire.CodeUnauthenticated, signInOp, "%v", auth.ErrPublicKey)
 	default:
-		return app, id, wire.Errorf(wire.CodeUnauthenticated, signInOp, "the app is not known, or the key or token does not sign in")
+		return app, id, wire.Errorf(wire.CodeUnauthenticated, signInOp, "%s", auth.Explain(name, token, m.opts.Wall()))
 	}
 }
 

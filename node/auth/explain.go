@@ -1,0 +1,119 @@
+package auth
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/golang-jwt/jwt/v5"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// claimTypes lists the claims that [Verify] decodes, with what to say when one has the wrong type.
+var claimTypes = []struct {
+	names []string
+	want  string
+}{
+	{[]string{"sub", "aud", "dev", "jti", "iss"}, "must be a string"},
+	{[]string{"iat", "exp", "nbf"}, "must be a number of seconds since 1970"},
+	{[]string{"use", "key", "via", "lgn", "aex"}, "is reserved: rename it"},
+}
+
+// maxSeconds is in the year 5138. A later time was meant as milliseconds.
+const maxSeconds = 1e11
+
+// Explain says why [Verify] has refused a token, in words for the client that named the app. It sees
+// neither keys nor apps, so it reveals only the node's time. A token without a visible flaw must have
+// the wrong key or an unknown app.
+func Explain(app wire.AppID, token string, now time.Time) string {
+	c, flaw := readUnverified(token)
+	if flaw != "" {
+		return flaw
+	}
+	return cmp.Or(c.audienceFlaw(app), c.timeFlaw(now), c.subjectFlaw(),
+		"the token is signed with the wrong key, or the app is not known: "+
+			"check the app's id, and sign with the text of a current key, without decoding it")
+}
+
+// readUnverified decodes a token's claims, or says why it cannot.
+func readUnverified(token string) (c claims, flaw string) {
+	switch {
+	case token == "":
+		return c, "the token is empty"
+	case strings.ContainsAny(token, " \t\"'"):
+		return c, `the token contains spaces or quotes: pass only the JWT, without "Bearer" or JSON around it`
+	}
+	var header struct {
+		Alg string `json:"alg"`
+	}
+	var fields map[string]json.RawMessage
+	parts := strings.SplitN(token, ".", 4)
+	if len(parts) != 3 || strings.ContainsAny(token, "=+/") || !decodePart(parts[0], &header) || !decodePart(parts[1], &fields) {
+		return c, "the token is not a JWT, which has three parts in base64url without padding: do not pass a key, but a token signed with it"
+	}
+	if header.Alg != jwt.SigningMethodHS256.Alg() {
+		return c, fmt.Sprintf("the token's algorithm is %.16q: sign it with HS256", header.Alg)
+	}
+	for _, kind := range claimTypes {
+		for _, name := range kind.names {
+			if value, ok := fields[name]; ok && json.Unmarshal(fmt.Appendf(nil, "{%q:%s}", name, value), &c) != nil {
+				return c, fmt.Sprintf("the token's claim %q %s", name, kind.want)
+			}
+		}
+	}
+	return c, ""
+}
+
+func decodePart(part string, into any) bool {
+	text, err := jwt.NewParser().DecodeSegment(part)
+	return err == nil && json.Unmarshal(text, into) == nil
+}
+
+func (c *claims) audienceFlaw(app wire.AppID) string {
+	switch {
+	case len(c.Audience) == 0:
+		return `the token has no claim "aud": set it to the app's id`
+	case !slices.Contains(c.Audience, string(app)):
+		return fmt.Sprintf(`the token is for another app: its "aud" is %.64q, but the client names %.64q`, c.Audience[0], app)
+	case c.Use != "" && c.Use != useSession:
+		return `the token's claim "use" is reserved: rename it`
+	}
+	return ""
+}
+
+func (c *claims) timeFlaw(now time.Time) string {
+	against := func(at *jwt.NumericDate) string {
+		return fmt.Sprintf("%s, and the node's time is %s", at.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339))
+	}
+	switch {
+	case c.IssuedAt == nil:
+		return `the token has no claim "iat": set it to the time of signing, in seconds since 1970`
+	case c.ExpiresAt == nil:
+		return `the token has no claim "exp": set it to at most 24 hours after "iat"`
+	case max(c.IssuedAt.Unix(), c.ExpiresAt.Unix()) > maxSeconds:
+		return `the token's "iat" and "exp" must be seconds since 1970, not milliseconds`
+	case c.ExpiresAt.Sub(c.IssuedAt.Time) > MaxLife:
+		return fmt.Sprintf(`the token is valid for %v: set "exp" to at most 24 hours after "iat"`, c.ExpiresAt.Sub(c.IssuedAt.Time))
+	case !now.Before(c.ExpiresAt.Add(leeway)):
+		return "the token has expired at " + against(c.ExpiresAt) + ": get a new one"
+	case c.IssuedAt.After(now.Add(leeway)):
+		return `the token is from the future: its "iat" is ` + against(c.IssuedAt) + ". Check the signer's clock and time zone"
+	case c.NotBefore != nil && c.NotBefore.After(now.Add(leeway)):
+		return `the token is not valid yet: its "nbf" is ` + against(c.NotBefore)
+	}
+	return ""
+}
+
+func (c *claims) subjectFlaw() string {
+	if c.Subject == "" {
+		return `the token has no claim "sub", and is not signed with the master key of a known app: set "sub" to the user's id, or check the app's id and key`
+	}
+	if err := wire.ValidID(c.Subject); err != nil {
+		return fmt.Sprintf(`the token's claim "sub" %v`, err)
+	}
+	return ""
+}
