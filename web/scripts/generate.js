@@ -1,9 +1,11 @@
 // Makes client/src/gen from wire/quorate.proto, or, given a directory, that one.
-import { atob } from "node:buffer";
+import { Buffer } from "node:buffer";
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
+import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
+import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 
 const web = path.resolve(import.meta.dirname, "..");
 const tool = (name) => path.join(web, "node_modules/.bin", name);
@@ -19,17 +21,41 @@ execFileSync(
   { cwd: path.join(web, "../wire"), stdio: "inherit" },
 );
 
-// Base64 hides the schema's repeated names from gzip, which would cost every page 5 KB.
+// A descriptor in base64 compresses badly. Without its lengths, and with its strings apart, it costs
+// every page 8 KB less. client/src/schema.ts restores it.
 const generated = path.join(out, "quorate_pb.ts");
 writeFileSync(
   generated,
-  readFileSync(generated, "utf8").replace(
-    /fileDesc\("([^"]+)"/,
-    (_, base64) =>
-      `fileDesc(/*@__PURE__*/ btoa("${atob(base64).replace(/[^ -~]|["\\]/g, hexEscape)}")`,
-  ),
+  readFileSync(generated, "utf8")
+    .replace(/^import /m, 'import { unpackSchema } from "../schema.js";\n$&')
+    .replace(/fileDesc\("([^"]+)"/, (_, base64) => {
+      const strings = [];
+      const tree = treeOf(
+        FileDescriptorProtoSchema,
+        Buffer.from(base64, "base64"),
+        strings,
+      );
+      if (strings.some((text) => text.includes(" ")))
+        throw new Error(
+          "a string of the descriptor has a space, which is the separator",
+        );
+      return `fileDesc(/*@__PURE__*/ unpackSchema('${JSON.stringify(tree)}', ${JSON.stringify(strings.join(" "))})`;
+    }),
 );
 
-function hexEscape(character) {
-  return `\\x${character.charCodeAt(0).toString(16).padStart(2, "0")}`;
+/** Returns a message's field numbers and values in turn, and moves its strings to a list. */
+function treeOf(schema, bytes, strings) {
+  const tree = [];
+  for (const reader = new BinaryReader(bytes); reader.pos < reader.len;) {
+    const [number, type] = reader.tag();
+    const { message } = schema.fields.find((field) => field.number === number);
+    if (type === WireType.Varint) tree.push(number, reader.int32());
+    else if (message)
+      tree.push(number, treeOf(message, reader.bytes(), strings));
+    else {
+      tree.push(number, "");
+      strings.push(reader.string());
+    }
+  }
+  return tree;
 }

@@ -3,23 +3,31 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
 import { WebSocket } from "ws";
+import { connectionErrorTests } from "./connection/suite.js";
 import * as features from "./features/index.js";
 import { hasChromium, launch } from "./lib/browser.js";
 import { bundle } from "./lib/bundle.js";
 import { Cluster } from "./lib/cluster.js";
 import { web } from "./lib/paths.js";
+import { reactNativeTests } from "./native/suite.js";
 
 const cluster = Cluster.forTests();
+let browser: Browser;
+
+beforeAll(async () => {
+  if (!hasChromium) return;
+  browser = await launch();
+  return () => browser.close();
+});
 
 describe(hasChromium ? "in Chromium" : "in Node", () => {
   let page: Page | undefined;
 
   beforeAll(async () => {
     if (!hasChromium) return;
-    const browser = await launch();
     page = await browser.newPage({ bypassCSP: true });
     await page.goto(`${cluster.servers[0]}/healthz`); // any page of loopback will do
     await page.addScriptTag({
@@ -28,7 +36,6 @@ describe(hasChromium ? "in Chromium" : "in Node", () => {
         globalName: "features",
       }),
     });
-    return () => browser.close();
   });
 
   for (const name of features.names) {
@@ -87,3 +94,9 @@ describe("docs/guides/client-ts.md", () => {
     },
   );
 });
+
+describe("connection errors", () =>
+  connectionErrorTests(cluster, () => browser));
+
+// Last, since it leaves a node dead.
+describe("React Native", () => reactNativeTests(cluster));

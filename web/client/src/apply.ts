@@ -1,3 +1,4 @@
+import { indexOfSeq } from "./by-seq.js";
 import type { LogEntry, Message, Reacted, Reaction } from "./gen/quorate_pb.js";
 
 /**
@@ -10,12 +11,14 @@ export function applyEntry(
   user: string,
 ): readonly Message[] {
   const change = (seq: bigint, to: (old: Message) => Partial<Message>) =>
-    messages.map((message) =>
-      message.seq === seq ? { ...message, ...to(message) } : message,
-    );
+    replace(seq, (old) => ({ ...old, ...to(old) }));
   // Unlike `change`, this also removes the fields that the new version does not have.
-  const replace = (seq: bigint, to: (old: Message) => Message) =>
-    messages.map((message) => (message.seq === seq ? to(message) : message));
+  const replace = (seq: bigint, to: (old: Message) => Message) => {
+    const index = indexOfSeq(messages, seq);
+    const all = messages.slice();
+    if (index >= 0) all[index] = to(all[index]!);
+    return all;
+  };
   switch (what.case) {
     case "message":
       return what.value.seq > (messages.at(-1)?.seq ?? 0n)

@@ -8,10 +8,12 @@ import {
   retryAfter,
 } from "./errors.js";
 import type { Welcome } from "./gen/quorate_pb.js";
+import { randomBytes } from "./ids.js";
 import type { Options } from "./options.js";
 import { abortable, backoff, sleep } from "./pause.js";
-import { Servers } from "./servers.js";
+import { Servers, nameOf } from "./servers.js";
 import { Session } from "./session.js";
+import { fetchToken } from "./token-refresh.js";
 
 /** How long a session must last for the back-off to begin anew: clients that are let in and thrown out must not storm the cluster. */
 const lastingMillis = 5000;
@@ -48,7 +50,7 @@ export class Connector {
 
   readonly #servers: Servers;
   readonly #dialer: Dialer;
-  readonly #instance = crypto.getRandomValues(new Uint8Array(16));
+  readonly #instance = randomBytes(16);
   /** The session token of the last welcome or refresh, until it is refused. */
   #token = "";
   /** The app's token that was last given to a refresh. It replaces a fixed one in the options. */
@@ -162,7 +164,7 @@ export class Connector {
     const late = setTimeout(
       () =>
         session.end(
-          new QuorateError("unavailable", `${server} does not answer`),
+          new QuorateError("unavailable", `${nameOf(server)} does not answer`),
         ),
       attemptMillis,
     );
@@ -171,13 +173,14 @@ export class Connector {
       if (!welcome.chats)
         throw new QuorateError(
           "unavailable",
-          `${server} runs an older program: upgrade it`,
+          `${nameOf(server)} runs an older program: upgrade it`,
         );
       if (welcome.user !== (this.#user ??= welcome.user))
         throw new QuorateError(
           "unauthenticated",
           "the token is another user's: make a new client for them",
         );
+      this.#dialer.diagnosis.probing = false;
       this.#token = welcome.sessionToken;
       this.#login = welcome.login;
       this.#servers.learn(server, welcome.nodes);
@@ -192,6 +195,8 @@ export class Connector {
 
   async #appToken(): Promise<string> {
     const { token } = this.options;
-    return typeof token === "string" ? (this.#refreshedWith ?? token) : token();
+    return typeof token === "string"
+      ? (this.#refreshedWith ?? token)
+      : fetchToken(token);
   }
 }

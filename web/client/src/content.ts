@@ -1,3 +1,4 @@
+import { getTextEncoding } from "@bufbuild/protobuf/wire";
 import type { Message } from "./gen/quorate_pb.js";
 import type { Params } from "./requests.js";
 import { requireFields } from "./validation.js";
@@ -37,7 +38,7 @@ export function textOf(message: Message | Draft): string | undefined {
     !/^(text\/plain\b.*)?$/i.test(message.contentType ?? "")
   )
     return undefined;
-  return new TextDecoder().decode(message.body);
+  return message.body ? getTextEncoding().decodeUtf8(message.body) : "";
 }
 
 /** Encodes properties for a request: each value becomes JSON. */
@@ -57,11 +58,10 @@ export function encodeProperties(
 export function decodeProperties(
   properties: Record<string, Uint8Array>,
 ): Record<string, unknown> {
-  const decoder = new TextDecoder();
   return Object.fromEntries(
     Object.entries(properties).map(([key, value]) => [
       key,
-      JSON.parse(decoder.decode(value)),
+      JSON.parse(getTextEncoding().decodeUtf8(value)),
     ]),
   );
 }

@@ -1,6 +1,6 @@
 /**
  * Copies a store's record. `structuredClone` would copy the whole frame behind a message's bytes,
- * with all other messages in it, and React Native has none that copies bytes.
+ * with all other messages in it, and older versions of React Native lack it.
  */
 export function copy<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;

@@ -1,3 +1,4 @@
+import { Diagnosis, detailOf } from "./diagnosis.js";
 import { QuorateError } from "./errors.js";
 import type { Options, Socket, Transport } from "./options.js";
 import { WebTransportSocket } from "./webtransport.js";
@@ -11,8 +12,8 @@ const avoidMillis = 5 * 60_000;
 export interface ConnectionListener {
   open(): void;
   message(data: unknown): void;
-  /** The status is that of a WebSocket. There is none after an error. */
-  ended(status?: number): void;
+  /** The status is that of a WebSocket. There is none after an error. The detail is what the platform says of the cause. */
+  ended(status?: number, detail?: string): void;
 }
 
 /** The ways to one server. */
@@ -26,6 +27,7 @@ interface Route {
 
 /** Decides which transports to try at a server. */
 export class Dialer {
+  readonly diagnosis = new Diagnosis();
   readonly #WebSocket: NonNullable<Options["WebSocket"]>;
   readonly #tuning: Exclude<Options["webTransport"], boolean | undefined>;
   readonly #avoidedUntil = new Map<string, number>();
@@ -45,12 +47,21 @@ export class Dialer {
 
   dial(server: string, listener: ConnectionListener): Connection {
     return new Connection(listener, {
-      webSocket: () => new this.#WebSocket(server, protocol),
+      webSocket: () => this.#webSocket(server),
       webTransport: () => this.#webTransport(server),
       avoidWebTransport: () =>
         this.#avoidedUntil.set(server, Date.now() + avoidMillis),
       headStartMillis: this.#tuning.headStartMillis ?? 0,
     });
+  }
+
+  #webSocket(server: string): Socket {
+    try {
+      return new this.#WebSocket(server, protocol);
+    } catch (error) {
+      if (error instanceof QuorateError) throw error;
+      throw this.diagnosis.explain(server, String(error));
+    }
   }
 
   #webTransport(server: string): Socket | undefined {
@@ -135,9 +146,18 @@ export class Connection {
     this.#sockets.set(transport, socket);
     socket.binaryType = "arraybuffer";
     socket.addEventListener("open", () => this.#opened(transport));
-    socket.addEventListener("error", () => this.#ended(transport));
-    socket.addEventListener("close", ({ code }) =>
-      this.#ended(transport, code),
+    // React Native gives the cause only with the close that follows an error at once.
+    let failure: string | undefined;
+    socket.addEventListener("error", (event?: unknown) => {
+      failure = detailOf(event);
+      queueMicrotask(() => this.#ended(transport, undefined, failure));
+    });
+    socket.addEventListener("close", (event) =>
+      this.#ended(
+        transport,
+        failure === undefined ? event.code : undefined,
+        failure || detailOf(event),
+      ),
     );
     socket.addEventListener("message", ({ data }) => {
       if (!this.#sockets.has(transport)) return;
@@ -156,11 +176,11 @@ export class Connection {
     this.listener.open();
   }
 
-  #ended(transport: Transport, status?: number): void {
+  #ended(transport: Transport, status?: number, detail?: string): void {
     if (!this.#sockets.has(transport)) return;
     // A failed WebSocket ends the race: TCP learns at once that a node is down, and UDP may not.
     if (this.transport || transport === "websocket")
-      return this.listener.ended(status);
+      return this.listener.ended(status, detail);
     this.#fallBack();
     this.#drop(transport);
   }

@@ -1,3 +1,5 @@
+import "./platform.js";
+
 // The messages and enums of the protocol have the names of wire/quorate.proto.
 // Its Conversation is Info here, as in the Go client.
 export * from "./gen/quorate_pb.js";

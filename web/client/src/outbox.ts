@@ -242,6 +242,7 @@ export class Outbox extends Live {
     const conversation = this.client.conversation(item.conversation);
     const elements: Element[] = [];
     let done = 0;
+    let misses = 0;
     const onProgress = (bytes: number) => {
       this.#uploaded.set(clientId, done + bytes);
       this.#show([...this.unsent]);
@@ -261,6 +262,8 @@ export class Outbox extends Live {
         elements.push(element);
         done += size;
       } catch (error) {
+        // If another tab has finished the upload and deleted the chunks, a second attempt needs none.
+        if (codeOf(error) === "not_found" && ++misses === 1) continue;
         if (!retryAfter(error)) throw error;
         await sleep(retryAfter(error), signal);
       }

@@ -1,30 +1,46 @@
 import { QuorateError } from "./errors.js";
 import type { NodeInfo } from "./gen/quorate_pb.js";
 
+/** Splits a WebSocket's URL. React Native's `URL` cannot. */
+function partsOf(url: string) {
+  const [, scheme = "", user = "", host = "", path, rest = ""] =
+    /^(wss?:\/\/)([^/?#]*@)?([^/?#\s]+)(\/[^?#]*)?([?#].*)?$/i.exec(url) ?? [];
+  return { scheme: scheme.toLowerCase(), user, host, path: path ?? "/", rest };
+}
+
 /** Returns the URL of a server's WebSocket, or undefined if the text is none. */
-function socketUrl(text: string): URL | undefined {
-  if (!/^(ws|http)s?:\/\//i.test(text)) return undefined;
+function socketUrl(text: string, defaultPath = "/"): string | undefined {
+  let url = String(text).replace(/^http/i, "ws");
+  if (!/^wss?:\/\//i.test(url)) return undefined;
   try {
-    return new URL(text.replace(/^http/i, "ws"));
+    // Only a URL class that follows the standard may normalize: React Native's can append a slash to the path.
+    if (globalThis.URL && new URL("ws://A").href === "ws://a/")
+      url = new URL(url).href;
   } catch {
     return undefined;
   }
+  const { scheme, user, host, path, rest } = partsOf(url);
+  return host
+    ? scheme + user + host + (path === "/" ? defaultPath : path) + rest
+    : undefined;
 }
 
 /** Returns how to reach a node in the same way as another server. A client that came over TLS never goes on without. */
 function reach(from: string, node: NodeInfo): string | undefined {
-  const { protocol, pathname } = new URL(from);
-  const url = socketUrl(node.http);
-  if (!url || (protocol === "wss:" && url.protocol !== "wss:"))
-    return undefined;
-  if (url.pathname === "/") url.pathname = pathname;
-  return url.href;
+  const url = socketUrl(node.http, partsOf(from).path);
+  return from.startsWith("wss:") && !url?.startsWith("wss:") ? undefined : url;
 }
 
 /** Returns where the node behind a WebSocket's URL serves HTTP. */
 export function httpBaseOf(server: string): string {
-  const { origin, pathname } = new URL(server.replace(/^ws/, "http"));
-  return origin + pathname.replace(/(\/ws)?\/?$/, "");
+  const { scheme, host, path } = partsOf(server);
+  return scheme.replace("ws", "http") + host + path.replace(/(\/ws)?\/?$/, "");
+}
+
+/** Returns a server's URL for an error message, without the parts that may hold credentials. */
+export function nameOf(server: string): string {
+  const { scheme, host, path } = partsOf(server);
+  return scheme + host + path;
 }
 
 /** Where the client can connect to. */
@@ -33,8 +49,11 @@ export class Servers {
   #learned: string[] = [];
 
   constructor(servers: readonly string[]) {
-    if (servers.length === 0)
-      throw new QuorateError("invalid", "name at least one server");
+    if (typeof servers === "string" || !servers?.length)
+      throw new QuorateError(
+        "invalid",
+        "name at least one server, in an array",
+      );
     this.#preferred = servers.map((text) => {
       const url = socketUrl(text);
       if (!url)
@@ -42,7 +61,7 @@ export class Servers {
           "invalid",
           `server "${text}": want ws://, wss://, http:// or https:// and a host`,
         );
-      return url.href;
+      return url;
     });
   }
 

@@ -13,6 +13,7 @@ import type {
 } from "./gen/quorate_pb.js";
 import type { Transport } from "./options.js";
 import { Deferred } from "./pause.js";
+import { nameOf } from "./servers.js";
 
 /** What the status of a close means, for a node that could not say it in a frame. */
 const closeCodes: Record<number, Code> = {
@@ -73,17 +74,11 @@ export class Session {
     this.#connection = dialer.dial(server, {
       open: () => this.write(frame({ case: "hello", value: hello })),
       message: (data) => this.#read(data),
-      ended: (status) =>
+      ended: (status, detail = "") =>
         this.end(
-          status === undefined
-            ? new QuorateError(
-                "unavailable",
-                `the connection to ${server} has failed`,
-              )
-            : new QuorateError(
-                closeCodes[status] ?? "unavailable",
-                `${server} has closed the connection with ${status}`,
-              ),
+          status === undefined && !this.transport
+            ? dialer.diagnosis.explain(server, detail)
+            : lost(server, status, detail),
         ),
     });
   }
@@ -177,7 +172,10 @@ export class Session {
     if (this.#pinged !== undefined) {
       if (++this.#pinged >= ticksOfSilence - 1)
         this.end(
-          new QuorateError("unavailable", `${this.server} does not answer`),
+          new QuorateError(
+            "unavailable",
+            `${nameOf(this.server)} does not answer`,
+          ),
         );
       return;
     }
@@ -194,4 +192,20 @@ export class Session {
       this.write(frame({ case: "ping", value: {} }));
     }
   }
+}
+
+/** Returns the error for a connection that has ended without a last frame. */
+function lost(
+  server: string,
+  status: number | undefined,
+  detail: string,
+): QuorateError {
+  const what =
+    status === undefined
+      ? `the connection to ${nameOf(server)} has failed`
+      : `${nameOf(server)} has closed the connection with ${status}`;
+  return new QuorateError(
+    closeCodes[status ?? 0] ?? "unavailable",
+    detail ? `${what}: ${detail}` : what,
+  );
 }

@@ -17,7 +17,7 @@ export interface Unsent {
   clientId: string;
   conversation: string;
   draft: Draft;
-  /** Their elements go before those of the draft. */
+  /** They are uploaded, and added to the elements of the draft. */
   files?: UnsentFile[];
   /** When the user sent it. */
   millis: number;

@@ -1,3 +1,4 @@
+import { indexOfSeq } from "./by-seq.js";
 import type { Conversation } from "./conversation.js";
 import type { Message } from "./gen/quorate_pb.js";
 import { isAccessLost } from "./history.js";
@@ -14,6 +15,8 @@ export class StreamReader extends Live {
   #waiting: { id: string; at: number; bytes: Uint8Array }[] = [];
   /** The longest known text of each streaming message. */
   #bodies = new Map<string, Uint8Array>();
+  /** The sequence numbers of those messages. */
+  readonly #seqs = new Set<bigint>();
   readonly #heard = new Set<string>();
   readonly #reading = new Set<string>();
   #checking = false;
@@ -27,20 +30,28 @@ export class StreamReader extends Live {
     });
   }
 
-  /** Returns the messages with the text that has arrived for them. */
-  extend(messages: readonly Message[]): readonly Message[] {
+  /** Returns the messages with the text that has arrived for them. Only `fresh` is searched for streams that are new. */
+  extend(messages: readonly Message[], fresh = messages): readonly Message[] {
     const known = this.#bodies;
     this.#bodies = new Map();
-    if (!messages.some(({ streaming }) => streaming)) return messages;
-    const extended = messages.map((message) => {
-      if (!message.streaming) return message;
+    for (const message of fresh)
+      if (message.streaming) this.#seqs.add(message.seq);
+    if (this.#seqs.size === 0) return messages;
+    const extended = messages.slice();
+    for (const seq of this.#seqs) {
+      const index = indexOfSeq(messages, seq);
+      const message = messages[index];
+      if (!message?.streaming) {
+        this.#seqs.delete(seq);
+        continue;
+      }
       const body = this.#grow(
         message.id,
         join(message.body, 0, known.get(message.id) ?? message.body),
       );
       this.#bodies.set(message.id, body);
-      return body === message.body ? message : { ...message, body };
-    });
+      if (body !== message.body) extended[index] = { ...message, body };
+    }
     if (!this.#checking) void this.attempt(this.#checkSilent());
     return extended;
   }

@@ -31,12 +31,12 @@ export function filteredHistory(
   conversation: Conversation,
   filter: ThreadFilter,
 ): Pick<Conversation, "history"> {
-  if (!filter.thread && !filter.withoutReplies) return conversation;
   return {
     async history(query = {}, options) {
       const page = await conversation.history({ ...query, ...filter }, options);
       while (
         page.more &&
+        page.nextSeq > 0n &&
         page.messages.every(({ seq }) => seq === query.fromSeq)
       ) {
         const rest = await conversation.history(

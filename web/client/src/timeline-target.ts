@@ -1,3 +1,4 @@
+import { nearest } from "./by-seq.js";
 import type { Conversation } from "./conversation.js";
 import { QuorateError } from "./errors.js";
 import type { Message } from "./gen/quorate_pb.js";
@@ -19,25 +20,6 @@ export function requireTarget(target: TimelineTarget): void {
 }
 
 const idOf = (target: TimelineTarget) => (target as Partial<Message>).id;
-
-/** Returns the index of the first message at or after a sequence number, or the length. */
-export function lowerBound(messages: readonly Message[], seq: bigint): number {
-  let [low, high] = [0, messages.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (messages[middle]!.seq < seq) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** Returns the first message at or after a sequence number, or else the last one. */
-export function nearest(
-  messages: readonly Message[],
-  seq: bigint,
-): Message | undefined {
-  return messages[lowerBound(messages, seq)] ?? messages.at(-1);
-}
 
 /** Returns the target's message, if the span covers it. */
 export function findTarget(

@@ -1,5 +1,6 @@
 import { throwIfAborted } from "./abort.js";
 import { applyEntry } from "./apply.js";
+import { indexOfSeq, nearest } from "./by-seq.js";
 import type { Conversation } from "./conversation.js";
 import { DueTimer, nextDue, withoutDue } from "./disappearing.js";
 import { asError, hasCode } from "./errors.js";
@@ -27,8 +28,6 @@ import {
 } from "./threads.js";
 import {
   findTarget,
-  lowerBound,
-  nearest,
   noSuchMessage,
   requireTarget,
   resolveTarget,
@@ -90,7 +89,7 @@ export class Timeline extends Live {
   #at?: TimelineTarget;
   readonly #maxGrowth: number;
   #maxMessages: number;
-  /** When the first message disappears. */
+  /** No message disappears before this time. */
   #due = Infinity;
   readonly #reads = new Map<"older" | "newer" | "jump", PendingRead>();
   /** Counts the jumps. Only the latest takes effect. */
@@ -136,7 +135,7 @@ export class Timeline extends Live {
     this.forward(this.#streams, "error");
     this.#streams.on("change", () => {
       // The store is not written for each piece.
-      this.messages = this.#streams.extend(this.messages);
+      this.messages = this.#streams.extend(this.messages, []);
       this.emit("change", undefined);
     });
     void this.attempt(this.#run());
@@ -160,8 +159,7 @@ export class Timeline extends Live {
 
   /** Returns the index in `messages` of the one with a sequence number, or -1. */
   indexOf(seq: bigint): number {
-    const index = lowerBound(this.messages, seq);
-    return this.messages[index]?.seq === seq ? index : -1;
+    return indexOfSeq(this.messages, seq);
   }
 
   /** Adds a page of older messages. It does nothing while another is on its way, or before the first are read. */
@@ -355,7 +353,7 @@ export class Timeline extends Live {
 
   #showRead(all: readonly Message[], added: readonly Message[]): void {
     this.#maxMessages = all.length + this.#maxGrowth;
-    this.#show(all);
+    this.#show(all, added);
     void this.#receipts.refresh(added);
   }
 
@@ -414,7 +412,9 @@ export class Timeline extends Live {
       this.#filter,
       target,
       options,
-    );
+    ).catch((error: unknown) => {
+      if (!hasCode(error, "invalid")) throw error; // the id may come from a damaged link
+    });
     if (seq !== undefined)
       return readAround(this.#source, this.#limit, seq, options);
     this.emit("error", noSuchMessage());
@@ -537,29 +537,30 @@ export class Timeline extends Live {
       this.more = true;
       this.#receipts.dropBefore(messages[over]?.seq);
     }
-    const kept = over > 0 ? messages.slice(over) : messages;
-    if (what.case === "message" && !what.value.streaming)
-      this.#showAppended(kept);
-    else this.#show(kept);
+    const hasMessage =
+      what.case === "message" ||
+      what.case === "edited" ||
+      what.case === "recalled";
+    this.#show(
+      over > 0 ? messages.slice(over) : messages,
+      hasMessage ? [what.value] : [],
+    );
   }
 
-  /** Shows messages of which only the last is new, without looking at the others. */
-  #showAppended(messages: readonly Message[]): void {
-    const due = Math.min(this.#due, nextDue(messages.slice(-1)));
-    if (due <= this.client.serverMillis) return this.#show(messages);
+  #hold(messages: readonly Message[], fresh?: readonly Message[]): void {
     this.messages = messages;
-    this.#disappearing.set((this.#due = due));
-    this.#publish();
+    this.#due = fresh ? Math.min(this.#due, nextDue(fresh)) : nextDue(messages);
+    if (this.#due <= this.client.serverMillis) {
+      this.messages = withoutDue(messages, this.client);
+      this.#due = nextDue(this.messages);
+    }
+    this.#disappearing.set(this.#due);
   }
 
-  #hold(messages: readonly Message[]): void {
-    this.messages = withoutDue(messages, this.client);
-    this.#disappearing.set((this.#due = nextDue(this.messages)));
-  }
-
-  #show(messages: readonly Message[]): void {
-    this.#hold(messages);
-    this.messages = this.#streams.extend(this.messages);
+  /** With `fresh`, the other messages were shown before and are not examined: a pass over 50,000 takes most of a frame. */
+  #show(messages: readonly Message[], fresh?: readonly Message[]): void {
+    this.#hold(messages, fresh);
+    this.messages = this.#streams.extend(this.messages, fresh);
     this.#publish();
     // An empty list cannot be scrolled to load more.
     if (this.messages.length === 0)

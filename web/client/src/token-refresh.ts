@@ -1,4 +1,4 @@
-import { asError } from "./errors.js";
+import { QuorateError, asError } from "./errors.js";
 import type { Refreshed } from "./gen/quorate_pb.js";
 import { sleep } from "./pause.js";
 
@@ -34,4 +34,25 @@ export async function keepRefreshed(
       failed(asError(error));
     }
   }
+}
+
+/** Calls the app's token function. Its errors are marked, since "fetch failed" alone would point at the cluster. */
+export async function fetchToken(
+  source: () => string | Promise<string>,
+): Promise<string> {
+  let token: unknown = source;
+  try {
+    if (typeof source === "function") token = await source();
+  } catch (cause) {
+    if (cause instanceof QuorateError) throw cause;
+    throw new Error(
+      `the token function has failed: ${asError(cause).message}`,
+      { cause },
+    );
+  }
+  if (typeof token === "string") return token;
+  throw new QuorateError(
+    "unauthenticated",
+    `the token must be a string, but is of type ${typeof token}`,
+  );
 }

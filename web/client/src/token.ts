@@ -25,6 +25,8 @@ export async function signToken({
   platform,
   lifeSeconds = 3600,
 }: TokenRequest): Promise<string> {
+  if (!globalThis.crypto?.subtle)
+    throw new Error("signToken needs Web Crypto: sign tokens on your server");
   const utf8 = (text: string) => new TextEncoder().encode(text);
   const iat = Math.floor(Date.now() / 1000);
   const signed = [

@@ -18,7 +18,7 @@ export function validateRequest(name: string, params: unknown): void {
   const problem =
     field?.oneof && field.message
       ? checkMessage(field.message, params, name)
-      : `there is no request "${name}": use a name from quorate.proto, in camel case`;
+      : `there is no request "${name}": use a name from quorate.proto, in camel case, as "listChats" for list_chats`;
   if (problem) throw new QuorateError("invalid", problem, name);
 }
 

@@ -61,6 +61,18 @@ async function compareTimelines(screen: Screen, fresh: Client): Promise<void> {
     const { id } = timeline.conversation;
     const what = `${fresh.user}'s timeline of ${id}`;
     const all = await readHistory(fresh, id);
+    // Away from the end, it must match up to its last message, and again after each further page.
+    while (timeline.moreNewer) {
+      const last = timeline.messages.at(-1)?.seq ?? 0n;
+      sameMessages(
+        timeline,
+        all?.filter(({ seq }) => seq <= last),
+        what,
+      );
+      const { version } = timeline;
+      await timeline.loadNewer();
+      expect(timeline.version, `${what} pages on`).not.toBe(version);
+    }
     sameMessages(timeline, all, what);
     same(timeline.error === undefined, all !== undefined, `${what} is current`);
     sameMessages(

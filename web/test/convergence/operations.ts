@@ -251,7 +251,7 @@ function takeSpare<T>(views: T[], random: Random): T | undefined {
 }
 
 /** Loading waits for a connection, so the test does not wait for it. */
-function inBackground(loading: Promise<void>): void {
+function inBackground(loading: Promise<unknown>): void {
   loading.catch(() => {});
 }
 
@@ -268,6 +268,23 @@ const screens: Operations = {
     3,
     ({ screen, random }) =>
       inBackground(random.pick(screen.timelines).loadOlder()),
+  ],
+  jump: [
+    4,
+    ({ screen, random }) =>
+      inBackground(
+        random.pick(screen.timelines).jumpTo({ seq: BigInt(random.below(4)) }),
+      ),
+  ],
+  openTimelineAt: [
+    2,
+    ({ screen, talk, random }) =>
+      screen.openTimeline(talk.id, { seq: BigInt(random.below(4)) }),
+  ],
+  loadNewer: [
+    2,
+    ({ screen, random }) =>
+      inBackground(random.pick(screen.timelines).loadNewer()),
   ],
   openList: [1, ({ screen }) => screen.openList()],
   closeList: [

@@ -7,6 +7,7 @@ import {
   codeOf,
   type Live,
   type Options,
+  type TimelineTarget,
 } from "@quorate/client";
 import { Network } from "../lib/network.js";
 
@@ -33,8 +34,8 @@ export class Screen {
     this.lists.push(this.#watch(new ChatList(client, { store, pageSize })));
   }
 
-  openTimeline(id: string): void {
-    const options = { store: this.store, pageSize };
+  openTimeline(id: string, at?: TimelineTarget): void {
+    const options = { store: this.store, pageSize, at };
     const timeline = new Timeline(this.client.conversation(id), options);
     this.timelines.push(this.#watch(timeline));
   }

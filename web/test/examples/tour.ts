@@ -5,6 +5,7 @@ import {
   IndexedDBStore,
   Join,
   MemoryStore,
+  MessageSchema,
   Online,
   Outbox,
   People,
@@ -13,9 +14,11 @@ import {
   Timeline,
   codeOf,
   connect,
+  fromPlain,
   signToken,
   text,
   textOf,
+  toPlain,
   typingType,
   type Live,
 } from "@quorate/client";
@@ -90,6 +93,17 @@ console.log(timeline.messages.map(textOf)); // → [ 'at five?', 'at five' ]
 const people = new People(bob);
 people.watch(["ann"]);
 await when(people, () => people.get("ann")?.presence?.online === Online.YES);
+
+const found = new Timeline(bob.conversation(id), { at: { id: sent.id } });
+await when(found, () => found.loaded);
+console.log(found.indexOf(sent.seq), found.moreNewer); // → 0 false
+
+const menu = new File(["oolong"], "menu.txt", { type: "text/plain" });
+await outbox.send(id, "the menu", { files: [menu] });
+
+const json = JSON.stringify(toPlain(timeline.messages[0]));
+const message = fromPlain(MessageSchema, JSON.parse(json));
+console.log(message.seq, textOf(message)); // → 1n at five?
 
 const phone = await signIn("ann", "phone");
 const ended = new Promise<Error>((resolve) => phone.on("ended", resolve));

@@ -7,11 +7,13 @@ import { groups } from "./groups.js";
 import { liveRooms } from "./live-rooms.js";
 import { local } from "./local.js";
 import { messages } from "./messages.js";
+import { outbox } from "./outbox.js";
 import { people } from "./people.js";
 import { search } from "./search.js";
 import { threads } from "./threads.js";
 import { streams } from "./streams.js";
 import { timed } from "./timed.js";
+import { timelines } from "./timelines.js";
 import { World, type Setup } from "./world.js";
 
 const scenarios = {
@@ -29,6 +31,8 @@ const scenarios = {
   ...people,
   ...devices,
   ...search,
+  ...outbox,
+  ...timelines,
 };
 
 export const names = Object.keys(scenarios);

@@ -1,0 +1,17 @@
+// Supplies what React Native's engine may lack. It must run before protobuf loads its descriptors.
+import { configureTextEncoding } from "@bufbuild/protobuf/wire";
+import { decodeUtf8 } from "./utf8.js";
+
+if (typeof TextDecoder === "undefined") {
+  const encoder = new TextEncoder();
+  configureTextEncoding({
+    encodeUtf8: (text) => encoder.encode(text),
+    decodeUtf8,
+    checkUtf8: (text) => !/[\ud800-\udfff]/u.test(text),
+  });
+}
+
+// Babel's `for await` looks this symbol up.
+(Symbol as { asyncIterator?: symbol }).asyncIterator ??= Symbol.for(
+  "Symbol.asyncIterator",
+);
