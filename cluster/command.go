@@ -176,7 +176,7 @@ func decodeLife(kind string, body []byte) (Command, error) {
 	case RevokeOperatorKey{}.kind():
 		return decodeAs[RevokeOperatorKey](body)
 	default:
-		return decodeAppCommand(kind, body)
+		return decodeACMECommand(kind, body)
 	}
 }
 

@@ -16,13 +16,14 @@ func (t *Table) EdgesServe(app wire.AppID) bool {
 	return t.Setting(SettingEdgesOperator) != "off" || string(app) != t.Setting(SettingOperator)
 }
 
-// EncodeForEdge returns what an edge may know of a table: nodes, shards and the apps that it serves.
-// It leaves out the cluster's settings, which hold the gossip key, and everything about joins.
+// EncodeForEdge returns what an edge may know of a table: nodes, shards, public certificates and the apps that it serves.
+// It leaves out the cluster's settings, which hold the gossip key, the ACME account, and everything about joins.
 func (t *Table) EncodeForEdge() ([]byte, error) {
 	r := &t.rec
 	view := record{
 		Index: r.Index, ClusterID: r.ClusterID, FormatLevel: r.FormatLevel, Epoch: r.Epoch,
 		Nodes: r.Nodes, Edges: slices.Clone(r.Edges), Shards: r.Shards, Reshape: r.Reshape,
+		ACME: ACMEAccount{Challenge: r.ACME.Challenge}, Domains: r.Domains,
 		Apps: slices.DeleteFunc(slices.Clone(r.Apps), func(a App) bool { return !t.EdgesServe(a.ID) && !mutant.On(mutant.EdgeGetsOperator) }),
 	}
 	for i := range view.Edges {

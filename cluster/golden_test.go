@@ -63,6 +63,11 @@ func sampleCommands() []Command {
 		AddOperatorKey{OperatorKey{Name: "ann", Hash: "1a1b", ReadOnly: true, Created: 1000, CreatedBy: "bob", Expires: 3000}},
 		AddOperatorKey{OperatorKey{Name: "cy", Hash: "1c1d", Created: 2000, CreatedBy: "bob"}},
 		RevokeOperatorKey{Hash: "1c1d"},
+		ConfigureACME{Account: testAccount, Add: []string{"a.test", "b.test"}},
+		RecordOrder{Directory: testAccount.Directory, Domain: Domain{
+			Name: "a.test", Version: 1, Certificate: DomainCertificate{Pair: "pair", Issuer: "CN=CA", Ends: 9000},
+			Order: DomainOrder{Next: 6000, Attempts: 1, Error: "no", RateLimited: true, Token: "token", Response: "response"},
+		}},
 	}
 }
 
@@ -100,7 +105,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

@@ -23,7 +23,8 @@ const (
 	recordClosed  = 6 // apps are being deleted, or filled from a backup
 	recordEdges   = 7 // there are edge nodes, or join tokens for them
 	recordAccess  = 8 // there are operator keys
-	recordVersion = recordAccess
+	recordACME    = 9 // there is an ACME account
+	recordVersion = recordACME
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -51,6 +52,9 @@ type record struct {
 	RemovedEdges []wire.NodeID `json:"removed_edges,omitempty"` // sorted
 
 	OperatorKeys []OperatorKey `json:"operator_keys,omitempty"` // oldest first
+
+	ACME    ACMEAccount `json:"acme,omitzero"`
+	Domains []Domain    `json:"domains,omitempty"` // oldest first
 }
 
 // NodeState is where a node is in its life.
@@ -100,6 +104,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if r.ACME != (ACMEAccount{}) || len(r.Domains) > 0 {
+		return recordACME
+	}
 	if len(r.OperatorKeys) > 0 {
 		return recordAccess
 	}

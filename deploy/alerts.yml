@@ -92,6 +92,11 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "A certificate of {{ $labels.instance }} expires within a week."}
+      - alert: QuorateCertificateNotRenewed
+        expr: max(quorate_acme_failing_domains) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "Orders for a public certificate keep failing. quorate cert acme status says why."}
       - alert: QuorateBackupLate
         expr: time() - quorate_backup_last_seconds > 2 * quorate_backup_every_seconds
         for: 1h

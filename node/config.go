@@ -26,6 +26,7 @@ type Config struct {
 	Dir           string            `toml:"dir" default:"required" help:"The data directory, with everything that the node stores. Nothing else may write there."`
 	SharedMachine bool              `toml:"shared_machine" default:"false" help:"Set it if other nodes run on this machine. The node then uses max(2, cores) threads, and its cache starts at 24 MiB and grows once the state exceeds 512 MiB. Otherwise it uses max(4, 2 × cores) threads and a cache of 1/64 of the memory, between 24 and 512 MiB. In a container, its limits count as cores and memory. GOMAXPROCS overrides the number of threads."`
 	Web           string            `toml:"web" default:"none" help:"A directory of static files to serve under /web/, such as your own chat page. There are no directory listings."`
+	ChatPage      bool              `toml:"chat_page,omitempty" default:"false" help:"Serve the demo chat under /chat/. Only a link from \"quorate user link\" signs in there. \"quorate up\" sets it."`
 	Webhooks      []string          `toml:"webhooks,omitempty" default:"none" help:"The servers in private networks, as host or host:port, that apps may name in users.webhook, users.mail.server, users.wechat.api, events.webhook, events.before, leanmessage.services.webhook, leancloud.upstream and the push service webhook. Public addresses are always allowed. The default keeps apps from making nodes call your other machines."`
 	Push          map[string]string `toml:"push,omitempty" default:"none" help:"Base URLs to use instead of the real push services, such as those of a proxy, by the name of the service."`
 
@@ -63,6 +64,7 @@ type Listen struct {
 	Peer       string `toml:"peer" default:"required" help:"The host:port to listen on for other nodes (TCP)."`
 	Gossip     string `toml:"gossip" default:"required" help:"The host:port to listen on for gossip (TCP and UDP)."`
 	Metrics    string `toml:"metrics,omitempty" default:"none" help:"The host:port for Prometheus metrics and profiling. It has neither TLS nor authentication, so use loopback or a private network."`
+	HTTP       string `toml:"http,omitempty" default:"none" help:"The host:port, usually :80, on which to answer an ACME CA's http-01 challenges. Nothing else is served there."`
 	PerAddress int    `toml:"per_address,omitempty" default:"200" help:"How many connections from one address (IPv6: one /64) may be waiting to sign in. The same number again may use HTTP. Further ones are refused. The addresses in proxy.trusted have no limit, and their clients are counted instead. With tls.plain_clients and no proxy.trusted the default is no limit. Raise it if your back end opens many connections to the REST API."`
 
 	NoWebTransport bool `toml:"no_webtransport,omitempty" default:"false" help:"Refuse WebTransport, so that browsers use WebSocket, which takes less memory."`
@@ -175,6 +177,9 @@ func (c Config) Validate() error {
 func (l Listen) validate() []error {
 	errs := []error{
 		checkAddress("listen.client", l.Client), checkAddress("listen.peer", l.Peer), checkAddress("listen.gossip", l.Gossip),
+	}
+	if l.HTTP != "" {
+		errs = append(errs, checkAddress("listen.http", l.HTTP))
 	}
 	if l.Metrics != "" {
 		errs = append(errs, checkAddress("listen.metrics", l.Metrics))

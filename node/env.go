@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/telling"
@@ -45,6 +46,8 @@ type Env struct {
 	Clients func(ctx context.Context, serve func(transport.ClientConn), web WebHandlers) (ClientDoors, error)
 	// Web is what browsers get of Config.Web. Nil: nothing.
 	Web fs.FS
+	// ChatPage has the files for Config.ChatPage. Nil: there are none.
+	ChatPage fs.FS
 	// Gossip joins the nodes' gossip. Nil: there is none.
 	Gossip func(self cluster.Presence, seeds func() []string) (cluster.Gossip, error)
 	// Meta opens the stores of the meta group in a directory.
@@ -72,6 +75,8 @@ type Env struct {
 	// store failed or hangs, or when a replica would fork.
 	Fatal  func(error)
 	Logger *slog.Logger
+
+	public *acme.Server // of the client ports; nil unless the node runs on a machine
 }
 
 // Listeners observe what happens in the node.

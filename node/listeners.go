@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/time/rate"
 
+	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/oslimit"
 	"github.com/quorate/quorate/node/internal/proxy"
@@ -31,6 +32,7 @@ import (
 type sockets struct {
 	cfg    Config
 	certs  *Certificates
+	public acme.Server
 	logger *slog.Logger
 
 	tcp     net.Listener
@@ -78,7 +80,7 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 
 func (s *sockets) serveHTTP(l net.Listener) {
 	if !s.cfg.TLS.PlainClients {
-		l = tls.NewListener(l, httpsOnly(transport.ServerTLS(s.certs.ClientFacing)))
+		l = tls.NewListener(l, s.httpsConfig())
 	}
 	s.served.Go(func() error { return s.server.Serve(l) })
 }
@@ -155,7 +157,7 @@ func (s *sockets) listenQUIC() error {
 		return err
 	}
 	pair := s.certs.ClientFacing()
-	if err := s.edge.ListenQUIC(s.udp, transport.ServerTLS(s.certs.ClientFacing), pair, s.cfg.Node); err != nil {
+	if err := s.edge.ListenQUIC(s.udp, s.tlsConfig(), pair, s.cfg.Node); err != nil {
 		return err
 	}
 	receive, send := oslimit.UDPBuffers(s.udp)
@@ -188,10 +190,16 @@ func warnOfBuffers(receive, send int, logger *slog.Logger) {
 	}
 }
 
-// httpsOnly is the configuration for HTTPS: the protocols of QUIC are not
+// tlsConfig presents a name's public certificate, or else the node's own.
+func (s *sockets) tlsConfig() *tls.Config {
+	return s.public.Present(transport.ServerTLS(s.certs.ClientFacing))
+}
+
+// httpsConfig is the configuration for HTTPS: the protocols of QUIC are not
 // offered there.
-func httpsOnly(c *tls.Config) *tls.Config {
-	c = c.Clone()
+func (s *sockets) httpsConfig() *tls.Config {
+	c := s.tlsConfig()
+	c.GetConfigForClient = s.public.AnswerTLS
 	c.NextProtos = []string{"http/1.1"}
 	return c
 }

@@ -254,6 +254,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.runMembershipJobs()
 	if n.env.Certificates != nil { // on a machine
 		n.parts.run("others' certificates", n.watchPeerCertificates)
+		n.parts.run("public certificates", n.newRenewer().Run)
 		n.parts.run("gossip monitor", n.newGossipMonitor().Run)
 		warnOfKeys(n.meta.Table().Apps(), n.env.Logger)
 	}

@@ -25,6 +25,9 @@ func (c Config) certOptions(logger *slog.Logger) certs.Options {
 // hosts returns the names at which clients reach the node directly, without a proxy.
 func (c Config) hosts() []string {
 	hosts := []string{"localhost", "127.0.0.1"}
+	if host, _, _ := net.SplitHostPort(c.Listen.Client); net.ParseIP(host).IsLoopback() {
+		hosts = append(hosts, host)
+	}
 	for _, b := range c.Bootstrap.Nodes {
 		for _, address := range []string{b.HTTP, b.QUIC} {
 			if host, _, err := net.SplitHostPort(address); err == nil && b.ID == c.Node && trimScheme(address) == address {

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/health"
 	"github.com/quorate/quorate/node/internal/httpfront"
@@ -33,6 +34,9 @@ func (n *Node) takePorts(ctx context.Context) error {
 		n.parts.run("certificates", n.env.Certificates.Run)
 	}
 	if err := n.checkDirLock(); err != nil || n.env.Ports == nil {
+		return err
+	}
+	if err := n.serveACME(ctx); err != nil {
 		return err
 	}
 	ports, err := n.env.Ports(ctx, n.startupHandler())
@@ -70,6 +74,12 @@ func (n *Node) routes(operator func() wire.AppID, servers *outbound.Dialer) []ad
 		n.attachmentRoute(),
 		{Pattern: "/v1/route", Access: admin.Anyone, Handle: httpfront.AllowAnyOrigin(http.HandlerFunc(n.lean.Discover)).ServeHTTP},
 	})
+	if n.env.public != nil {
+		routes = append(routes, admin.Route{Pattern: "GET " + acme.ChallengePath, Access: admin.Anyone, Handle: n.env.public.ServeHTTP})
+	}
+	if n.cfg.ChatPage && n.env.ChatPage != nil {
+		routes = append(routes, admin.Route{Pattern: "GET " + httpfront.ChatPath, Access: admin.Anyone, Handle: httpfront.ChatPage(n.env.ChatPage)})
+	}
 	if n.env.Web != nil {
 		routes = append(routes, admin.Route{Pattern: "GET " + httpfront.StaticPath, Access: admin.Anyone, Handle: httpfront.StaticFiles(n.env.Web).ServeHTTP})
 	}

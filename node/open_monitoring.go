@@ -69,6 +69,7 @@ func (n *Node) openMetrics(ctx context.Context) error {
 
 func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectProcess(v, n.env.Version, n.started, n.env.Certificates.Own())
+	monitor.CollectACME(v, n.table().Domains())
 	monitor.CollectPeers(v, n.mux.Metrics())
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
 	monitor.CollectConnections(v, n.doors.Metrics())

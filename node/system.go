@@ -35,7 +35,7 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	cache, cacheGrowth := memlimit.BlockCacheBytes(memory, cfg.SharedMachine)
 	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node)}
 	env := Env{
-		Certificates: certificates, Ports: doors.listen, Clients: doors.open,
+		Certificates: certificates, Ports: doors.listen, Clients: doors.open, public: &doors.public,
 		Web:    web,
 		Stores: raftlog.Options{CacheBytes: cache, CacheGrowthBytes: cacheGrowth}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
 		Wall: clock.System, FS: vfs.Default, Disk: disk.Space, Collect: runtime.GC, Fatal: fatal, Logger: logger,

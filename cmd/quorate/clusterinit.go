@@ -39,37 +39,44 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return err
 	}
-	name := initPrefix + strings.ToLower(rand.Text()[:10])
-	ca, err := transport.NewCA(name, clock.System)
+	cfg, ca, err := c.createCluster(c.Dir, node.TLS{PlainClients: c.PlainClients}, nil)
 	if err != nil {
 		return err
 	}
-	app, err := cluster.NewApp(rand.Reader, "operator")
-	if err != nil {
-		return err
-	}
-	c.Name = cmp.Or(c.Name, "n1")
-	first := node.BootstrapApp{ID: app.ID, Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey)}
-	cfg := node.Config{
-		Cluster: name, Node: c.Name, TLS: node.TLS{PlainClients: c.PlainClients}, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
-		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{c.reached()}, Apps: []node.BootstrapApp{first}},
-	}
-	if err := c.settle(c.Dir, cfg, ca.Pair()); err != nil {
-		return err
-	}
+	app := cfg.Bootstrap.Apps[0]
 	server := node.BaseURL(map[bool]string{true: "http", false: "https"}[c.PlainClients], c.reached().HTTP)
-	p := profile{Servers: []string{server}, Follows: true, App: string(app.ID), Key: first.Key, MasterKey: first.MasterKey, CA: string(ca.Pair().CertPEM())}
-	path := filepath.Join(c.Dir, "profile.json")
+	p := profile{Servers: []string{server}, Follows: true, App: string(app.ID), Key: app.Key, MasterKey: app.MasterKey, CA: string(ca.Pair().CertPEM())}
+	path := filepath.Join(c.Dir, nodeProfile)
 	if err := p.storeIn(path); err != nil {
 		return err
 	}
 	if c.JSON {
-		return e.printJSON(map[string]any{"cluster": name, "node": c.Name, "app": app.ID, "http": server, "profile": path})
+		return e.printJSON(map[string]any{"cluster": cfg.Cluster, "node": cfg.Node, "app": app.ID, "http": server, "profile": path})
 	}
 	if c.loopback() {
 		e.say("Only this machine can reach the node. For a cluster of several machines, start over with --host.")
 	}
 	_, err = fmt.Fprintf(e.stdout, "Created cluster %s with node %s. Start it:\n\n  quorate serve --dir %s\n\nThen, for each further node:\n\n  export QUORATE_PROFILE=%s\n  quorate cluster join-token\n",
-		name, c.Name, quoted(c.Dir), quoted(path))
+		cfg.Cluster, cfg.Node, quoted(c.Dir), quoted(path))
 	return err
+}
+
+// createCluster writes the directory of a cluster's first node, with a new CA and an operator app.
+func (w whereabouts) createCluster(dir string, tls node.TLS, appSettings map[string]string) (node.Config, *transport.CA, error) {
+	name := initPrefix + strings.ToLower(rand.Text()[:10])
+	ca, err := transport.NewCA(name, clock.System)
+	if err != nil {
+		return node.Config{}, nil, err
+	}
+	app, err := cluster.NewApp(rand.Reader, "operator")
+	if err != nil {
+		return node.Config{}, nil, err
+	}
+	w.Name = cmp.Or(w.Name, "n1")
+	first := node.BootstrapApp{ID: app.ID, Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey), Settings: appSettings}
+	cfg := node.Config{
+		Cluster: name, Node: w.Name, TLS: tls, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
+		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{w.reached()}, Apps: []node.BootstrapApp{first}},
+	}
+	return cfg, ca, w.settle(dir, cfg, ca.Pair())
 }

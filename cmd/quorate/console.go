@@ -61,5 +61,5 @@ func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (st
 	if err := p.ask(ctx, q, &key); err != nil {
 		return "", err
 	}
-	return cmp.Or(base, server) + "/console/#key=" + key.Key, nil
+	return cmp.Or(base, p.PublicURL, server) + "/console/#key=" + key.Key, nil
 }

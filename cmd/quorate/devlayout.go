@@ -292,7 +292,7 @@ func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args 
 // commonProfile is the file of the profile that all commands use; empty: there is no
 // place for it.
 func commonProfile() string {
-	path, _ := profilePath()
+	path, _ := ownProfilePath()
 	return path
 }
 
@@ -305,7 +305,10 @@ func (l *devLayout) storeProfile(say func(format string, args ...any)) (name str
 		return "", err
 	}
 	path := commonProfile()
-	there, err := loadProfile()
+	if path == "" {
+		return l.ownProfile(), nil
+	}
+	there, err := readProfile(path)
 	switch {
 	case err == nil && !there.isEmpty() && !there.isDev():
 		return l.ownProfile(), nil

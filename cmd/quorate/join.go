@@ -60,7 +60,9 @@ func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
 	if err := c.writeNodeDir(w, store); err != nil {
 		return err
 	}
-	e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
+	if c.public.domain == "" { // "quorate up" says how the node runs
+		e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
+	}
 	return os.Remove(filepath.Join(c.Dir, pendingJoin))
 }
 

@@ -62,6 +62,7 @@ type cli struct {
 // operating are the commands of those who run a cluster.
 type operating struct {
 	Dev     devCmd     `cmd:"" help:"Run a development cluster on this machine."`
+	Up      upCmd      `cmd:"" help:"Set up and start a production node, with a public certificate."`
 	Serve   serveCmd   `cmd:"" help:"Run one node."`
 	Cluster clusterCmd `cmd:"" help:"Create, inspect and maintain a cluster."`
 	Node    nodeCmd    `cmd:"" help:"List, drain, remove and replace nodes."`

@@ -29,6 +29,7 @@ import (
 // An edge has neither ca.pem nor data, and storage nodes issue its certificates.
 const (
 	nodeConfig        = "quorate.toml"
+	nodeProfile       = "profile.json"
 	caCertificate     = "ca.crt"
 	nodeCertificate   = "node.pem"
 	clientCertificate = "client.pem"
@@ -42,6 +43,8 @@ type whereabouts struct {
 	Host string      `help:"The name or address at which nodes and clients reach this machine. With it, the node listens on all addresses."`
 	Port int         `placeholder:"P" help:"The client port. Peers use P+1, gossip P+2, and metrics P+3 on loopback. Default: 7400. Without --host, all ports are on loopback."`
 	Zone string      `help:"The node's failure domain, such as a rack. Replicas are spread across zones."`
+
+	public publicNode
 }
 
 func (w whereabouts) check(ctx context.Context) error {
@@ -69,10 +72,22 @@ func (w whereabouts) loopback() bool {
 	return w.Host == "" || w.Host == "localhost" || net.ParseIP(w.Host).IsLoopback()
 }
 
+// listenHost is empty if the node listens on all addresses.
+func (w whereabouts) listenHost() string {
+	if w.loopback() {
+		return cmp.Or(w.Host, "127.0.0.1")
+	}
+	return ""
+}
+
 // reached says where others find the node.
 func (w whereabouts) reached() node.BootstrapNode {
 	host := cmp.Or(w.Host, "127.0.0.1")
-	return node.BootstrapNode{ID: w.Name, Zone: w.Zone, HTTP: w.address(host, 0), QUIC: w.address(host, 0), Peer: w.address(host, 1), Gossip: w.address(host, 2)}
+	clients := w.address(host, 0)
+	if w.public.domain != "" {
+		clients = net.JoinHostPort(w.public.domain, w.public.port)
+	}
+	return node.BootstrapNode{ID: w.Name, Zone: w.Zone, HTTP: clients, QUIC: clients, Peer: w.address(host, 1), Gossip: w.address(host, 2)}
 }
 
 // settle completes a configuration and writes it, with the authority, into a directory.
@@ -87,12 +102,10 @@ func (w whereabouts) settle(dir string, cfg node.Config, authority *transport.Ke
 
 // writeFiles completes a configuration and writes it into a directory, after some certificates.
 func (w whereabouts) writeFiles(dir string, cfg node.Config, certificates map[string][]byte) error {
-	host := ""
-	if cfg.SharedMachine = w.loopback(); cfg.SharedMachine {
-		host = cmp.Or(w.Host, "127.0.0.1")
-	}
-	cfg.Dir = "."
+	host := w.listenHost()
+	cfg.Dir, cfg.SharedMachine = ".", w.loopback()
 	cfg.Listen.Client, cfg.Listen.Peer, cfg.Listen.Gossip, cfg.Listen.Metrics = w.address(host, 0), w.address(host, 1), w.address(host, 2), w.address("127.0.0.1", 3)
+	w.public.configure(&cfg, host)
 	cfg.TLS.CA, cfg.TLS.Node, cfg.TLS.Client = caCertificate, nodeCertificate, clientCertificate
 	if err := cfg.Validate(); err != nil {
 		return misused("%v", err)

@@ -38,10 +38,26 @@ type profile struct {
 	Follows bool `json:"follows,omitempty"`
 	// Nodes are those of Servers that the cluster has named. It may take only these away again.
 	Nodes []string `json:"nodes,omitempty"`
+	// PublicURL is where browsers reach the cluster, if not at Servers. "quorate up" sets it.
+	PublicURL string `json:"public_url,omitempty"`
 }
 
-// profilePath is where the profile is kept.
-func profilePath() (string, error) {
+// profilePath returns the profile that commands use: the user's own, or else that of this machine's node.
+func profilePath() (string, error) { return profilePathOr(filepath.Join(usualDir, nodeProfile)) }
+
+func profilePathOr(fallback string) (string, error) {
+	own, err := ownProfilePath()
+	if os.Getenv("QUORATE_PROFILE") != "" || exists(own) {
+		return own, err
+	}
+	if p, _ := readProfile(fallback); !p.isEmpty() { // most users may not read it
+		return fallback, nil
+	}
+	return own, err
+}
+
+// ownProfilePath is where the user's profile is kept.
+func ownProfilePath() (string, error) {
 	if path := os.Getenv("QUORATE_PROFILE"); path != "" {
 		return path, nil
 	}
@@ -98,7 +114,8 @@ func (p profile) storeIn(path string) error {
 // writeSecret replaces a file as a whole, readable by its owner only.
 func writeSecret(path string, text []byte) error {
 	next := path + ".next"
-	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	_ = os.Remove(next) // root must not follow a link that the node's user has put there
+	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err == nil {
 		_, err = f.Write(text)
 		err = errors.Join(err, f.Sync(), f.Close())
@@ -155,7 +172,7 @@ func (c connection) profile() (profile, error) {
 		if p.isDev() && !shareHost(given, p.Servers) {
 			p.CA = "" // that of "quorate dev" is for its own cluster
 		}
-		p.Servers, p.Follows, p.Nodes = given, false, nil
+		p.Servers, p.Follows, p.Nodes, p.PublicURL = given, false, nil, ""
 	}
 	if err := c.applyKeys(&p); err != nil {
 		return profile{}, err
@@ -169,7 +186,7 @@ func (c connection) profile() (profile, error) {
 	}
 	switch {
 	case len(p.Servers) == 0:
-		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev"`)
+		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev". On a node's machine, use sudo`)
 	case p.App == "" && !operatorkey.Is(p.MasterKey): // a node then selects the operator app
 		return profile{}, misused("no app is known: add --app or set QUORATE_APP")
 	}

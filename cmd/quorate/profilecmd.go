@@ -111,7 +111,10 @@ func (c *profileSaveCmd) Run(e *env) error {
 	if _, err := p.tls(); err != nil {
 		return err
 	}
-	path, err := p.store()
+	path, err := ownProfilePath()
+	if err == nil {
+		err = p.storeIn(path)
+	}
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/web"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -79,7 +80,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return fmt.Errorf("node %s: %w", cfg.Node, err)
 	}
-	env.Version = version()
+	env.Version, env.ChatPage = version(), web.Page()
 	stopTracing, err := startTracing(ctx, cfg, &env)
 	if err != nil {
 		return err

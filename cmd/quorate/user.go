@@ -16,6 +16,7 @@ type userCmd struct {
 	Chats    userChatsCmd    `cmd:"" help:"List a user's chats as they see them, with unread counts."`
 	Contacts userContactsCmd `cmd:"" help:"List a user's friends, friend requests and blocked users."`
 	Devices  userDevicesCmd  `cmd:"" help:"List the devices on which a user is signed in."`
+	Link     userLinkCmd     `cmd:"" help:"Print a link that opens the chat page as a user."`
 	SignOut  userSignOutCmd  `cmd:"" help:"Sign a user out on one device, or on all others."`
 	Ban      userBanCmd      `cmd:"" help:"End a user's sessions and refuse new ones."`
 	Unban    userUnbanCmd    `cmd:"" help:"Allow a banned user to sign in again."`

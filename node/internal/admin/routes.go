@@ -47,6 +47,7 @@ type Handlers struct {
 	Probes      *Probes
 	Status      *Status
 	Doctor      *Doctor
+	ACME        *ACME
 	Scrub       *Scrub
 	Usage       *Usage
 	JoinTokens  *JoinTokens
@@ -90,6 +91,8 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/cluster/gossip-key", Access: Operator, Handle: h.Operations.rotateGossipKey, AfterUpgrade: true},
 		{Pattern: "GET /v1/cluster/settings", Access: Operator, Effect: audit.Reads, Handle: h.Settings.list},
 		{Pattern: "PATCH /v1/cluster/settings", Access: Operator, Describe: describeClusterSettings, Handle: h.Settings.update},
+		{Pattern: "GET /v1/cluster/acme", Access: Operator, Effect: audit.Reads, Handle: h.ACME.get},
+		{Pattern: "PATCH /v1/cluster/acme", Access: Operator, Describe: describeACME, Handle: h.ACME.update},
 
 		{Pattern: "POST " + backup.PathCopy, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyShards, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathFile, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyFile, AfterUpgrade: true},

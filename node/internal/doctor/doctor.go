@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/tasks"
@@ -40,6 +41,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
 	e.found = append(e.found, openFindings(d.table().Apps())...)
 	e.checkEdges(d.table())
+	e.checkACME(acme.Status(d.table()).Domains)
 	policy, _ := cluster.PolicyOf(d.table())
 	e.replicas = policy.Replicas
 	ctx, cancel = context.WithTimeout(ctx, peer.StatusTimeout)

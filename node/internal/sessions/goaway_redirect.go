@@ -3,6 +3,7 @@ package sessions
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -106,7 +107,11 @@ func (m *Manager) serving(all []cluster.Node) (nodes []*pb.NodeInfo) {
 }
 
 func (m *Manager) nodeInfo(n *cluster.Node) *pb.NodeInfo {
-	return &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(n.Addresses.HTTP), Quic: n.Addresses.QUIC}
+	at := n.Addresses
+	if strings.HasPrefix(m.opts.BaseURL(at.HTTP), "https:") {
+		at = m.opts.Table().ClientAddresses(n)
+	}
+	return &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(at.HTTP), Quic: at.QUIC}
 }
 
 // ClientURLs implements [door.Host]. Where there are edges it lists only those, the least loaded first.

@@ -1,0 +1,109 @@
+package cluster
+
+import (
+	"net"
+	"slices"
+	"strings"
+)
+
+const (
+	// acmeLevel is the format level with certificates from an ACME CA.
+	acmeLevel = 14
+	// MaxDomains bounds the names that have such a certificate.
+	MaxDomains = 200
+)
+
+// The challenges by which a CA can validate a name.
+const (
+	ChallengeTLSALPN = "tls-alpn-01" // on port 443
+	ChallengeHTTP    = "http-01"     // on port 80
+)
+
+// ACMEAccount is the cluster's account at an ACME CA.
+type ACMEAccount struct {
+	Directory string `json:"directory,omitempty"` // the CA's URL; empty if there is no account
+	Email     string `json:"email,omitempty"`
+	Roots     string `json:"roots,omitempty"` // PEM that verifies the directory's server; empty: the system's roots
+	Challenge string `json:"challenge,omitempty"`
+	Key       Secret `json:"key,omitempty"` // PEM; edges never get it
+}
+
+// Domain is a name with a certificate of its own, so that a name that fails holds up no other.
+type Domain struct {
+	Name        string            `json:"name"`
+	Version     uint64            `json:"version,omitempty"` // rises by one with each change
+	Certificate DomainCertificate `json:"certificate,omitzero"`
+	Order       DomainOrder       `json:"order,omitzero"`
+}
+
+// DomainCertificate is what the CA has issued. It is zero until then.
+type DomainCertificate struct {
+	Pair   Secret `json:"pair"` // the chain and the key, as PEM
+	Issuer string `json:"issuer"`
+	Ends   int64  `json:"ends"` // Unix milliseconds
+}
+
+// DomainOrder is the progress towards a domain's next certificate. With the zero value, one is due.
+type DomainOrder struct {
+	Next     int64  `json:"next,omitempty"`     // no attempt starts before this time, in Unix milliseconds
+	Attempts int    `json:"attempts,omitempty"` // started since the last success
+	Error    string `json:"error,omitempty"`    // why the last attempt failed
+	// RateLimited says that the CA has chosen Next, so an operator cannot bring it forward.
+	RateLimited bool `json:"rate_limited,omitempty"`
+	// Token and Response are the open challenge. The response is a body for http-01, and a
+	// certificate with its key for tls-alpn-01.
+	Token    string `json:"token,omitempty"`
+	Response Secret `json:"response,omitempty"`
+}
+
+// ACMEAccount returns the cluster's account. On an edge, it has only the challenge.
+func (t *Table) ACMEAccount() ACMEAccount { return t.rec.ACME }
+
+// Domains returns the names with certificates from the ACME CA, in the order in which they were added.
+func (t *Table) Domains() []Domain { return t.rec.Domains }
+
+// Domain returns the domain of a host name or a host:port, or nil. It must not be changed.
+func (t *Table) Domain(address string) *Domain {
+	host, _, _ := strings.Cut(address, ":")
+	if i := t.findDomain(strings.ToLower(host)); i >= 0 {
+		return &t.rec.Domains[i]
+	}
+	return nil
+}
+
+func (t *Table) findDomain(name string) int {
+	return slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.Name == name })
+}
+
+// ClientAddresses returns the addresses that clients with TLS are given for a node. They would refuse
+// a node whose name has no public certificate. So once any name has one, such a node is represented by
+// another of its role, or else by that name. The URL of a proxy stays as it is.
+func (t *Table) ClientAddresses(n *Node) Addresses {
+	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.Certificate.Pair != "" })
+	if first < 0 || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
+		return n.Addresses
+	}
+	others := t.rec.Nodes
+	if t.IsEdge(n.ID) {
+		others = nil
+		for i := range t.rec.Edges {
+			others = append(others, t.rec.Edges[i].Node)
+		}
+	}
+	for i := range others {
+		if others[i].State == NodeJoined && t.certified(&others[i]) {
+			return others[i].Addresses
+		}
+	}
+	_, port, _ := net.SplitHostPort(n.Addresses.HTTP)
+	if t.rec.ACME.Challenge == ChallengeTLSALPN {
+		port = "443" // the CA has reached a node there
+	}
+	address := net.JoinHostPort(t.rec.Domains[first].Name, port)
+	return Addresses{HTTP: address, QUIC: address}
+}
+
+func (t *Table) certified(n *Node) bool {
+	d := t.Domain(n.Addresses.HTTP)
+	return d != nil && d.Certificate.Pair != ""
+}

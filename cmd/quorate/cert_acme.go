@@ -1,0 +1,175 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node"
+)
+
+const acmePath = "/v1/cluster/acme"
+
+type certACMECmd struct {
+	Add    acmeAddCmd    `cmd:"" help:"Get public certificates for DNS names, and keep them renewed."`
+	Status acmeStatusCmd `cmd:"" help:"List the public certificates."`
+	Renew  acmeRenewCmd  `cmd:"" help:"Order new certificates now, with new keys."`
+	Remove acmeRemoveCmd `cmd:"" help:"Stop serving and renewing the certificates of DNS names."`
+}
+
+type acmeStatusCmd struct {
+	asking
+	JSON bool `name:"json" help:"Print JSON, one line per name."`
+}
+
+// Run lists the certificates.
+func (c *acmeStatusCmd) Run(ctx context.Context, e *env) error {
+	var status node.ACMEStatus
+	if err := c.operate(ctx, e, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+		return err
+	}
+	if len(status.Domains) == 0 {
+		e.say(`The cluster has no ACME names. "quorate cert acme add NAME" adds one.`)
+		return nil
+	}
+	e.say("CA %s, challenge %s", status.Directory, status.Challenge)
+	return printList(e, c.JSON, status.Domains, "NAME\tSTATE\tEXPIRES\tNEXT ORDER\tERROR", func(d node.DomainStatus) []any {
+		return []any{d.Name, d.State, utcText(d.Ends), utcText(d.NextOrder), d.Error}
+	})
+}
+
+func utcText(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.UTC().Format(time.RFC3339)
+}
+
+// acmeNames are the arguments of the commands that change names.
+type acmeNames struct {
+	connection
+	Names   []string      `arg:"" name:"name" help:"DNS names, such as chat.example.org."`
+	Timeout time.Duration `default:"3m" help:"How long to wait for the result."`
+}
+
+func (c *acmeNames) prepare() (_ profile, err error) {
+	if c.Names, err = node.DomainNames(c.Names); err != nil {
+		return profile{}, misused("%v", err)
+	}
+	return c.profile()
+}
+
+type acmeAddCmd struct {
+	acmeNames
+	acmeFlags
+}
+
+// Help is what --help adds.
+func (acmeAddCmd) Help() string {
+	return `Each name must lead to nodes of the cluster. All nodes serve its certificate without a restart. Flags that you omit keep their earlier values.
+
+Example: quorate cert acme add chat1.example.org chat2.example.org chat3.example.org`
+}
+
+// Run adds the names, and waits for their certificates.
+func (c *acmeAddCmd) Run(ctx context.Context, e *env) error {
+	p, err := c.prepare()
+	if err != nil {
+		return err
+	}
+	return c.addNames(ctx, e, p, c.Names, c.Timeout)
+}
+
+type acmeRenewCmd struct{ acmeNames }
+
+// Help is what --help adds.
+func (acmeRenewCmd) Help() string {
+	return "The cluster renews certificates by itself. Use this after fixing the cause of a failure, or if a key may have leaked. It counts against the CA's rate limits, and does not revoke the old certificate."
+}
+
+// Run waits for new certificates.
+func (c *acmeRenewCmd) Run(ctx context.Context, e *env) error {
+	p, err := c.prepare()
+	if err != nil {
+		return err
+	}
+	return p.changeACME(ctx, e, &node.ACMEChange{Renew: c.Names}, c.Timeout)
+}
+
+type acmeRemoveCmd struct{ acmeNames }
+
+// Run removes the names.
+func (c *acmeRemoveCmd) Run(ctx context.Context, e *env) error {
+	p, err := c.prepare()
+	if err != nil {
+		return err
+	}
+	if err := p.changeACME(ctx, e, &node.ACMEChange{Remove: c.Names}, c.Timeout); err != nil {
+		return err
+	}
+	e.say("removed %s", strings.Join(c.Names, ", "))
+	return nil
+}
+
+// changeACME makes a change, and waits for the orders of the names that it adds or renews.
+func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange, timeout time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	var status node.ACMEStatus
+	if err := p.askPatiently(ctx, question{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
+		return err
+	}
+	var failures []error
+	for _, name := range slices.Concat(change.Add, change.Renew) {
+		failures = append(failures, p.awaitCertificate(ctx, e, name))
+	}
+	return errors.Join(failures...)
+}
+
+func (p profile) awaitCertificate(ctx context.Context, e *env, name string) error {
+	for first := true; ctx.Err() == nil; first = false {
+		var status node.ACMEStatus
+		err := p.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, &status)
+		switch i := slices.IndexFunc(status.Domains, func(d node.DomainStatus) bool { return d.Name == name }); {
+		case ctx.Err() != nil:
+		case err != nil:
+			return err
+		case i < 0:
+			return fmt.Errorf("%s was removed meanwhile", name)
+		case status.Domains[i].State == node.DomainValid:
+			e.say("%s has a certificate until %s. The cluster renews it.", name, status.Domains[i].Ends.Format(time.DateOnly))
+			return nil
+		case status.Domains[i].State == node.DomainFailing:
+			return fmt.Errorf("order a certificate for %s: %s.\nThe cluster retries at %s. If you fix the cause sooner, repeat this command",
+				name, status.Domains[i].Error, utcText(status.Domains[i].NextOrder))
+		case first:
+			e.say("Ordering a certificate for %s…", name)
+		}
+		_ = clock.Sleep(ctx, wishEvery)
+	}
+	return fmt.Errorf(`stopped waiting for the certificate of %s. The cluster continues: see "quorate cert acme status"`, name)
+}
+
+// askPatiently repeats a question through an election, until it is answered or refused.
+func (p profile) askPatiently(ctx context.Context, q question, into any) error {
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	var first error // the last one may only say that the time is up
+	for {
+		err := p.ask(ctx, q, into)
+		if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) {
+			return err
+		}
+		if first == nil {
+			first = err
+		}
+		if clock.Sleep(ctx, time.Second) != nil {
+			return first
+		}
+	}
+}

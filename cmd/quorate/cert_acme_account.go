@@ -1,0 +1,92 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/textfile"
+)
+
+const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
+
+// acmeFlags choose the CA of the public certificates.
+type acmeFlags struct {
+	AgreeTOS  bool   `name:"agree-tos" help:"Agree to the CA's terms of service without being asked."`
+	Email     string `placeholder:"ADDRESS" help:"A contact address for the CA. Optional."`
+	Directory string `name:"acme-directory" placeholder:"URL" help:"The CA's ACME directory. Default: the cluster's, or else Let's Encrypt's."`
+	Roots     string `name:"acme-ca" type:"existingfile" placeholder:"FILE" help:"PEM file with the root that verifies the directory's server, for a private CA."`
+	Challenge string `name:"acme-challenge" enum:",tls-alpn-01,http-01" default:"" help:"How the CA validates a name: tls-alpn-01 on port 443, which is the default, or http-01 on port 80."`
+}
+
+// account applies the flags to the cluster's account. For a new CA, it gets the agreement to the terms.
+func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (node.ACMEAccount, error) {
+	a := node.ACMEAccount{Directory: cmp.Or(f.Directory, old.Directory, letsEncrypt), Email: cmp.Or(f.Email, old.Email), Challenge: cmp.Or(f.Challenge, old.Challenge)}
+	if f.Roots != "" {
+		text, err := os.ReadFile(f.Roots)
+		if err != nil {
+			return a, fmt.Errorf("--acme-ca: %w", err)
+		}
+		if a.Roots = string(textfile.Decode(text)); a.Roots == "" {
+			return a, misused("--acme-ca: %s is empty", f.Roots)
+		}
+	}
+	if a.Directory == old.Directory {
+		a.Roots = cmp.Or(a.Roots, old.Roots)
+		return a, nil
+	}
+	terms, err := node.ACMETerms(ctx, a)
+	if err != nil {
+		return a, err
+	}
+	if terms != "" && !f.AgreeTOS && !agrees(ctx, e, terms) {
+		return a, misused("the CA issues certificates only if you agree to its terms of service: read %s, and add --agree-tos", terms)
+	}
+	f.AgreeTOS = true
+	return a, nil
+}
+
+// agrees asks the operator. It does not read from a pipe, which may hold the rest of a script.
+func agrees(ctx context.Context, e *env, terms string) bool {
+	if file, ok := e.stdin.(*os.File); ok {
+		if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
+			return false
+		}
+	}
+	e.say("The CA's terms of service are at %s\nDo you agree to them? [y/N]", terms)
+	answers := make(chan string, 1)
+	go func() { // after Ctrl-C, it ends with the process
+		line, _ := bufio.NewReader(io.LimitReader(e.stdin, 100)).ReadString('\n')
+		answers <- strings.ToLower(strings.TrimSpace(line))
+	}()
+	select {
+	case answer := <-answers:
+		return answer == "y" || answer == "yes"
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// addNames has the cluster get certificates for names, and waits for them.
+func (f *acmeFlags) addNames(ctx context.Context, e *env, p profile, names []string, timeout time.Duration) error {
+	var status node.ACMEStatus
+	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+		return err
+	}
+	account, err := f.account(ctx, e, status.ACMEAccount)
+	if err != nil {
+		return err
+	}
+	change := node.ACMEChange{Add: names, AgreeTOS: f.AgreeTOS}
+	if account != status.ACMEAccount {
+		change.Account = &account
+	}
+	return p.changeACME(ctx, e, &change, timeout)
+}

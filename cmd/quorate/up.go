@@ -1,0 +1,184 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+const httpsPort = 443
+
+type upCmd struct {
+	Domain     []string      `required:"" placeholder:"NAME" help:"The DNS name at which clients reach this machine. Further names, such as one for all nodes, get certificates too."`
+	Join       string        `env:"QUORATE_JOIN" placeholder:"TOKEN" help:"Join the cluster that issued this join token, instead of creating one."`
+	Backup     string        `placeholder:"LOCATION" help:"Back up the whole cluster daily to this directory or s3://bucket/prefix."`
+	Dir        string        `type:"path" default:"/var/lib/quorate" help:"The node's directory. With another one, the node runs in the foreground."`
+	Foreground bool          `help:"Run the node in the foreground, even if systemd could run it."`
+	Timeout    time.Duration `default:"3m" help:"How long to wait for the node, and for its certificates."`
+	acmeFlags  `group:"Certificates"`
+	upNetwork  `group:"A new node"`
+}
+
+// upNetwork are the flags that apply only when the node is created.
+type upNetwork struct {
+	Name         wire.NodeID `help:"The node's name. Default: the next of n1, n2, …"`
+	Zone         string      `help:"The node's failure domain, such as a rack."`
+	Host         string      `placeholder:"ADDRESS" help:"The address at which other nodes reach this machine. Default: that of --domain if the machine has it, or else its private address."`
+	Port         int         `placeholder:"P" help:"Peers use P+1, gossip P+2, and metrics P+3 on loopback. Default: 7400."`
+	HTTPSPort    uint16      `name:"https-port" default:"443" help:"The port for clients, TCP and UDP."`
+	SkipDNSCheck bool        `name:"skip-dns-check" help:"Do not look up the names, for example because only the CA can resolve them. Needs --host."`
+}
+
+// Help is what --help adds.
+func (upCmd) Help() string {
+	return `Creates a cluster with a hardened app that keeps its messages, or joins one, and gets a certificate from Let's Encrypt. The node runs as quorate.service if systemd has that unit, and otherwise in the foreground.
+
+It is safe to repeat: it finishes what is missing, and prints new links.
+
+Examples:
+
+    sudo quorate up --domain chat.example.org --backup /var/backups/quorate
+    sudo quorate up --domain n2.chat.example.org --join TOKEN`
+}
+
+// Run creates the node if there is none, starts it if it is not running, and completes the setup.
+func (c *upCmd) Run(ctx context.Context, e *env) error {
+	local, err := c.prepare(ctx, e)
+	if errors.Is(err, fs.ErrPermission) && os.Geteuid() != 0 {
+		return fmt.Errorf("%w: run this command with sudo", err)
+	}
+	if err != nil {
+		return err
+	}
+	if running, _ := local.probe(ctx); running {
+		e.say("Node %s is already running.", local.cfg.Node)
+		return c.finish(ctx, e, local)
+	}
+	if c.Foreground || c.Dir != usualDir || !hasService(ctx) {
+		return c.serve(ctx, e, local)
+	}
+	if err := startService(ctx, c.Dir); err != nil {
+		return err
+	}
+	e.say("Started node %s as %s. Its log: journalctl -u quorate", local.cfg.Node, serviceUnit)
+	local.exited = serviceExited
+	return c.finish(ctx, e, local)
+}
+
+// prepare returns the node in the directory, which it creates if necessary.
+func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
+	if c.Domain, err = node.DomainNames(c.Domain); err != nil {
+		return nil, misused("--domain: %v", err)
+	}
+	switch {
+	case len(c.Domain) == 0:
+		return nil, misused("--domain is empty")
+	case c.HTTPSPort == 0:
+		return nil, misused("--https-port must not be 0")
+	case c.Backup != "" && !filepath.IsAbs(c.Backup) && !strings.HasPrefix(c.Backup, "s3://"):
+		return nil, misused("--backup must be an absolute path or s3://bucket/prefix")
+	case c.Dir == usualDir && exists(usualConfig):
+		return nil, misused(`this machine's node is configured in %s: start it with "quorate serve", and get certificates with "quorate cert acme add"`, usualConfig)
+	}
+	path := filepath.Join(c.Dir, nodeConfig)
+	if _, err = os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+		err = c.create(ctx, e)
+	} else if err == nil && c.upNetwork != (upNetwork{HTTPSPort: httpsPort}) {
+		e.say("The node exists, so its name, zone, host and ports are those in %s.", path)
+	}
+	if err != nil {
+		return nil, err
+	}
+	local, err := openLocalNode(path)
+	if err != nil {
+		return nil, err
+	}
+	return local, c.checkSameNode(local)
+}
+
+// create writes the directory of a new node. It first checks all that it can.
+func (c *upCmd) create(ctx context.Context, e *env) error {
+	host, err := c.peerHost(ctx, e, net.DefaultResolver.LookupNetIP)
+	if err != nil {
+		return err
+	}
+	w := whereabouts{Name: c.Name, Zone: c.Zone, Host: host, Port: c.Port}
+	w.public = publicNode{domain: c.Domain[0], port: strconv.Itoa(int(c.HTTPSPort)), httpChallenges: c.Challenge == cluster.ChallengeHTTP}
+	if err := w.check(ctx); err != nil {
+		return err
+	}
+	if err := w.checkPublicPorts(ctx); err != nil {
+		return err
+	}
+	if c.Join != "" {
+		return (&serveCmd{Dir: c.Dir, Join: c.Join, whereabouts: w}).join(ctx, e)
+	}
+	if _, err := c.account(ctx, e, node.ACMEAccount{}); err != nil {
+		return err
+	}
+	if err := makeNodeDir(c.Dir); err != nil {
+		return err
+	}
+	settings := map[string]string{"messages.retention": "forever"}
+	for _, change := range door.Harden(nil) {
+		settings[change.Setting] = change.To
+	}
+	_, _, err = w.createCluster(c.Dir, node.TLS{}, settings)
+	return err
+}
+
+// checkSameNode refuses flags that describe another node than the one in the directory.
+func (c *upCmd) checkSameNode(local *localNode) error {
+	if name := local.public.Hostname(); !strings.EqualFold(name, c.Domain[0]) {
+		return misused(`%s holds node %s, whose name is %s. For a further name, run "quorate cert acme add %s". To rename the node, change its http and quic in %s, and restart it`,
+			c.Dir, local.cfg.Node, name, c.Domain[0], filepath.Join(c.Dir, nodeConfig))
+	}
+	if c.Join == "" || local.cfg.TLS.Authority == "" {
+		return nil
+	}
+	token, err := node.ParseToken(c.Join)
+	if err != nil {
+		return fmt.Errorf("--join: %w", err)
+	}
+	pair, err := transport.LoadKeyPair(local.cfg.TLS.Authority)
+	if err != nil {
+		return err
+	}
+	ca, err := transport.OpenCA(pair, clock.System)
+	if err == nil && ca.Fingerprint() != token.Authority {
+		return misused("%s holds a node of another cluster, %s: to join with this token, stop that node and move the directory away", c.Dir, local.cfg.Cluster)
+	}
+	return err
+}
+
+// serve runs the node in this process. It keeps running if the setup fails, because the cluster may
+// already need it for a quorum.
+func (c *upCmd) serve(ctx context.Context, e *env, local *localNode) error {
+	e.say("Running node %s in the foreground. Ctrl-C stops it, and this starts it again: quorate serve --dir %s", local.cfg.Node, quoted(c.Dir))
+	setup, cancel := context.WithCancel(ctx)
+	finished := make(chan struct{})
+	go func() {
+		defer close(finished)
+		if err := c.finish(setup, e, local); err != nil && setup.Err() == nil {
+			e.say("quorate: %s\nThe setup is incomplete. The node keeps running, so use another terminal to repeat the command.", plain(err))
+		}
+	}()
+	err := (&serveCmd{Dir: c.Dir, LogLevel: "warn"}).Run(ctx, e)
+	cancel()
+	<-finished
+	return err
+}

@@ -1,0 +1,127 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node"
+)
+
+// finish does what needs a running node, and prints the next steps. Each step may be repeated.
+func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
+	if err := local.await(ctx, e, c.Timeout); err != nil {
+		return err
+	}
+	if local.cfg.Role == node.RoleEdge {
+		if c.Backup != "" || c.Directory+c.Email+c.Roots != "" {
+			e.say("An edge cannot change the cluster: pass --backup and the options for the CA on a storage node.")
+		}
+		_, err := fmt.Fprintf(e.stdout, "\nEdge %s is up. For its certificate, run this on a storage node:\n\n  sudo quorate cert acme add %s\n", local.cfg.Node, strings.Join(c.Domain, " "))
+		return err
+	}
+	p := local.profile
+	backups, err := c.scheduleBackups(ctx, p)
+	if err = errors.Join(err, c.addNames(ctx, e, p, c.Domain, c.Timeout)); err != nil {
+		return err
+	}
+	console, err := p.consoleLink(ctx, p.PublicURL)
+	if err != nil {
+		return fmt.Errorf("create a link to the console: %w", err)
+	}
+	next, err := c.nextNodes(ctx, p)
+	if err != nil {
+		return err
+	}
+	command := commandFor(local.profilePath())
+	_, err = fmt.Fprintf(e.stdout, upSummary, local.cfg.Node, p.PublicURL, console, command, p.App, local.profilePath(), backups, next)
+	return err
+}
+
+const upSummary = `
+Node %[1]s is up at %[2]s
+
+  Console   %[3]s
+            This link signs in for 24 hours. For another: %[4]s console
+  App       %[5]s, with its keys in %[6]s
+  Chat      %[4]s user link tom
+  Backups   %[7]s
+
+%[8]s`
+
+// commandFor returns how to call quorate so that it uses a profile.
+func commandFor(path string) string {
+	command := "quorate"
+	if used, _ := profilePath(); used != path {
+		command = "QUORATE_PROFILE=" + quoted(path) + " quorate"
+	}
+	if os.Getenv("SUDO_USER") != "" {
+		return "sudo " + command
+	}
+	return command
+}
+
+// scheduleBackups applies --backup, and describes the cluster's schedule. It never replaces one.
+func (c *upCmd) scheduleBackups(ctx context.Context, p profile) (string, error) {
+	var now node.Backups
+	err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now)
+	if err == nil && now.Schedule == nil && c.Backup != "" {
+		q, _ := (&backupScheduleCmd{Location: c.Backup}).request() // a location alone is valid
+		err = p.askPatiently(ctx, q, &now)
+	}
+	switch s := now.Schedule; {
+	case err != nil:
+		return "", fmt.Errorf("schedule backups: %w", err)
+	case s == nil:
+		return "no schedule: repeat this command with --backup /var/backups/quorate", nil
+	case c.Backup != "" && c.Backup != s.To:
+		return "", misused(`the cluster is already backed up to %s: omit --backup, or change that with "quorate backup schedule"`, s.To)
+	default:
+		return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), nil
+	}
+}
+
+// nextNodes returns the commands that complete a cluster of three, or else add one node. A node that
+// has joined prints none, because the first node has.
+func (c *upCmd) nextNodes(ctx context.Context, p profile) (string, error) {
+	var status node.Status
+	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
+		return "", err
+	}
+	var text strings.Builder
+	count := len(status.Nodes)
+	missing := cluster.DefaultReplicas - count
+	if missing > 0 {
+		fmt.Fprintf(&text, "The cluster has %d of the %d nodes that it needs to survive a failure.\n", count, cluster.DefaultReplicas)
+	} else {
+		fmt.Fprintf(&text, "The cluster has %d nodes. \"quorate cluster rebalance\" waits until they have their replicas, and \"quorate doctor\" checks them.\n", count)
+	}
+	if c.Join != "" {
+		return text.String(), nil
+	}
+	text.WriteString("Each command below adds one server, within an hour. Point its DNS name, or another of your choice, at that server first.\n")
+	for i := range max(missing, 1) {
+		token := node.Invitation{Seconds: int64(time.Hour.Seconds())}
+		if err := p.askPatiently(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
+			return "", fmt.Errorf("create a join token: %w", err)
+		}
+		fmt.Fprintf(&text, "\n  sudo quorate up --domain n%d.%s%s --join %s\n", count+1+i, c.Domain[len(c.Domain)-1], c.sharedFlags(), token.Token)
+	}
+	return text.String(), nil
+}
+
+// sharedFlags returns the flags that the next nodes need too.
+func (c *upCmd) sharedFlags() (flags string) {
+	if c.HTTPSPort != httpsPort {
+		flags += fmt.Sprint(" --https-port ", c.HTTPSPort)
+	}
+	if c.Challenge == cluster.ChallengeHTTP {
+		flags += " --acme-challenge " + c.Challenge
+	}
+	return flags
+}

@@ -1,0 +1,125 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
+)
+
+// localNode is the node on this machine. It is reached on loopback with the cluster's own CA, which
+// works whatever is wrong with DNS or the public certificate.
+type localNode struct {
+	cfg     node.Config
+	public  *url.URL
+	peer    string
+	profile profile                     // it has keys after [localNode.saveProfile]
+	exited  func(context.Context) error // reports a crash; may be nil
+}
+
+func openLocalNode(config string) (*localNode, error) {
+	cfg, err := readConfig(config)
+	if err != nil {
+		return nil, err
+	}
+	if cfg.TLS.PlainClients {
+		return nil, misused(`this cluster leaves TLS to a proxy (tls.plain_clients): start the node with "quorate serve --config %s"`, quoted(config))
+	}
+	own := cfg.Bootstrap.Nodes[slices.IndexFunc(cfg.Bootstrap.Nodes, func(b node.BootstrapNode) bool { return b.ID == cfg.Node })]
+	public, badURL := url.Parse(strings.TrimSuffix(node.BaseURL("https", own.HTTP), ":443"))
+	ca, unread := os.ReadFile(cfg.TLS.CA)
+	if err := errors.Join(badURL, unread); err != nil {
+		return nil, err
+	}
+	host, port, _ := net.SplitHostPort(cfg.Listen.Client) // it is validated
+	if host == "" || net.ParseIP(host).IsUnspecified() {
+		host = "127.0.0.1"
+	}
+	p := profile{Servers: []string{"https://" + net.JoinHostPort(host, port)}, PublicURL: public.String(), CA: string(ca), SystemCAs: new(true)}
+	return &localNode{cfg: cfg, public: public, peer: own.Peer, profile: p}, nil
+}
+
+// probe reports whether the node answers, and why it is not ready.
+func (n *localNode) probe(ctx context.Context) (running bool, notReady error) {
+	conf, err := profile{CA: n.profile.CA}.tls()
+	if err != nil {
+		return false, err
+	}
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, n.profile.Servers[0]+"/readyz", http.NoBody)
+	if err != nil {
+		return false, err
+	}
+	conf.ServerName = "localhost" // every node's own certificate has this name
+	hc := http.Client{Timeout: callTimeout, Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true}}
+	resp, err := hc.Do(req)
+	if err != nil {
+		return false, err
+	}
+	defer func() { _ = resp.Body.Close() }()
+	if resp.StatusCode == http.StatusOK {
+		return true, nil
+	}
+	body, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10)) // a part of the reason will do
+	return true, errors.New(strings.TrimSpace(reason(body)))
+}
+
+// await waits until the node is ready, and saves a storage node's profile.
+func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) error {
+	began := time.Now()
+	for said := began; ; {
+		running, notReady := n.probe(ctx)
+		if notReady == nil && n.cfg.Role != node.RoleEdge {
+			notReady = n.saveProfile() // the keys reach a snapshot a moment after the first start
+		}
+		switch {
+		case notReady == nil:
+			return nil
+		case time.Since(began) > timeout:
+			return fmt.Errorf("node %s is not ready: %s. Check that a majority of the nodes is running, and that they can connect to %s", n.cfg.Node, plain(notReady), n.peer)
+		case time.Since(said) > repeatEvery:
+			said = time.Now()
+			e.say("Waiting for the node: %s", plain(notReady))
+		case !running && n.exited != nil && time.Since(began) > repeatEvery: // by then systemd has retried an earlier failure
+			if err := n.exited(ctx); err != nil {
+				return err
+			}
+		}
+		if err := clock.Sleep(ctx, wishEvery); err != nil {
+			return err
+		}
+	}
+}
+
+func (n *localNode) profilePath() string { return filepath.Join(n.cfg.Dir, nodeProfile) }
+
+// saveProfile reads the operator app's current keys from the node's disk, and stores them for the
+// other commands. A profile that another command has written stays.
+func (n *localNode) saveProfile() error {
+	// Not offline.Keys: its test of the directory's lock would release the lock of a node in this process.
+	meta, err := cluster.ReadSnapshotTable(filepath.Join(n.cfg.Dir, "meta"))
+	if err != nil {
+		return fmt.Errorf("read the app's keys: %w", err)
+	}
+	app, ok := meta.App(wire.AppID(meta.Setting(cluster.SettingOperator)))
+	if !ok {
+		return errors.New("it knows no operator app")
+	}
+	n.profile.App, n.profile.Key, n.profile.MasterKey = string(app.ID), string(app.Key), string(app.MasterKey)
+	if old, err := readProfile(n.profilePath()); err != nil || !old.isEmpty() && old.PublicURL == "" {
+		return err
+	}
+	return n.profile.storeIn(n.profilePath())
+}

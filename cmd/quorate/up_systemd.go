@@ -1,0 +1,81 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"os/user"
+	"strconv"
+	"strings"
+)
+
+const serviceUnit = "quorate.service"
+
+// systemctl runs a command on the unit, and returns its output.
+func systemctl(ctx context.Context, args ...string) (string, error) {
+	cmd := exec.CommandContext(ctx, "systemctl", append(args, serviceUnit)...)
+	var complaint strings.Builder
+	cmd.Stderr = &complaint
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s: %w: %s", strings.Join(cmd.Args, " "), err, strings.TrimSpace(complaint.String()))
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+// hasService reports whether systemd runs this machine and has the unit.
+func hasService(ctx context.Context) bool {
+	if !exists("/run/systemd/system") { // see sd_booted(3)
+		return false
+	}
+	state, err := systemctl(ctx, "show", "--value", "--property=LoadState")
+	return err == nil && state != "not-found"
+}
+
+// startService gives a node's directory to the unit's user, and starts the unit now and at each boot.
+func startService(ctx context.Context, dir string) error {
+	name, err := systemctl(ctx, "show", "--value", "--property=User")
+	if err != nil {
+		return err
+	}
+	owner, err := user.Lookup(cmp.Or(name, "root"))
+	if err != nil {
+		return fmt.Errorf("find the user of %s: %w", serviceUnit, err)
+	}
+	if err := chownAll(dir, owner); err != nil {
+		return fmt.Errorf("give %s to the user %s: %w", dir, owner.Username, err)
+	}
+	_, err = systemctl(ctx, "enable", "--now")
+	return err
+}
+
+// chownAll changes the owner of a tree. It follows no link out of it, since that user can create links there.
+func chownAll(dir string, owner *user.User) error {
+	uid, badUser := strconv.Atoi(owner.Uid)
+	gid, badGroup := strconv.Atoi(owner.Gid)
+	if err := errors.Join(badUser, badGroup); err != nil {
+		return err
+	}
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = root.Close() }()
+	return fs.WalkDir(root.FS(), ".", func(path string, _ fs.DirEntry, err error) error {
+		return cmp.Or(err, root.Lchown(path, uid, gid))
+	})
+}
+
+// serviceExited returns an error if the unit's process has ended.
+func serviceExited(ctx context.Context) error {
+	switch state, _ := systemctl(ctx, "show", "--value", "--property=SubState"); state {
+	case "auto-restart", "failed", "dead":
+		return errors.New(`the node has exited: "journalctl -u quorate -n 20" says why`)
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,61 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/wire"
+)
+
+type userLinkCmd struct {
+	connection
+	User string        `arg:"" help:"The user's id. It need not exist yet."`
+	TTL  time.Duration `name:"ttl" default:"12h" help:"How long the link works, at most 24h."`
+	JSON bool          `name:"json" help:"Print JSON."`
+}
+
+// Help is what --help adds.
+func (userLinkCmd) Help() string {
+	return `Anyone with the link can act as that user, so treat it like a password. The page is served by the nodes of "quorate up", and by others with chat_page = true.
+
+Example: quorate user link tom`
+}
+
+// Run prints the link. The access token is in its fragment, which browsers do not send.
+func (c *userLinkCmd) Run(e *env) error {
+	if err := wire.ValidID(c.User); err != nil {
+		return misused("the user's id %v", err)
+	}
+	if c.TTL < time.Second || c.TTL > 24*time.Hour {
+		return misused("--ttl must be between 1s and 24h")
+	}
+	p, err := c.profile()
+	if err != nil {
+		return err
+	}
+	base, ok := httpURL(cmp.Or(p.PublicURL, p.Servers[0]))
+	if !ok {
+		return misused("a link needs an HTTP address: add --server https://HOST")
+	}
+	key := p.Key
+	if c.Key == "" && !operatorkey.Is(p.MasterKey) {
+		key = cmp.Or(p.MasterKey, key) // an app key that is public signs no token
+	}
+	if key == "" || p.App == "" {
+		return misused("a link is signed with a key of the app: set QUORATE_APP, and QUORATE_KEY or QUORATE_MASTER_KEY")
+	}
+	token, err := client.SignToken(wire.AppID(p.App), wire.UserID(c.User), key, time.Now(), c.TTL)
+	if err != nil {
+		return err
+	}
+	link := base + "/chat/#" + url.Values{"app": {p.App}, "user": {c.User}, "token": {token}}.Encode()
+	if c.JSON {
+		return e.printJSON(map[string]string{"user": c.User, "url": link})
+	}
+	_, err = fmt.Fprintln(e.stdout, link)
+	return err
+}

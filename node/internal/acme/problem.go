@@ -1,0 +1,100 @@
+package acme
+
+import (
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/crypto/acme"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/truncate"
+)
+
+const (
+	maxProblemBytes = 600
+	// defaultRetryAfter is the wait after a rate limit for which the CA names no end.
+	defaultRetryAfter = time.Hour
+	// maxRetryAfter is the longest window of Let's Encrypt's rate limits.
+	maxRetryAfter = 7 * 24 * time.Hour
+)
+
+// problemOf returns the CA's refusal in an error, or nil.
+func problemOf(err error) *acme.Error {
+	if failed, ok := errors.AsType[*acme.AuthorizationError](err); ok {
+		err = errors.Join(failed.Errors...)
+	}
+	if failed, ok := errors.AsType[*acme.OrderError](err); ok {
+		return failed.Problem
+	}
+	problem, _ := errors.AsType[*acme.Error](err)
+	return problem
+}
+
+// retryAfter returns how long the CA has asked to wait, or 0.
+func retryAfter(err error, now time.Time) time.Duration {
+	problem := problemOf(err)
+	if problem == nil {
+		return 0
+	}
+	header := problem.Header.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(header, 10, 32); err == nil {
+		return min(time.Duration(seconds)*time.Second, maxRetryAfter)
+	}
+	if end, err := http.ParseTime(header); err == nil {
+		return min(max(end.Sub(now), 0), maxRetryAfter)
+	}
+	if _, limited := acme.RateLimit(problem); limited || problem.StatusCode == http.StatusTooManyRequests {
+		return defaultRetryAfter
+	}
+	return 0
+}
+
+// explain returns the cause of a failure on one line, and what the operator can do about it.
+func explain(err error, challenge string) string {
+	cause, advice := err.Error(), ""
+	switch problem := problemOf(err); {
+	case problem != nil && problem.ProblemType != "":
+		kind := strings.TrimPrefix(problem.ProblemType, "urn:ietf:params:acme:error:")
+		cause, advice = fmt.Sprintf("the CA refused (%s): %s %s", kind, problem.Detail, problem.Instance), adviceFor(kind, challenge)
+	case errors.As(err, new(x509.UnknownAuthorityError)):
+		advice = "Install the system's CA certificates, or pass the root of a private CA with --acme-ca"
+	case errors.As(err, new(*url.Error)):
+		advice = "Check the directory's URL, and that all storage nodes may connect to it"
+	}
+	cause = truncate.UTF8(strings.Join(strings.Fields(cause), " "), maxProblemBytes)
+	if advice == "" {
+		return cause
+	}
+	return strings.TrimSuffix(cause, ".") + ". " + advice
+}
+
+// adviceFor knows the error types of RFC 8555, section 6.7.
+func adviceFor(kind, challenge string) string {
+	switch kind {
+	case "connection", "tls", "unauthorized", "incorrectResponse":
+		if challenge == cluster.ChallengeHTTP {
+			return "Check that every A and AAAA record of the name leads to a node, and that TCP port 80 is open and reaches listen.http"
+		}
+		return "Check that every A and AAAA record of the name leads to a node, that TCP port 443 is open, and that no proxy terminates TLS"
+	case "dns":
+		return "Create a public A or AAAA record for the name"
+	case "caa":
+		return "Allow this CA in the domain's CAA records"
+	case "rejectedIdentifier":
+		return "Use a name in a public domain that you own"
+	case "rateLimited":
+		return "The cluster waits for as long as the CA asks"
+	case "invalidContact", "unsupportedContact":
+		return "Pass another address with --email"
+	case "userActionRequired":
+		return "Follow the CA's instructions: its terms of service may have changed"
+	default:
+		return ""
+	}
+}
