@@ -26,7 +26,7 @@ public class Conversation internal constructor(public val client: Client, public
     /** Reads the name, properties and policy. */
     public suspend fun info(): ConversationInfo = call(Requests.getConversation)
 
-    /** Sends a message, and returns when a quorum has stored it. Concurrent sends are stored in the order in which they were called. */
+    /** Sends a message, and returns when a quorum has stored it. Concurrent sends keep their order, except in a failover: see [Outbox]. */
     public suspend fun send(text: String = "", draft: Draft = {}): Sent = call(Requests.sendMessage) { mergeFrom(draftOf(text, draft)) }
 
     /** Replaces a message's content with a text. It throws [Code.CONFLICT] if the message was edited since it was read. */
