@@ -113,7 +113,8 @@ describe.runIf(hasChromium)("the demo chat", () => {
     await say(jerry, "I am. We could go up here:");
     await sendPicture(jerry);
     await pictures(tom).toEqual([280]);
-    await jerry.getByRole("button", { name: "React" }).first().press("Enter");
+    await jerry.locator(".qr-item").first().focus();
+    await jerry.getByRole("button", { name: "React" }).press("Enter");
     await jerry.keyboard.press("Enter");
     await shows(tom, ".qr-reaction").toEqual(["👍 1"]);
     await tom.getByRole("button", { name: "👍 1" }).press("Enter");

@@ -1,10 +1,11 @@
 import { Notify, Online, type Chat } from "@quorate/client";
-import { memo, type ReactNode } from "react";
+import { memo, useEffect, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
 import { useChats, useDraft, usePerson, useUser } from "./hooks/index.js";
 import { useStable } from "./hooks/resource.js";
 import { Icon } from "./icon.js";
-import { previewOf, senderOf } from "./message/preview.js";
+import { previewOf } from "./message/preview.js";
+import { useSender } from "./message/sender.js";
 import { PagedList } from "./paged-list.js";
 
 /** The props of `ChatList`. */
@@ -67,6 +68,20 @@ export function ChatAvatar({ chat }: { chat: Chat }): ReactNode {
   );
 }
 
+const badgeDelayMillis = 1000;
+
+/** Returns the unread count to show. In the open chat it appears only once the user has stopped reading along. */
+function useBadge({ unread, readSeq }: Chat, selected: boolean): number {
+  const [stalled, setStalled] = useState(false);
+  const behind = unread > 0n;
+  useEffect(() => {
+    if (!behind || !selected) return setStalled(behind);
+    const timer = setTimeout(() => setStalled(true), badgeDelayMillis);
+    return () => clearTimeout(timer);
+  }, [behind, selected, readSeq]);
+  return selected && !stalled ? 0 : Number(unread);
+}
+
 /** One row of the chat list. */
 export const ChatRow = memo(function ChatRow({
   chat,
@@ -77,9 +92,9 @@ export const ChatRow = memo(function ChatRow({
   const { conversation, last } = chat;
   const user = useUser();
   const draft = useDraft(conversation).text.trim();
-  const sender =
-    last?.from === user ? strings.you : last && !chat.peer && senderOf(last);
-  const unread = Number(chat.unread);
+  const name = useSender(last);
+  const sender = last?.from === user ? strings.you : !chat.peer && name;
+  const unread = useBadge(chat, selected);
   return (
     <button
       type="button"

@@ -10,7 +10,8 @@ import { useStrings } from "./config.js";
 import { useComposer, type ComposerState } from "./hooks/index.js";
 import { Icon, IconButton } from "./icon.js";
 import { isComposing, onEscape } from "./keyboard.js";
-import { previewOf, senderOf } from "./message/preview.js";
+import { previewOf } from "./message/preview.js";
+import { useSender } from "./message/sender.js";
 import { VoiceRecorder, canRecord } from "./voice-recorder.js";
 
 /** The props of `Composer`. */
@@ -169,6 +170,7 @@ function Notices({ composer }: { composer: ComposerState }): ReactNode {
   const strings = useStrings();
   const { editing, excess } = composer;
   const subject = editing ?? composer.replyTo;
+  const sender = useSender(subject);
   const sendAsFile = () => {
     composer.sendFiles([
       new File([composer.text], "message.txt", { type: "text/plain" }),
@@ -181,11 +183,7 @@ function Notices({ composer }: { composer: ComposerState }): ReactNode {
         <div className="qr-composer-note">
           <Icon name={editing ? "edit" : "reply"} />
           <span className="qr-row-body" role="status">
-            <b>
-              {editing
-                ? strings.editing
-                : strings.replyingTo(senderOf(subject))}
-            </b>
+            <b>{editing ? strings.editing : strings.replyingTo(sender)}</b>
             <small dir="auto">{previewOf(subject, strings)}</small>
           </span>
           <IconButton

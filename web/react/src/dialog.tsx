@@ -27,8 +27,13 @@ export function Dialog({
     const dialog = ref.current!;
     dialog.showModal();
     dialog.querySelector<HTMLElement>(".qr-field input")?.focus();
-    if (anchor) place(dialog, anchor);
-    return () => dialog.close();
+    const move = () => anchor && place(dialog, anchor);
+    move();
+    addEventListener("resize", move);
+    return () => {
+      removeEventListener("resize", move);
+      dialog.close();
+    };
   }, [anchor]);
   return (
     <dialog

@@ -2,6 +2,7 @@ import {
   useContext,
   useEffect,
   useMemo,
+  useState,
   useSyncExternalStore,
   type ReactNode,
 } from "react";
@@ -60,6 +61,8 @@ const defaults: Components = {
   NewChat,
 };
 const defaultReactions = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
+/** A failover is over before the banner would move the page. */
+const bannerDelayMillis = 2000;
 const toastMillis = 10_000;
 
 /** Gives the components inside it their theme and language, shows errors, and tells the cluster when the page is hidden. */
@@ -119,12 +122,18 @@ function useForeground(): void {
 function ConnectionBanner(): ReactNode {
   const strings = useStrings();
   const { status, error } = useConnection();
+  const [overdue, setOverdue] = useState(false);
+  useEffect(() => {
+    if (status !== "connecting") return setOverdue(false);
+    const timer = setTimeout(() => setOverdue(true), bannerDelayMillis);
+    return () => clearTimeout(timer);
+  }, [status]);
   return (
     <div role="status">
       {status === "ended" && (
         <p className="qr-banner">{strings.signedOut(error?.message ?? "")}</p>
       )}
-      {status === "connecting" && error && (
+      {overdue && error && (
         <details className="qr-banner">
           <summary>{strings.reconnecting}</summary>
           {error.message}

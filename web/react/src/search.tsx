@@ -5,7 +5,8 @@ import { useConfig } from "./config.js";
 import { useChat, useSearch } from "./hooks/index.js";
 import { Icon } from "./icon.js";
 import { onEscape } from "./keyboard.js";
-import { previewOf, senderOf } from "./message/preview.js";
+import { previewOf } from "./message/preview.js";
+import { SenderName } from "./message/sender.js";
 import { PagedList } from "./paged-list.js";
 
 /** The props of `Search`. */
@@ -87,7 +88,10 @@ function Result({
         <span className="qr-snippet" dir="auto">
           {message.from && (
             <>
-              <bdi>{senderOf(message)}</bdi>:{" "}
+              <bdi>
+                <SenderName message={message} />
+              </bdi>
+              :{" "}
             </>
           )}
           {snippet(previewOf(message, strings, Infinity), query)}

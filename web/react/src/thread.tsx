@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { useConfig } from "./config.js";
 import { useMessage } from "./hooks/index.js";
 import { MessageBoundary } from "./message/boundary.js";
-import { senderOf } from "./message/preview.js";
+import { SenderName } from "./message/sender.js";
 import { MessageList } from "./message-list/list.js";
 
 /** The props of `Thread`. */
@@ -24,7 +24,9 @@ export function Thread({ conversation, thread, at }: ThreadProps): ReactNode {
       {root && (
         <article className="qr-thread-root" tabIndex={0}>
           <div className="qr-line">
-            <b dir="auto">{senderOf(root)}</b>
+            <b dir="auto">
+              <SenderName message={root} />
+            </b>
             <small>{formats.recent(root.timestampMillis)}</small>
           </div>
           <MessageBoundary version={root} fallback={strings.unsupported}>

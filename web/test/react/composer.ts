@@ -79,6 +79,9 @@ export function composerTests(stage: Stage): void {
     await page.reload();
     await stage.show(ann);
     await page.locator(".qr-unsent img").waitFor();
+    await shows(page, ".qr-banner").toEqual([
+      expect.stringMatching(/^No connection.*the network is down/),
+    ]);
     await photograph(page, "offline");
     await page.evaluate(() => window.setOffline(false));
     await pictures(page).toEqual([1400]);
@@ -106,6 +109,7 @@ export function composerTests(stage: Stage): void {
     await shows(page, ".qr-quote > *").toEqual(["Bob", "Tea?"]);
     await press("x");
 
+    await page.locator(".qr-own .qr-meta button").dispatchEvent("click"); // as a screen reader does
     const menu = () =>
       page
         .locator(".qr-own")

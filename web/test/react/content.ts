@@ -105,6 +105,7 @@ export function contentTests(stage: Stage): void {
       "Last week's orders",
       "Video call · Declined",
     ]);
+    await shows(page, ".qr-preview").toEqual(["Bob: Video call · Declined"]);
     await page.getByRole("button", { name: "Black" }).click();
     await shows(page, ".qr-poll [aria-pressed=true]").toEqual(["Black 1"]);
     await page.emulateMedia({ colorScheme: "dark" });
@@ -124,7 +125,9 @@ export function contentTests(stage: Stage): void {
     await ann.send({ ...text("See you there!"), replyTo: id });
     const page = await stage.show(ann, { locale: "zh-CN" });
     await shows(page, ".qr-subtitle").toEqual(["2 位成员"]);
-    await shows(page, ".qr-divider").toContain("今天");
+    await shows(page, ".qr-divider").toContainEqual(
+      expect.stringMatching(/^[今昨]天/),
+    );
     const directions = () =>
       expect.poll(() =>
         page

@@ -51,11 +51,17 @@ export function listTests(stage: Stage): void {
     const { chats } = await ann.client.call("listChats", {});
     expect([nth(70), ...visible]).toContain(nth(Number(chats[0]!.readSeq)));
 
+    await shows(page, ".qr-badge, .qr-count").toHaveLength(2);
     expect(await scrollUntil(page, 250, 160)).toEqual([]);
+    await expect
+      .poll(
+        async () => (await ann.client.call("listChats", {})).chats[0]!.unread,
+      )
+      .toBe(0n);
     await shows(page, ".qr-badge").toEqual([]);
   });
 
-  test("a hidden page reads nothing, and does not scroll past what arrives", async () => {
+  test("a hidden or offline page reads nothing, and does not scroll past what it has missed", async () => {
     const [ann, bob] = await stage.group();
     const first = await fill(bob, 1, 1);
     const page = await stage.show(ann);
@@ -77,6 +83,17 @@ export function listTests(stage: Stage): void {
     expect(whileHidden).toEqual([]);
     await expect.poll(() => readOf(bob, sent)).toContain(nth(2));
     expect(await readOf(bob, sent)).not.toContain(nth(40));
+
+    await page.locator(".qr-scroller").press("End");
+    await expect.poll(() => readOf(bob, sent)).toContain(nth(40));
+    await page.evaluate(() => window.setOffline(true));
+    await shows(page, ".qr-subtitle").toEqual(["Connecting…"]);
+    const missed = await fill(bob, 41, 80);
+    await page.evaluate(() => window.setOffline(false));
+    await expect.poll(() => readOf(bob, missed)).toContain(nth(42));
+    await shows(page, "[role=log] p").toContain(`Bob: ${nth(80)}`);
+    await onScreen(page).toContain(nth(41));
+    expect(await readOf(bob, missed)).not.toContain(nth(80));
   });
 
   test("a quote and a search result lead to old messages, and sending leads back", async () => {

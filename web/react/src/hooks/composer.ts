@@ -57,8 +57,9 @@ export function useDraft(
 
 /** Holds what the user writes in a conversation, or in one of its threads. */
 export function useComposer(conversation: string, thread = ""): ComposerState {
-  const { client, chats, drafts, outbox, report } = useSession();
+  const { client, drafts, outbox, report } = useSession();
   const { info } = useConversationInfo(conversation);
+
   const draft = useDraft(conversation, thread);
   const typedAt = useRef(0);
   const saving = useRef(false);
@@ -68,8 +69,8 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
   const update = (change: DraftState) =>
     drafts.update(conversation, thread, change);
   const send = (content: Draft, files?: Files) => {
-    // Receipts are on by default in all conversations that have members.
-    const askReceipts = info ? allowsReceipts(info) : !!chats.get(conversation);
+    // Receipts are on by default. If that guess is refused, `useUnsentActions` retries without them.
+    const askReceipts = !info || allowsReceipts(info);
     const fields = {
       ...content,
       ...replyFields(current().replyTo),

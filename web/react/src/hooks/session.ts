@@ -8,10 +8,13 @@ import {
 import { Cell } from "./cell.js";
 import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
+import { viewStore } from "./view-store.js";
 import { PeopleWatcher } from "./people-watcher.js";
 
 /** What all hooks under one provider share. */
 export class Session {
+  /** For the chat list and the timelines. */
+  readonly store: Store;
   readonly chats: ChatList;
   readonly outbox: Outbox;
   readonly people: PeopleWatcher;
@@ -26,10 +29,11 @@ export class Session {
   constructor(
     readonly client: Client,
     readonly user: string,
-    readonly store: Store,
+    store: Store,
     private readonly onError: (error: Error) => void,
   ) {
-    this.chats = new ChatList(client, { store });
+    this.store = viewStore(store, () => this.#closed || !!client.error);
+    this.chats = new ChatList(client, { store: this.store });
     this.outbox = new Outbox(client, store);
     this.people = new PeopleWatcher(new People(client));
     this.links = new LinkCache(client);

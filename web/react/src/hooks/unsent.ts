@@ -127,10 +127,12 @@ export function useUnsentActions({
       return outbox.retry(clientId);
     // The message was written before the policy was known, and would be refused again.
     const copies = [];
-    for (const [index, { name, media }] of files.entries()) {
-      const file = await outbox.file(clientId, index);
-      if (!file) return outbox.retry(clientId);
-      copies.push({ file, name, media });
+    for (const [index, { name, type, size, media }] of files.entries()) {
+      const bytes = await outbox.bytes(clientId, index);
+      if (!bytes) return outbox.retry(clientId);
+      const read = (at: number, length: number) =>
+        Promise.resolve(bytes.subarray(at, at + length));
+      copies.push({ file: { type, size, read }, name, media });
     }
     if (!outbox.unsent.some((one) => one.clientId === clientId))
       return undefined;

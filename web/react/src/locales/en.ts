@@ -9,7 +9,7 @@ export const en = {
   loading: "Loading…",
   you: "You",
   connecting: "Connecting…",
-  reconnecting: "Reconnecting… Messages will be sent when you are back online.",
+  reconnecting: "No connection. Messages will be sent later.",
   signedOut: (reason: string) => `Signed out: ${reason}`,
 
   // Chat list and search

@@ -8,7 +8,7 @@ export const zh: Strings = {
   loading: "加载中…",
   you: "我",
   connecting: "连接中…",
-  reconnecting: "正在重新连接…恢复后将自动发送消息。",
+  reconnecting: "连接已断开，恢复后将自动发送消息。",
   signedOut: (reason) => `已退出登录：${reason}`,
 
   // Chat list and search

@@ -1,7 +1,8 @@
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { useUser, type Messages } from "../hooks/index.js";
-import { previewOf, senderOf } from "../message/preview.js";
+import { previewOf } from "../message/preview.js";
+import { SenderName } from "../message/sender.js";
 
 /** Of a burst of messages, only the newest are read out. */
 const maxAnnounced = 3;
@@ -33,9 +34,9 @@ export function Announcer({
     >
       {fresh.map((message) => (
         <p key={message.id}>
-          {[senderOf(message), previewOf(message, strings)]
-            .filter(Boolean)
-            .join(": ")}
+          <SenderName message={message} />
+          {message.from && ": "}
+          {previewOf(message, strings)}
         </p>
       ))}
     </div>

@@ -1,5 +1,6 @@
 import type { TimelineTarget } from "@quorate/client";
 import {
+  memo,
   useCallback,
   useEffect,
   useRef,
@@ -35,6 +36,8 @@ export interface MessageListProps {
 }
 
 const highlightMillis = 2500;
+const bufferPixels = 600;
+const maxKeptRows = 60;
 
 /** A virtualised list of messages. It loads pages as the user scrolls, and marks as read what was on screen. */
 export function MessageList(props: MessageListProps): ReactNode {
@@ -62,7 +65,6 @@ function FromFirstUnread(props: MessageListProps): ReactNode {
       firstUnread={start?.unread}
       marksRead={!!start}
       direct={!!chat?.peer}
-      unread={props.thread ? 0 : Number(chat?.unread ?? 0)}
     />
   );
 }
@@ -71,10 +73,9 @@ interface OpenListProps extends MessageListProps {
   firstUnread?: { seq: bigint };
   marksRead: boolean;
   direct: boolean;
-  unread: number;
 }
 
-function OpenList({
+const OpenList = memo(function OpenList({
   conversation,
   thread,
   at,
@@ -83,7 +84,6 @@ function OpenList({
   firstUnread,
   marksRead,
   direct,
-  unread,
 }: OpenListProps): ReactNode {
   const strings = useStrings();
   const timeline = useMessages(conversation, {
@@ -117,6 +117,19 @@ function OpenList({
   }, [highlighted]);
   useOnSend(conversation, thread ?? "", () => void jumpToEnd());
 
+  // The virtualiser drops its upper buffer while it scrolls down, and would rebuild it after each new message.
+  const list = scroll.list.current;
+  const firstKept =
+    list?.findItemIndex(
+      Math.max(list.scrollSize - list.viewportSize - bufferPixels, 0),
+    ) ?? 0;
+  const kept = Array.from(
+    {
+      length: scroll.atEnd ? Math.min(rows.length - firstKept, maxKeptRows) : 0,
+    },
+    (_, i) => rows.length - 1 - i,
+  );
+  if (focused) kept.push(indexAt(rows, focused));
   const unreadIndex = firstUnread ? indexAt(rows, firstUnread.seq) : -1;
   const hint =
     timeline.error?.message ??
@@ -136,15 +149,19 @@ function OpenList({
         tabIndex={0}
         onKeyDown={(event) => navigate(event, jumpToEnd)}
       >
-        <div className="qr-spacer">
-          {rows.length === 0 && <p className="qr-hint">{hint}</p>}
-        </div>
+        {rows.length === 0 ? (
+          <div className="qr-spacer">
+            <p className="qr-hint">{hint}</p>
+          </div>
+        ) : (
+          !thread && <div className="qr-spacer" />
+        )}
         <Virtualizer
           ref={scroll.list}
           data={rows}
           shift={scroll.shift}
-          bufferSize={400}
-          keepMounted={focused ? [indexAt(rows, focused)] : undefined}
+          bufferSize={bufferPixels}
+          keepMounted={kept}
           onScroll={scroll.onScroll}
           onResize={scroll.onResize}
         >
@@ -176,17 +193,9 @@ function OpenList({
         </Virtualizer>
       </div>
       {rows.length > 0 && hint && <p className="qr-banner">{hint}</p>}
-      {!scroll.atEnd && (
+      {!scroll.atEnd && rows.length > 0 && (
         <div className="qr-to-end">
-          {unread > 0 && (
-            <span
-              className="qr-count"
-              role="img"
-              aria-label={strings.unread(unread)}
-            >
-              {unread}
-            </span>
-          )}
+          {!thread && <UnreadCount conversation={conversation} />}
           <IconButton
             icon="down"
             label={strings.jumpToLatest}
@@ -199,6 +208,18 @@ function OpenList({
       )}
       <Announcer timeline={timeline} />
     </div>
+  );
+});
+
+function UnreadCount({ conversation }: { conversation: string }): ReactNode {
+  const strings = useStrings();
+  const unread = Number(useChat(conversation)?.unread ?? 0);
+  return (
+    unread > 0 && (
+      <span className="qr-count" role="img" aria-label={strings.unread(unread)}>
+        {unread}
+      </span>
+    )
   );
 }
 

@@ -44,6 +44,12 @@ export const ListRow = memo(function ListRow({
   const author = (one: Row) => (isUnsent(one) ? user : one.from);
   const newDay =
     !previous || dayOf(millisOf(previous)) !== dayOf(millisOf(row));
+  const divider = [
+    newDay && formats.day(millisOf(row)),
+    firstUnread && strings.newMessages,
+  ]
+    .filter(Boolean)
+    .join(" · ");
   const continued =
     !newDay &&
     !firstUnread &&
@@ -51,14 +57,9 @@ export const ListRow = memo(function ListRow({
     millisOf(row) - millisOf(previous) < groupMillis;
   return (
     <>
-      {newDay && (
-        <div className="qr-divider">
-          <span dir="auto">{formats.day(millisOf(row))}</span>
-        </div>
-      )}
-      {firstUnread && (
-        <div className="qr-divider qr-unread">
-          <span>{strings.newMessages}</span>
+      {divider && (
+        <div className={firstUnread ? "qr-divider qr-unread" : "qr-divider"}>
+          <span dir="auto">{divider}</span>
         </div>
       )}
       <article

@@ -1,9 +1,18 @@
 import type { TimelineTarget } from "@quorate/client";
-import { useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useReducer,
+  useRef,
+  useState,
+} from "react";
+import { flushSync } from "react-dom";
 import type { VirtualizerHandle } from "virtua";
 import type { Messages } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
-import { indexAt, nextStage, type Row, type Stage } from "./rows.js";
+import { useAbsence } from "./absence.js";
+import { indexAt, nextStage, type Row } from "./rows.js";
 
 /** Within this distance of the end, the list follows new messages. */
 const endPixels = 8;
@@ -26,9 +35,15 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
       unsent.length === 0 || moreNewer ? messages : [...messages, ...unsent],
     [messages, unsent, moreNewer],
   );
-  const [stage, setStage] = useState<Stage>({ rows: wanted, shift: false });
+  const shown = useRef(wanted);
+  const [renders, render] = useReducer((count: number) => count + 1, 0);
+  const stage = nextStage(
+    shown.current,
+    wanted,
+    list.current?.findItemIndex(list.current.scrollOffset) ?? 0,
+  );
   const [goal, setGoal] = useState<Goal>();
-  const [atEnd, setAtEnd] = useState(true);
+  const [atEnd, setAtEnd] = useState(startsAtEnd);
   const state = useRef({
     following: startsAtEnd,
     jumping: !startsAtEnd,
@@ -36,6 +51,18 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     jumps: 0,
   }).current;
 
+  const absence = useAbsence(messages);
+
+  /** Scrolls to the end, but stops following where the first missed message would leave the screen. */
+  const follow = (element: HTMLElement, handle: VirtualizerHandle) => {
+    const missed = absence.current
+      ? indexAt(messages, absence.current.seq)
+      : Infinity;
+    const limit =
+      missed < messages.length ? handle.getItemOffset(missed) : Infinity;
+    element.scrollTop = Math.min(limit, element.scrollHeight);
+    state.following = distanceToEnd() <= endPixels;
+  };
   const distanceToEnd = () => {
     const { scrollHeight, scrollTop, clientHeight } = scroller.current!;
     return scrollHeight - scrollTop - clientHeight;
@@ -51,11 +78,11 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     )
       return;
     if (element.scrollTop < state.offset && !resized) state.following = false;
-    if (state.following && resized && !moreNewer)
-      element.scrollTop = element.scrollHeight;
+    if (state.following && resized && !moreNewer) follow(element, list.current);
     state.offset = element.scrollTop;
     const distance = distanceToEnd();
     state.following = !moreNewer && (state.following || distance <= endPixels);
+    if (!state.following) absence.current = undefined;
     setAtEnd(state.following);
     if (timeline.more && state.offset < preloadPixels)
       void timeline.loadOlder();
@@ -63,27 +90,36 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
   });
 
   useLayoutEffect(() => {
-    const handle = list.current;
-    if (stage.rows !== wanted) {
-      // A hidden page does not scroll past messages that the user has not seen.
-      if (
-        document.hidden &&
-        stage.rows.length > 0 &&
-        wanted.length > stage.rows.length
-      )
-        state.following = false;
-      setStage(
-        nextStage(
-          stage.rows,
-          wanted,
-          handle?.findItemIndex(handle.scrollOffset) ?? 0,
-        ),
-      );
-    } else if (goal) {
-      handle?.scrollToIndex(indexAt(wanted, goal.seq), { align: goal.align });
+    const appended = !stage.shift && stage.rows.length > shown.current.length;
+    shown.current = stage.rows;
+    if (stage.rows !== wanted) render();
+    else if (goal) {
+      list.current?.scrollToIndex(indexAt(wanted, goal.seq), {
+        align: goal.align,
+      });
       setGoal(undefined);
-    } else settle(true);
-  }, [stage, wanted, goal, moreNewer, timeline.loaded, settle, state]);
+    }
+    // New rows at the followed end are measured before the next paint, which settles without forcing a layout here.
+    else if (!appended || !atEnd) settle(true);
+  }, [
+    stage.rows,
+    wanted,
+    goal,
+    renders,
+    moreNewer,
+    atEnd,
+    timeline.loaded,
+    settle,
+  ]);
+
+  // The virtualiser renders a frame or more after a scroll. By then a row may have entered the viewport with an
+  // estimated height, and measuring it would move the rows below. This listener runs after the virtualiser's.
+  useEffect(() => {
+    const element = scroller.current!;
+    const renderNow = () => state.following || flushSync(render);
+    element.addEventListener("scroll", renderNow);
+    return () => element.removeEventListener("scroll", renderNow);
+  }, [state]);
 
   /** Loads and shows a message, and returns it. */
   const jumpTo = useStable(
@@ -107,7 +143,8 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     if (jump !== state.jumps) return;
     state.jumping = false;
     state.following = true;
-    setStage((stage) => ({ ...stage })); // settles once the new rows are rendered
+    absence.current = undefined;
+    render(); // settles once the new rows are rendered
   });
 
   return {

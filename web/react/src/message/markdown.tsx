@@ -4,6 +4,7 @@ import remarkBreaks from "remark-breaks";
 import remarkGfm from "remark-gfm";
 import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "./boundary.js";
+import { isTooComplex } from "./markdown-limits.js";
 import { Link, PlainText } from "./text.js";
 
 /** The props of `Markdown`. */
@@ -27,29 +28,6 @@ const components: Components = {
   ),
   table: ({ children }) => <table tabIndex={0}>{children}</table>,
 };
-
-/**
- * The parser's time grows with the square of the markers in a block, and of the nesting depth.
- * Anyone can send Markdown, so a text that could freeze its readers' pages is shown as plain text.
- */
-function isTooComplex(text: string): boolean {
-  const count = (block: string, pattern: RegExp) =>
-    block.match(pattern)?.length ?? 0;
-  const squares = text
-    .split(/\n[ \t]*\n/)
-    .reduce(
-      (sum, block) =>
-        sum + count(block, /[*~[\]<|\n]|(?<![a-z\d])_|_(?![a-z\d])/gi) ** 2,
-      0,
-    );
-  const items =
-    text.match(/^(?:[ \t]*(?:>|[-+*](?=\s)|\d+[.)](?=\s)))+/gm) ?? [];
-  return (
-    squares > 1200 ** 2 ||
-    count(items.join(""), /[>*+.)-]/g) > 1200 ||
-    /[!-~]{2000}/.test(text)
-  );
-}
 
 const Parsed = memo(function Parsed({ text }: { text: string }) {
   if (isTooComplex(text)) return <PlainText text={text} />;

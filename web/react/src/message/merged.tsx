@@ -5,7 +5,7 @@ import { Dialog } from "../dialog.js";
 import { useClient } from "../hooks/index.js";
 import { useRequest } from "../hooks/resource.js";
 import { Icon } from "../icon.js";
-import { senderOf } from "./preview.js";
+import { SenderName } from "./sender.js";
 
 /** Several messages that were forwarded as one. They are loaded when the user opens them. */
 export function MergedView({
@@ -46,7 +46,9 @@ export function MergedView({
           {value?.map((message) => (
             <article key={message.seq}>
               <div className="qr-line">
-                <b dir="auto">{senderOf(message)}</b>
+                <b dir="auto">
+                  <SenderName message={message} />
+                </b>
                 <small>{formats.format("full", message.timestampMillis)}</small>
               </div>
               <MessageContent conversation={conversation} message={message} />

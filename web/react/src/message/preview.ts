@@ -2,11 +2,6 @@ import { CallState, type Call, type Message } from "@quorate/client";
 import { isMarkdown, sourceOf } from "../hooks/text.js";
 import type { Strings } from "../locales/en.js";
 
-/** Returns the name that a message's sender had when they sent it. */
-export function senderOf({ sender, from }: Message): string {
-  return sender?.nickname || sender?.name || from;
-}
-
 /** Describes a call and its outcome. */
 export function callSummary(
   { video, invitees }: Call,

@@ -54,7 +54,7 @@ export function UnsentView({
           </small>
         )}
         <div className="qr-chips">
-          {!failure && progress !== undefined && (
+          {!failure && !offline && progress !== undefined && (
             <progress aria-label={strings.sending} value={progress} />
           )}
           {failure && (

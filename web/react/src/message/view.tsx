@@ -4,12 +4,13 @@ import {
   type Receipt,
   type TimelineTarget,
 } from "@quorate/client";
-import { memo, type ReactNode } from "react";
+import { memo, useState, type ReactNode } from "react";
 import { hueOf } from "../avatar.js";
 import { useConfig } from "../config.js";
 import { useMessageActions, useUser } from "../hooks/index.js";
 import { Icon } from "../icon.js";
-import { previewOf, senderOf } from "./preview.js";
+import { previewOf } from "./preview.js";
+import { useSender } from "./sender.js";
 import { Toolbar } from "./toolbar.js";
 
 /** The props of `MessageView`. */
@@ -34,10 +35,15 @@ export interface MessageViewProps {
 export const MessageView = memo(function MessageView(
   props: MessageViewProps,
 ): ReactNode {
-  const { conversation, message, quoted, continued, direct, onJump } = props;
+  const { conversation, message, quoted, continued, direct, focused, onJump } =
+    props;
+  // A toolbar in every row would be a fifth of the cost of a new message.
+  const [hovered, setHovered] = useState(false);
   const { strings, Avatar, MessageContent } = useConfig();
   const { from, reply, recalled } = message;
   const own = from === useUser();
+  const sender = useSender(message);
+  const quotedSender = useSender(quoted);
   const named = !own && !direct && !continued;
   const content = (
     <MessageContent conversation={conversation} message={message} />
@@ -53,22 +59,20 @@ export const MessageView = memo(function MessageView(
     <div
       className={own ? "qr-message qr-own" : "qr-message"}
       data-continued={continued || undefined}
+      role="group"
+      aria-label={own ? strings.you : sender}
+      onMouseEnter={() => setHovered(true)}
+      onMouseLeave={() => setHovered(false)}
     >
       {!own && !direct && (
         <div className="qr-gutter">
           {named && (
-            <Avatar
-              id={from}
-              name={senderOf(message)}
-              url={message.sender?.avatar}
-            />
+            <Avatar id={from} name={sender} url={message.sender?.avatar} />
           )}
         </div>
       )}
       <div className="qr-message-body">
-        <bdi className={named ? `qr-sender ${hueOf(from)}` : "qr-sr-only"}>
-          {own ? strings.you : senderOf(message)}
-        </bdi>
+        {named && <bdi className={`qr-sender ${hueOf(from)}`}>{sender}</bdi>}
         <div className="qr-bubble-row">
           <div className="qr-bubble">
             {message.forwarded && !recalled && (
@@ -81,9 +85,7 @@ export const MessageView = memo(function MessageView(
                 onClick={() => onJump?.({ id: reply.id })}
               >
                 {/* The row keeps its height when the quoted message is loaded later. */}
-                <b dir="auto">
-                  {(quoted && senderOf(quoted)) || strings.reply}
-                </b>
+                <b dir="auto">{quotedSender || strings.reply}</b>
                 <span dir="auto">
                   {quoted
                     ? previewOf(quoted, strings)
@@ -94,7 +96,7 @@ export const MessageView = memo(function MessageView(
             {content}
             <Meta {...props} own={own} />
           </div>
-          {!recalled && <Toolbar {...props} />}
+          {!recalled && (hovered || focused) && <Toolbar {...props} />}
         </div>
         <Footer {...props} />
       </div>
@@ -127,13 +129,21 @@ function Meta({
         <Icon name="clock" label={strings.disappearing} />
       )}
       {note && !recalled && <span>{note}</span>}
-      <time
-        dir="auto"
-        dateTime={new Date(Number(timestampMillis)).toISOString()}
-        title={formats.format("full", timestampMillis)}
+      {/* A screen reader's cursor neither hovers nor focuses. This button lets it bring up the toolbar. */}
+      <button
+        type="button"
+        tabIndex={-1}
+        aria-description={strings.moreActions}
+        onClick={({ currentTarget }) => currentTarget.focus()}
       >
-        {formats.format("time", timestampMillis)}
-      </time>
+        <time
+          dir="auto"
+          dateTime={new Date(Number(timestampMillis)).toISOString()}
+          title={formats.format("full", timestampMillis)}
+        >
+          {formats.format("time", timestampMillis)}
+        </time>
+      </button>
       {own && !recalled && (
         <span
           className="qr-status"
@@ -156,6 +166,8 @@ function Footer({
   const { strings } = useConfig();
   const { toggleReaction, stop } = useMessageActions(conversation, message);
   const replies = Number(message.threadSummary?.replies ?? 0);
+  if (message.reactions.length === 0 && replies === 0 && !message.streaming)
+    return null;
   return (
     <div className="qr-chips">
       {message.reactions.map(({ emoji, count, own }) => (
