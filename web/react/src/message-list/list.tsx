@@ -9,7 +9,7 @@ import {
   type KeyboardEvent,
   type ReactNode,
 } from "react";
-import { Virtualizer } from "virtua";
+import { Virtualizer, type CustomContainerComponentProps } from "virtua";
 import { useStrings } from "../config.js";
 import { useChat, useMarkRead, useMessages } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
@@ -158,6 +158,7 @@ const OpenList = memo(function OpenList({
         )}
         <Virtualizer
           ref={scroll.list}
+          as={Rows}
           data={rows}
           shift={scroll.shift}
           bufferSize={bufferPixels}
@@ -210,6 +211,11 @@ const OpenList = memo(function OpenList({
     </div>
   );
 });
+
+/** The virtualiser turns clicks off while it scrolls, which is all the time during a stream. This leaves them on. */
+function Rows({ style, ...props }: CustomContainerComponentProps): ReactNode {
+  return <div {...props} style={{ ...style, pointerEvents: undefined }} />;
+}
 
 function UnreadCount({ conversation }: { conversation: string }): ReactNode {
   const strings = useStrings();
