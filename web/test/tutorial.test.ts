@@ -1,5 +1,11 @@
 // Follows docs/tutorial.md in a new directory, with the packed packages. It installs from the npm registry.
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { connect } from "@quorate/client";
@@ -8,7 +14,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { WebSocket } from "ws";
 import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
-import { installed } from "./lib/manual.js";
+import { codeBlocks, installed } from "./lib/manual.js";
 import { program, web } from "./lib/paths.js";
 import { createPushCertificate, startPushService } from "./lib/push-service.js";
 import { Reader } from "./lib/reader.js";
@@ -237,5 +243,18 @@ describe.runIf(runs)("the tutorial", () => {
     expect(built).toContain("Turn on notifications");
     for (const key of [cluster.app.key, cluster.app.master_key])
       expect(built.includes(key)).toBe(false);
+  });
+
+  test("the README's first program runs", async () => {
+    const blocks = codeBlocks("README.md");
+    const first = blocks.findIndex(({ language }) => language === "js");
+    // Its first command packs the client, which the tutorial has done.
+    const install = blocks[first - 1]!.code.replace(
+      /^.*npm pack.*\n/,
+      "",
+    ).replace("../../web", `"${reader.dir}"`);
+    await reader.type(`cd "$QUORATE"\n${install}`);
+    writeFileSync(path.join(reader.dir, "hello.mjs"), blocks[first]!.code);
+    expect(await reader.type("node hello.mjs")).toBe("tom: Anyone for tea?\n");
   });
 });
