@@ -1,11 +1,11 @@
-# "make run" starts a cluster on this machine; "make test" runs all checks and
-# tests, and is what CI runs. Everything else is a part of these two.
+# "make run" starts a cluster on this machine; "make test" runs the tests, and with
+# FULL=1 all that CI runs. Everything else is a part of these two.
 
 GO       ?= go
 BIN      := bin
 TOOLS    := $(CURDIR)/$(BIN)/tools
 
-# Sizes of a part that runs alone or in "FULL=1 make test". .ci/test has the smaller ones of "make test".
+# Sizes of a part that runs alone or in "FULL=1 make test".
 FUZZTIME ?= 1s
 SEEDS    ?= 101-120
 FUZZED   ?= 1
@@ -20,7 +20,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate web-bench kotlin kotlin-guide clients containers dist deb sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint api unit race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -138,7 +138,7 @@ leanmessage-java: build
 	  node ../leanmessage-js/with-cluster.js rate.send=0 rate.history=0 rate.other=0 roles=on edit=on recall=on -- \
 	  java -cp target/classes quorate.e2e.Main $(ARGS)
 
-# The TypeScript client, the React kit, the demo, the console and the tutorial: format, types and lint, and their tests in Node 20 and in
+# The TypeScript client, the React kit, the demo and the console: format, types and lint, and their tests in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is skipped). ARGS=demo selects files by name.
 web: build web/node_modules/.package-lock.json
 	cd web && npm run --silent check && npm run --silent test -- $(ARGS)
@@ -150,6 +150,10 @@ web-generate: web/node_modules/.package-lock.json
 web/node_modules/.package-lock.json: web/package-lock.json
 	cd web && npm ci --no-audit --no-fund --ignore-scripts
 	@touch $@
+
+# Follows docs/tutorial.md and the README's first program in a new directory, with the packed packages and Chromium.
+tutorial: build web/node_modules/.package-lock.json
+	cd web && TUTORIAL=1 npx vitest run tutorial
 
 # Scrolls through 50,000 messages in Chromium, and measures the cost of a new one.
 web-bench: build web/node_modules/.package-lock.json

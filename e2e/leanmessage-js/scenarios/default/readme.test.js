@@ -1,4 +1,4 @@
-// The README's JavaScript example, as it stands there.
+// The first program of docs/leancloud/connect.md, as it stands there.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,9 +9,9 @@ import { promisify } from 'node:util';
 
 const root = path.join(import.meta.dirname, '../../../..');
 
-test('the example in the README sends a message, receives it and ends', { skip: Boolean(process.env.KILL) }, async () => {
+test('the first program in the manual sends a message, receives it and ends', { skip: Boolean(process.env.KILL) }, async () => {
   const { nodes, app } = JSON.parse(process.env.QUORATE_E2E);
-  const [, example] = /```js\n(.*?)```/s.exec(readFileSync(path.join(root, 'README.md'), 'utf8'));
+  const [, example] = /## A first program.*?```js\n(.*?)```/s.exec(readFileSync(path.join(root, 'docs/leancloud/connect.md'), 'utf8'));
   const dir = mkdtempSync(path.join(tmpdir(), 'readme-'));
   try {
     // What "make run" and "npm install" leave behind.
