@@ -43,7 +43,10 @@ func TestClusterBackupSchedule(t *testing.T) {
 		if got := c.nodes[0].node.table().Setting("backup.schedule"); got != `{"to":"`+dir+`","every":"1h","keep":2}` {
 			t.Errorf("the stored format changed: %s", got)
 		}
-		time.Sleep(15 * time.Second) // of the bubble's clock
+		c.eventually("all nodes see a backup", func() bool {
+			jobs := state().Jobs
+			return len(jobs) > 0 && !slices.ContainsFunc(jobs, func(j BackupJob) bool { return len(j.Backups) == 0 })
+		})
 		if got := state(); len(got.Jobs) != 3 || len(got.Jobs[0].Backups) != 1 || got.Jobs[0].Error != "" {
 			t.Fatalf("three nodes that share a location: %+v", got)
 		}

@@ -80,6 +80,7 @@ func (n *Node) routes(operator func() wire.AppID, servers *outbound.Dialer) []ad
 	if n.cfg.ChatPage && n.env.ChatPage != nil {
 		routes = append(routes, admin.Route{Pattern: "GET " + httpfront.ChatPath, Access: admin.Anyone, Handle: httpfront.ChatPage(n.env.ChatPage)})
 	}
+	routes = append(routes, n.consoleRoutes()...)
 	if n.env.Web != nil {
 		routes = append(routes, admin.Route{Pattern: "GET " + httpfront.StaticPath, Access: admin.Anyone, Handle: httpfront.StaticFiles(n.env.Web).ServeHTTP})
 	}

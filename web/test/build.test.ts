@@ -10,6 +10,7 @@ import { web } from "./lib/paths.js";
 test.for([
   ["client/src/gen", "scripts/generate.js"],
   ["demo/page", "scripts/page.js"],
+  ["console/page", "scripts/console.js"],
 ] as const)("%s is what %s makes", ([committed, script]) => {
   const fresh = mkdtempSync(path.join(tmpdir(), "quorate-web-"));
   onTestFinished(() => rmSync(fresh, { recursive: true }));

@@ -1,0 +1,18 @@
+package node
+
+import (
+
+	"github.com/quorate/quorate/node/internal/admin"
+	"github.com/quorate/quorate/web/console"
+)
+
+// consoleRoutes serves the console's files, on storage nodes.
+func (n *Node) consoleRoutes() (routes []admin.Route) {
+	if n.cfg.isEdge() {
+		return nil
+	}
+	for pattern, handle := range console.Handlers() {
+		routes = append(routes, admin.Route{Pattern: pattern, Access: admin.Anyone, Handle: handle})
+	}
+	return routes
+}

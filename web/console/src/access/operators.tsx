@@ -1,0 +1,123 @@
+import { url } from "../api.js";
+import { time } from "../format.js";
+import { useQuery } from "../query.js";
+import { link } from "../route.js";
+import { useIdentity } from "../session.js";
+import { Action } from "../ui/action.js";
+import { Card } from "../ui/card.js";
+import { Field, Secrets } from "../ui/form.js";
+import { Badge, Loaded } from "../ui/notice.js";
+import { Table } from "../ui/table.js";
+
+interface Key {
+  name: string;
+  read_only?: boolean;
+  created: string;
+  created_by: string;
+  expires?: string;
+}
+
+/** Lists, creates and revokes operator keys. */
+export function Operators() {
+  const me = useIdentity();
+  const query = useQuery<{ keys: Key[] }>("/v1/operator/keys");
+  return (
+    <Card
+      title="Keys"
+      help="Give each person their own key, so that the audit log names them."
+      actions={
+        <Action
+          label="New key"
+          kind="primary"
+          confirm="Create"
+          run={async (api, values) => {
+            const { key } = await api.call<{ key: string }>(
+              "POST",
+              "/v1/operator/keys",
+              {
+                name: values("name"),
+                read_only: values("access") === "read",
+                seconds: Number(values("days")) * 86400,
+              },
+            );
+            return (
+              <Secrets
+                of={{
+                  Key: key,
+                  "Sign-in link": new URL(`#key=${key}`, location.href).href,
+                }}
+              />
+            );
+          }}
+        >
+          <Field
+            label="Name"
+            name="name"
+            required
+            help="Letters, digits and . _ @ -"
+          />
+          <Field
+            label="Access"
+            name="access"
+            options={[
+              ["read", "Read-only"],
+              ["full", "Full"],
+            ]}
+            help="Both kinds can read the messages of all apps."
+          />
+          <Field
+            label="Expires"
+            name="days"
+            options={[
+              ["0", "Never"],
+              ["1", "In a day"],
+              ["30", "In 30 days"],
+              ["365", "In a year"],
+            ]}
+          />
+        </Action>
+      }
+    >
+      <Loaded query={query}>
+        {({ keys }) => (
+          <Table
+            rows={keys}
+            empty="No keys."
+            columns={{
+              Name: (k) => (
+                <>
+                  <a href={link("audit", { actor: k.name })}>{k.name}</a>{" "}
+                  {k.name === me.name && <Badge>you</Badge>}
+                </>
+              ),
+              Access: (k) => (k.read_only ? "Read-only" : "Full"),
+              Created: (k) => (
+                <>
+                  {time(k.created)}
+                  <small>by {k.created_by}</small>
+                </>
+              ),
+              Expires: (k) => (k.expires ? time(k.expires) : "Never"),
+              Actions: (k) => (
+                <Action
+                  label="Revoke"
+                  title={`Revoke the key ${k.name}`}
+                  kind="danger"
+                  run={(api) =>
+                    api.call("DELETE", url`/v1/operator/keys/${k.name}`)
+                  }
+                >
+                  <p>
+                    {k.name === me.name
+                      ? "This is your own key. You are signed out at once."
+                      : "Whoever uses it is signed out at once."}
+                  </p>
+                </Action>
+              ),
+            }}
+          />
+        )}
+      </Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,70 @@
+import type { ComponentType } from "react";
+import { Audit } from "./access/audit.js";
+import { Operators } from "./access/operators.js";
+import { Keys } from "./app/keys.js";
+import { Push } from "./app/push.js";
+import { Reports } from "./app/reports.js";
+import { AppSettings } from "./app/settings.js";
+import { Usage } from "./app/usage.js";
+import { Webhooks } from "./app/webhooks.js";
+import { Words } from "./app/words.js";
+import { Apps } from "./cluster/apps.js";
+import { Backups } from "./cluster/backups.js";
+import { Doctor } from "./cluster/doctor.js";
+import { Metrics } from "./cluster/metrics.js";
+import { Overview } from "./cluster/overview.js";
+import { Shards } from "./cluster/shards.js";
+import { Classes } from "./support/classes.js";
+import { Conversations } from "./support/conversations.js";
+import { Users } from "./support/users.js";
+
+interface Section {
+  title: string;
+  /** Whether its pages concern the selected app. */
+  ofApp?: boolean;
+  pages: { path: string; title: string; View: ComponentType }[];
+}
+
+/** All pages, in the order of the menu. */
+export const sections: Section[] = [
+  {
+    title: "Cluster",
+    pages: [
+      { path: "overview", title: "Overview", View: Overview },
+      { path: "metrics", title: "Metrics", View: Metrics },
+      { path: "shards", title: "Shards", View: Shards },
+      { path: "doctor", title: "Doctor", View: Doctor },
+      { path: "backups", title: "Backups", View: Backups },
+      { path: "apps", title: "Apps", View: Apps },
+    ],
+  },
+  {
+    title: "App",
+    ofApp: true,
+    pages: [
+      { path: "usage", title: "Usage and limits", View: Usage },
+      { path: "keys", title: "Keys", View: Keys },
+      { path: "settings", title: "Settings", View: AppSettings },
+      { path: "push", title: "Push", View: Push },
+      { path: "webhooks", title: "Webhooks", View: Webhooks },
+      { path: "words", title: "Word lists", View: Words },
+      { path: "reports", title: "Reports", View: Reports },
+    ],
+  },
+  {
+    title: "Support",
+    ofApp: true,
+    pages: [
+      { path: "users", title: "Users", View: Users },
+      { path: "conversations", title: "Conversations", View: Conversations },
+      { path: "classes", title: "Classes", View: Classes },
+    ],
+  },
+  {
+    title: "Access",
+    pages: [
+      { path: "operators", title: "Operator keys", View: Operators },
+      { path: "audit", title: "Audit log", View: Audit },
+    ],
+  },
+];

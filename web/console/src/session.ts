@@ -1,0 +1,30 @@
+import { createContext, useContext } from "react";
+import type { Api } from "./api.js";
+
+/** The response of GET /v1/whoami. */
+export interface Identity {
+  name: string;
+  read_only: boolean;
+  app: string;
+}
+
+/** An app, with the settings that differ from the defaults. */
+export interface App {
+  id: string;
+  name?: string;
+  operator?: boolean;
+  state?: string;
+  settings: Record<string, string>;
+}
+
+/** Provides the API for the selected app. */
+export const ApiContext = createContext<Api | undefined>(undefined);
+
+/** Provides the operator who is signed in. */
+export const IdentityContext = createContext<Identity | undefined>(undefined);
+
+/** Returns the API for the selected app. */
+export const useApi = (): Api => useContext(ApiContext)!;
+
+/** Returns the operator who is signed in. */
+export const useIdentity = (): Identity => useContext(IdentityContext)!;
