@@ -31,8 +31,9 @@ func (c *testCluster) asOtherOperator(method, path, body string, want int) {
 }
 
 func (c *testCluster) testAppRows(n *testNode) (count int) {
-	c.eachRow(n, func(_ string, row []byte) {
-		if bytes.Contains(row, append([]byte{byte(len(testApp))}, testApp...)) {
+	c.eachRow(n, func(place string, row []byte) {
+		const auditLog = "table 0x65" // it outlives an app
+		if place != auditLog && bytes.Contains(row, append([]byte{byte(len(testApp))}, testApp...)) {
 			count++
 		}
 	})

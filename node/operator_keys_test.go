@@ -164,8 +164,8 @@ func TestReadOnlyKey(t *testing.T) {
 				fmt.Fprintln(&allowed, "session:", op.Name)
 			}
 		}
-		if _, err := c.tryDial("cal", n, func(o *client.Options) { o.Key = key }); wire.CodeOf(err) != wire.CodeForbidden {
-			t.Errorf("sign in as a user: %v", err)
+		if _, err := c.tryDial("cal", n, func(o *client.Options) { o.Key = key }); wire.CodeOf(err) != wire.CodeForbidden || c.audited(n, "action=session.open") == "" {
+			t.Errorf("a sign-in as a user is not refused and recorded: %v", err)
 		}
 		golden.Check(t, "read_only_key", allowed.String())
 		if !maps.Equal(rows, n.appRows(t)) || index != n.node.table().Index() {

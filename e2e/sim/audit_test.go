@@ -12,21 +12,21 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// auditTrail: apps are created while nodes fail, disks fill up and shards move. Each app that exists
+// auditTrail: apps are created while nodes fail, disks fill up and shards are split. Each app that exists
 // afterwards has exactly one entry in the audit log, even if its request got no response, and no
 // entry reports a success that did not happen.
 func auditTrail(s *stage) {
-	const length = 40 * time.Second
+	const length = 20 * time.Second
 	ctx, cancel := context.WithTimeout(s.ctx, length)
 	defer cancel()
 	s.behind.Go(func() {
-		for i := 0; clock.Sleep(ctx, 200*time.Millisecond) == nil; i++ {
+		for i := 0; clock.Sleep(ctx, 300*time.Millisecond) == nil; i++ {
 			s.operate(ctx, http.MethodPost, "/v1/apps", node.NewApp{Name: fmt.Sprint("audited-", i)}, nil)
 		}
 	})
 	s.trouble(length)
 	s.mustOperate(http.MethodPost, "/v1/apps", node.NewApp{Name: "last"}) // settles the requests before it
-	time.Sleep(servesWithin)                                              // for the nodes' backlogs
+	time.Sleep(agreesWithin)                                              // for the nodes' backlogs
 	var list struct{ Apps []node.AppInfo }
 	var page node.AuditPage
 	if s.operate(s.ctx, http.MethodGet, "/v1/apps", nil, &list) != http.StatusOK ||

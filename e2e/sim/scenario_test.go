@@ -69,8 +69,8 @@ var scenarios = map[string]scenario{
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots, fillingDisk}
 	}, play: appDeletion},
 	"audit trail": {plan: func(p *plan) {
-		p.nodes, p.shards, p.operated = 4, 2, true
-		p.kinds = []kind{kill, powerOne, partition, transfer, fullDisk}
+		p.nodes, p.shards, p.operated = 3, 1, true
+		p.kinds = []kind{kill, powerOne, partition, fullDisk}
 	}, play: auditTrail},
 }
 

@@ -38,6 +38,9 @@ func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret st
 		err = wire.Errorf(wire.CodeInvalid, signInOp, "a session with an operator key has no tag and no will")
 	case user == "":
 	case key.ReadOnly: // the user would appear online
+		m.opts.Audit.Refuse(&audit.Request{
+			Actor: audit.OperatorActor(key), App: app.ID, Action: signInOp, Target: audit.Target("").With("as", string(user)), Remote: session.RemoteAddr(ctx),
+		}, wire.CodeForbidden.String())
 		err = wire.Errorf(wire.CodeForbidden, signInOp, "a read-only operator key cannot sign in as a user: sign in as the app")
 	case wire.ValidID(string(user)) != nil:
 		err = wire.Errorf(wire.CodeInvalid, signInOp, "the user's id is not valid")
