@@ -62,7 +62,7 @@ func (q *request) effect() audit.Effect {
 		return audit.Changes
 	case q.exporting(), q.http.PathValue("class") == classes.InstallationClass: // installations have push tokens
 		return audit.ReadsSecrets
-	case r.answer == "user" && !q.actor.ReadOnly: // it comes with the session token
+	case r.answer == "user" && !q.actor.ReadOnly: // it comes with authData
 		return audit.ReadsSecrets
 	case r.answer == "messages", pushReads.MatchString(r.path):
 		return audit.ReadsMessages
