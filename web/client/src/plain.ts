@@ -30,7 +30,7 @@ export function toPlain(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (value instanceof Uint8Array) return base64(value);
   if (value instanceof Date) return value.toJSON();
-  if (Array.isArray(value)) return value.map(toPlain);
+  if (Array.isArray(value)) return value.map<unknown>(toPlain);
   const fields: Record<string, unknown> = { ...value };
   if (value instanceof Error) fields.message = value.message;
   // Among properties, these would be the user's own keys.

@@ -314,11 +314,11 @@ export class Timeline extends Live {
     }
   }
 
-  /** Repeats a read until its result fits, or `start` returns false. No entry is applied between the result and `use`. */
+  /** Repeats a read until its result fits, or `start` returns false. No entry is applied between the result and `take`. */
   async #read<T>(
     kind: "older" | "newer" | "jump",
     start: () => Promise<T> | false,
-    use: (result: T, missed: LogEntry[]) => void,
+    take: (result: T, missed: LogEntry[]) => void,
   ): Promise<void> {
     for (let request; this.#position !== undefined && (request = start());) {
       const read: PendingRead = { missed: [] };
@@ -329,7 +329,7 @@ export class Timeline extends Live {
       } finally {
         if (this.#reads.get(kind) === read) this.#reads.delete(kind);
       }
-      if (!read.outdated) return use(result, read.missed);
+      if (!read.outdated) return take(result, read.missed);
     }
   }
 
