@@ -59,6 +59,11 @@ func clearEnvironment(cfg *node.Config) {
 	cfg.Cluster, cfg.Node, cfg.Role, cfg.Bootstrap = was.Cluster, was.Node, was.Role, was.Bootstrap
 }
 
+// validWithEnvironment reports whether variables supply what a configuration lacks.
+func validWithEnvironment(cfg node.Config) bool {
+	return applyEnvironment(&cfg) == nil && cfg.Validate() == nil
+}
+
 // set parses a value. It is TOML, except that strings, durations and lists of strings need no quotes.
 func (k configKey) set(text string) (err error) {
 	expected := "a number"

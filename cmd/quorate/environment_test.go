@@ -11,7 +11,9 @@ import (
 	"github.com/alecthomas/kong"
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/transport"
 )
 
 // setVariables takes NAME=value without the prefix.
@@ -139,6 +141,31 @@ func TestDirVariable(t *testing.T) {
 				t.Errorf("got %q, %v; want %q", cfg.Dir, err, tc.want)
 			}
 		})
+	}
+}
+
+func TestInheritedConfiguration(t *testing.T) {
+	ca, err := transport.NewCA("c", clock.System)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := node.Welcome{Config: node.Config{
+		Cluster: "c", Node: "n2", Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{{ID: "n2"}}},
+		Files: node.Files{S3: "https://s3.example.org", Bucket: "b", AccessKey: "a", SecretKey: "inherited"},
+		Proxy: node.Proxy{Trusted: []string{"10.0.0.9"}, Listen: "10.0.0.1:7404"},
+	}}
+	if w.Authority, err = ca.Pair().MarshalPEM(); err != nil {
+		t.Fatal(err)
+	}
+	setVariables(t, "FILES_SECRET_KEY=own")
+	clearEnvironment(&w.Config)
+	c := serveCmd{Dir: t.TempDir(), DiskLost: true}
+	if err := c.writeNodeDir(&w, ""); err != nil {
+		t.Fatalf("with one key of a section in the environment: %v", err)
+	}
+	got, err := readConfig(filepath.Join(c.Dir, nodeConfig))
+	if err != nil || got.Files.SecretKey != "own" || len(got.Proxy.Trusted) != 1 || got.Proxy.Listen != "" {
+		t.Errorf("got %+v, %+v, %v", got.Files, got.Proxy, err)
 	}
 }
 

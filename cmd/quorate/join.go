@@ -78,7 +78,8 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 		return fmt.Errorf("read the cluster's CA: %w", err)
 	}
 	w.Config.Dir = c.Dir
-	if !c.DiskLost { // else the node names it, once it knows that no other process is this node
+	w.Config.Proxy.Listen = "" // an address of the node that answered
+	if !c.DiskLost {           // else the node names it, once it knows that no other process is this node
 		err = node.NameStore(w.Config, store)
 	}
 	if err != nil {

@@ -107,7 +107,7 @@ func (w whereabouts) writeFiles(dir string, cfg node.Config, certificates map[st
 	cfg.Listen.Client, cfg.Listen.Peer, cfg.Listen.Gossip, cfg.Listen.Metrics = w.address(host, 0), w.address(host, 1), w.address(host, 2), w.address("127.0.0.1", 3)
 	w.public.configure(&cfg, host)
 	cfg.TLS.CA, cfg.TLS.Node, cfg.TLS.Client = caCertificate, nodeCertificate, clientCertificate
-	if err := cfg.Validate(); err != nil {
+	if err := cfg.Validate(); err != nil && !validWithEnvironment(cfg) {
 		return misused("%v", err)
 	}
 	text := bytes.NewBufferString("# This node's configuration. Changes take effect at its next start. See docs/reference/configuration.md.\n")
