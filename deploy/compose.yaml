@@ -10,17 +10,18 @@ x-node: &node
   restart: unless-stopped
   stop_grace_period: 30s
   read_only: true
-  tmpfs: [/tmp]
+  tmpfs: [&tmp "/tmp:uid=10001,gid=10001"] # otherwise it is root's, with the mode that it has in the image
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
 
 x-edge: &edge
   <<: *node
-  tmpfs: [/tmp, "/var/lib/quorate:uid=10001,gid=10001,mode=0700"]
+  tmpfs: [*tmp, "/var/lib/quorate:uid=10001,gid=10001,mode=0700"]
 
 x-settings: &settings
   QUORATE_SEEDS: storage1,storage2,storage3
   QUORATE_JOIN_EDGE_SECRET: ${EDGE_SECRET:?create .env as the top of compose.yaml shows}
+  QUORATE_PROXY_TRUSTED: ${PROXY_TRUSTED:-}
   QUORATE_SHARED_MACHINE: "true"
   QUORATE_TLS_PLAIN_CLIENTS: "true"
 

@@ -39,6 +39,11 @@ func (s *sandbox) renderCompose(secrets map[string]string) map[string]spec {
 	for name, service := range file.Services {
 		sp := spec{name: name, host: name, args: service.Command}
 		sp.mount, _, _ = strings.Cut(service.Tmpfs[len(service.Tmpfs)-1], ":")
+		for _, mount := range service.Tmpfs {
+			if !strings.Contains(mount, "uid=10001") {
+				s.t.Errorf("the image's user cannot write to %s of %s", mount, name)
+			}
+		}
 		for _, volume := range service.Volumes {
 			sp.mount = volume.Target
 		}

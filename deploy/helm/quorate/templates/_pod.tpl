@@ -78,6 +78,11 @@ readinessProbe:
   httpGet: {path: /readyz, port: client, scheme: {{ $scheme }}}
   periodSeconds: 2
   timeoutSeconds: 2
+  {{- if eq (last .) "storage" }}
+  # Time to catch up before the next pod stops. Evictions ignore minReadySeconds, and so do the
+  # updates of a parallel StatefulSet in many versions of Kubernetes.
+  successThreshold: 8
+  {{- end }}
 envFrom: {{ toJson $role.envFrom }}
 env:
   {{- /* The directory is below the volume's root, whose permissions belong to Kubernetes. */}}

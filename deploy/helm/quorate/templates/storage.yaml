@@ -25,7 +25,6 @@ spec:
   replicas: {{ .Values.storage.replicas }}
   # No pod becomes ready alone. Updates still go one pod at a time.
   podManagementPolicy: Parallel
-  minReadySeconds: 15
   selector:
     matchLabels:
       {{- include "quorate.selector" . | nindent 6 }}
