@@ -19,20 +19,19 @@ const (
 // those headers from other requests. X-Forwarded-For then has only the client, or is absent if a
 // proxy has not named one.
 //
-// With no trusted address it only removes the headers that come from public addresses. Handlers
-// may read the rest, as they do in earlier releases.
+// With no trusted address it changes nothing, so that released deployments behave as before.
 func (t Trusted) Handler(next http.Handler) http.Handler {
+	if len(t) == 0 {
+		return next
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch peer := parseAddress(r.RemoteAddr); {
-		case t.IsProxy(r.RemoteAddr):
-			if err := errors.Join(t.applyClient(r), applyHost(r)); err != nil {
-				http.Error(w, err.Error(), http.StatusBadRequest)
-				return
-			}
-		case len(t) > 0 || !peer.IsPrivate() && !peer.IsLoopback():
-			r.Header.Set(forwardedFor, peer.String())
+		if !t.IsProxy(r.RemoteAddr) {
+			r.Header.Set(forwardedFor, parseAddress(r.RemoteAddr).String())
 			r.Header.Del(forwardedHost)
 			r.Header.Del(forwardedProto)
+		} else if err := errors.Join(t.applyClient(r), applyHost(r)); err != nil {
+			http.Error(w, err.Error(), http.StatusBadRequest)
+			return
 		}
 		next.ServeHTTP(w, r)
 	})
