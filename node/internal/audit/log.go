@@ -62,6 +62,9 @@ func (l *Log) Pseudonymize(ctx context.Context, app wire.AppID, user wire.UserID
 	if user == "" || !l.Recorder.opts.Enabled() {
 		return nil
 	}
+	if err := l.Recorder.flush(ctx); err != nil { // or the backlog would bring the id back later
+		return fmt.Errorf("store this node's audit entries before the erasure: %w", err)
+	}
 	value := escape(string(user))
 	q := &Query{AuditRange: state.AuditRange{Before: Newest(), Limit: kernel.MaxListed}, App: app, Target: "=" + value}
 	for q.Before != (state.AuditID{}) {

@@ -136,6 +136,22 @@ func TestFullBacklogIsCountedAndSparesOperators(t *testing.T) {
 	})
 }
 
+func TestErasureWaitsForTheBacklog(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		r, s := start(t, nil)
+		log := Log{Recorder: r, Query: func(context.Context, []byte) ([]byte, error) { return []byte("{}"), nil }}
+		s.down.Store(true)
+		r.Begin(ban())
+		if log.Pseudonymize(t.Context(), "app", "jerry") == nil {
+			t.Error("an erasure has skipped the entries in the backlog")
+		}
+		s.down.Store(false)
+		if err := log.Pseudonymize(t.Context(), "app", "jerry"); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
 func TestSpoolFormat(t *testing.T) {
 	s := NewSpool(vfs.NewMem(), "/")
 	err := s.save([]state.AuditEntry{{ID: state.AuditID{Time: 1000, Serial: 7}, AuditRequest: read(1).stored("n1")}})

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/wire"
@@ -47,7 +48,7 @@ func (q *request) identifyOperator(secret string) error {
 
 // The GET routes that read-only keys may call, beside those that return messages.
 var (
-	plainReads = regexp.MustCompile(`^/1\.1/(schemas|classes|scan|roles|files)(/|$)|^/1\.1/users(/\{id\})?$|` +
+	plainReads = regexp.MustCompile(`^/1\.1/(schemas|classes|scan|roles)(/|$)|^/1\.1/users(/\{id\})?$|` +
 		`^/1\.1/rtm/(messages/unread|transient_group|conversation)/|` +
 		`^/1\.2/rtm.*[/-](conversations|chatrooms|members|mutes|blacklists|member-infos|silenceds|subscribers|count|stats)$`)
 	pushReads = regexp.MustCompile(`^/1\.1/(notifications|tables/Notifications|scheduledPushMessages)(/|$)`)
@@ -64,7 +65,7 @@ func (q *request) effect() audit.Effect {
 		return audit.ReadsSecrets
 	case r.answer == "user" && !q.actor.ReadOnly: // it comes with authData
 		return audit.ReadsSecrets
-	case r.answer == "messages", pushReads.MatchString(r.path):
+	case r.answer == "messages", pushReads.MatchString(r.path), q.readsFiles():
 		return audit.ReadsMessages
 	case plainReads.MatchString(r.path):
 		return audit.Reads
@@ -73,16 +74,23 @@ func (q *request) effect() audit.Effect {
 	}
 }
 
+// readsFiles reports whether a GET returns records of files, whose URLs lead to what users have sent.
+func (q *request) readsFiles() bool {
+	path := strings.Replace(q.route.path, "{class}", q.http.PathValue("class"), 1)
+	return strings.HasPrefix(path, "/1.1/files/") || strings.Contains(path, "/classes/"+files.Class)
+}
+
 // checkReadOnlyQuery keeps a read-only key's query to the class in its path, and off hidden
 // columns. Otherwise its results could reveal what the key may not read.
 func (q *request) checkReadOnlyQuery() error {
 	refuse := func(what string) error {
 		return q.refuseKey(&failure{status: http.StatusForbidden, code: codeForbidden, text: "a read-only operator key cannot use " + what})
 	}
-	for _, name := range []string{"include", "redirectClassNameForKey"} {
-		if strings.Join(q.query[name], "") != "" {
-			return refuse(name)
-		}
+	if strings.Join(q.query["include"], "") != "" {
+		return refuse("include")
+	}
+	if q.redirected() {
+		return refuse("redirectClassNameForKey")
 	}
 	words := slices.Concat(q.query["order"], q.query["scan_key"])
 	for _, condition := range q.query["where"] {

@@ -99,6 +99,9 @@ func (q *request) pushDocument(all ...*announcement.Record) map[string]any {
 	if r.Where != nil {
 		shown["where"] = r.Where
 	}
+	if q.actor.ReadOnly { // it may select devices by their push tokens
+		shown["where"] = map[string]bool{"hidden": true}
+	}
 	if r.Sandbox {
 		shown["prod"] = "dev"
 	}
