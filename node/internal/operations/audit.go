@@ -1,6 +1,8 @@
 package operations
 
 import (
+	"strconv"
+
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/quorate/quorate/node/internal/audit"
@@ -15,6 +17,13 @@ var targetFields = []struct {
 	field protoreflect.Name
 	name  string
 }{
+	// These decide what a request does. They come first, so that a long list does not push them out.
+	{"lift", "lift"},
+	{"unmute", "unmute"},
+	{"unblock", "unblock"},
+	{"unpin", "unpin"},
+	{"accept", "accept"},
+	{"role", "role"},
 	{"conversation", "conversation"},
 	{"conversations", "conversation"},
 	{"id", "id"},
@@ -43,21 +52,28 @@ func withFields(t audit.Target, m protoreflect.Message) audit.Target {
 			continue
 		}
 		if !field.IsList() {
-			t = withValue(t, f.name, m.Get(field))
+			t = withValue(t, f.name, field, m.Get(field))
 			continue
 		}
 		list := m.Get(field).List()
 		for i := range list.Len() {
-			t = withValue(t, f.name, list.Get(i))
+			t = withValue(t, f.name, field, list.Get(i))
 		}
 	}
 	return t
 }
 
-func withValue(t audit.Target, name string, value protoreflect.Value) audit.Target {
+func withValue(t audit.Target, name string, field protoreflect.FieldDescriptor, value protoreflect.Value) audit.Target {
 	switch value := value.Interface().(type) {
 	case string:
 		return t.With(name, value)
+	case bool:
+		return t.With(name, strconv.FormatBool(value))
+	case protoreflect.EnumNumber:
+		if known := field.Enum().Values().ByNumber(value); known != nil {
+			return t.With(name, string(known.Name()))
+		}
+		return t.With(name, strconv.Itoa(int(value)))
 	case protoreflect.Message:
 		return withFields(t, value)
 	default:

@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -34,6 +35,18 @@ func TestEffects(t *testing.T) {
 			t.Errorf("%s changes something, against its Effect", op.Name)
 		case op.Effect == audit.Reads && holdsMessages(results.ByName(protoreflect.Name(op.Response)).Message(), map[protoreflect.Name]bool{}):
 			t.Errorf("%s can return messages, so its Effect must be ReadsMessages", op.Name)
+		}
+	}
+}
+
+func TestTargetsTellOppositesApart(t *testing.T) {
+	for want, req := range map[audit.Target]*pb.Request{
+		"user=tom":                 {Op: &pb.Request_Ban{Ban: &pb.Ban{Users: []string{"tom"}}}},
+		"lift=true user=tom":       {Op: &pb.Request_Ban{Ban: &pb.Ban{Users: []string{"tom"}, Lift: true}}},
+		"role=ROLE_OWNER user=tom": {Op: &pb.Request_SetRole{SetRole: &pb.SetRole{User: "tom", Role: pb.Role_ROLE_OWNER}}},
+	} {
+		if got := Describe(audit.Actor{}, &protocol.Caller{}, req).Target; got != want {
+			t.Errorf("the target is %q, want %q", got, want)
 		}
 	}
 }
