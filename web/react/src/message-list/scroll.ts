@@ -103,6 +103,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     else if (!appended || !atEnd) settle(true);
   }, [
     stage.rows,
+    stage.shift,
     wanted,
     goal,
     renders,
