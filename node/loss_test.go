@@ -395,7 +395,9 @@ func TestLM006_MeekLoginAfterTheLeaderDied(t *testing.T) {
 		if f, told := meek.read(20 * time.Second); f.GetClosing().GetCode() != uint32(wire.CodeConflict) {
 			t.Errorf("another device, meekly: %v, %v", f, told)
 		}
-		c.rawDial(left, hello("d1", true)).welcome()
+		restarted := hello("d1", true)
+		restarted.Instance = []byte("another instance") // a client's own sign-in is no conflict
+		c.rawDial(left, restarted).welcome()
 		if f, told := first.read(20 * time.Second); f.GetClosing().GetCode() != uint32(wire.CodeConflict) { // LM-05
 			t.Errorf("the first is told %v, %v", f, told)
 		}

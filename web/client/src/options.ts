@@ -33,7 +33,7 @@ export interface Options {
   platform?: string;
   /** Whether the client starts in the background. See `Client.setForeground`. */
   background?: boolean;
-  /** A sign-in with a tag ends the user's other client with that tag. */
+  /** A sign-in with a tag ends the user's other client with that tag. Without a device, a reconnect can end with `conflict`. */
   tag?: string;
   /** A message that the cluster sends when the user's last session is lost without a close. */
   will?: { conversation: string; body: Uint8Array; contentType?: string };
