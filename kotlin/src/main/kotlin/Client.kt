@@ -24,7 +24,9 @@ import quorate.v1.ReadLog
 import quorate.v1.Request
 import quorate.v1.Response
 import quorate.v1.Welcome
+import java.util.concurrent.TimeUnit
 
+private const val ADDRESSES_PER_ATTEMPT = 3
 private const val GOODBYE_MILLIS = 2000L
 private const val MAX_UNREAD_EVENTS = 4096
 
@@ -49,7 +51,12 @@ public suspend fun connect(options: Options, timeoutMillis: Long = 30_000): Clie
  */
 public class Client(private val options: Options) {
     internal val loop = EventLoop()
-    internal val http = (options.http ?: OkHttpClient()).newBuilder().followSslRedirects(false).build()
+
+    /** OkHttp tries a host's addresses one after another, so a silent one must leave time for the next. */
+    internal val http = (options.http?.newBuilder() ?: OkHttpClient.Builder())
+        .connectTimeout((options.attemptMillis / ADDRESSES_PER_ATTEMPT).coerceIn(1, Int.MAX_VALUE.toLong()), TimeUnit.MILLISECONDS)
+        .followSslRedirects(false)
+        .build()
     internal val link = Link(loop.scope, options.maxPending, ::keepForNextSession) { loop.emit(Event.Refused(it)) }
     internal val records = Records(options.store, loop)
     private val connector = Connector(options, http, loop.scope) { publish(ConnectionState.Disconnected(it)) }
@@ -163,6 +170,11 @@ public class Client(private val options: Options) {
     /** Says whether the user is looking at the app. A device in the background gets push notifications. It holds across reconnects. */
     public suspend fun setForeground(foreground: Boolean) {
         call(Requests.setForeground) { setForeground(foreground) }
+    }
+
+    /** Replaces the connection without waiting for it to time out. Call it when the device's network has changed. Pending calls continue. */
+    public fun reconnect() {
+        loop.scope.launch { link.session?.end(QuorateException(Code.UNAVAILABLE, "the app has asked for a new connection")) }
     }
 
     /** Ends the client and its views, and waits for the store's writes. The device stays signed in. Pending calls throw [Code.CLOSED]. */

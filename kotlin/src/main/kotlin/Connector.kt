@@ -3,9 +3,9 @@ package quorate.client
 import com.google.protobuf.ByteString
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.async
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.launch
-import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
 import okhttp3.HttpUrl
 import okhttp3.OkHttpClient
@@ -67,9 +67,15 @@ internal class Connector(
         return null
     }
 
-    /** Calls the app's token function, which may block. */
-    suspend fun fetchToken(): String = attempt { withContext(Dispatchers.IO) { options.token() } }
-        .getOrElse { throw it.wrapped(Code.UNAVAILABLE, "fetch a token") }
+    /** Calls the app's token function, which may block. It runs outside the client's scope, so that closing does not wait for it. */
+    suspend fun fetchToken(): String {
+        val token = CoroutineScope(Dispatchers.IO).async { options.token() }
+        try {
+            return attempt { token.await() }.getOrElse { throw it.wrapped(Code.UNAVAILABLE, "fetch a token") }
+        } finally {
+            token.cancel()
+        }
+    }
 
     private fun serversAfter(session: Session?): List<HttpUrl> {
         if (session != null) servers.learn(session.server, session.nodes)
@@ -90,7 +96,7 @@ internal class Connector(
         val session = Session(server, http, scope)
         try {
             withTimeoutOrNull(options.attemptMillis) { session.signIn(hello(token)) }
-                ?: throw QuorateException(Code.UNAVAILABLE, "$server does not respond")
+                ?: throw QuorateException(Code.UNAVAILABLE, "${session.name} does not respond")
             if (session.welcome.user != (last ?: session.welcome).user) {
                 throw QuorateException(Code.UNAUTHENTICATED, "the token is another user's: make a new client for them")
             }

@@ -31,7 +31,8 @@ internal class Link(
 
     /** It includes cancelled calls, because the node still counts them. */
     private val inFlight = HashMap<Long, PendingCall>()
-    private var session: Session? = null
+    var session: Session? = null
+        private set
     private var writer: Job? = null
     private var lastId = 0L
     private var succeeded = 0L

@@ -11,7 +11,8 @@ import quorate.v1.Will
  * @property device Names the device among the user's.
  * @property platform Shown in the list of devices: android, windows, mac or linux.
  * @property background Whether the client starts in the background. See [Client.setForeground].
- * @property tag A sign-in with a tag ends the user's other client with that tag.
+ * @property tag A sign-in with a tag ends the user's other client with that tag. It needs a device, here or in the token: without
+ * one, a reconnect can end the client with [Code.CONFLICT].
  * @property will A message that the cluster sends when the user's last session is lost without a close.
  * @property store Keeps the chat list, timelines and the outbox between runs. It belongs to one user, and to one client at a time.
  * @property http The app's own OkHttp client, for its proxy and TLS settings.

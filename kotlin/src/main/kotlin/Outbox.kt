@@ -31,7 +31,7 @@ private const val PREFIX = "unsent-"
  * @property progress That of the file which is being uploaded.
  */
 public class Unsent internal constructor(internal val key: String, internal val record: UnsentRecord, public val progress: Progress? = null) {
-    /** The message, with the files that are uploaded already. */
+    /** The message, without its [files]. */
     public val draft: SendMessage get() = record.draft
 
     /** The `clientId` that it will have in a timeline. */
@@ -43,7 +43,7 @@ public class Unsent internal constructor(internal val key: String, internal val 
     /** When it was queued. */
     public val millis: Long get() = record.millis
 
-    /** The files that remain to be uploaded. */
+    /** The attached files. */
     public val files: List<File> get() = record.filesList.map { File(it.path) }
 
     /** Why it was refused. It then waits for [Outbox.retry] or [Outbox.discard]. */
@@ -158,21 +158,15 @@ public class Outbox internal constructor(private val client: Client) {
         }
     }
 
-    /** Moves each file into the draft. The record keeps up, so a restart resumes where the upload was. */
-    private suspend fun uploadFiles(queued: Unsent): SendMessage {
-        var item = queued
-        for (stored in queued.record.filesList) {
+    /** Returns the draft with its files. An upload's key resumes it after a restart, and changes with [retry], because uploads expire. */
+    private suspend fun uploadFiles(item: Unsent): SendMessage {
+        val elements = item.record.filesList.mapIndexed { index, stored ->
             val file = File(stored.path)
             if (describe(file) != stored) throw IOException("$file has changed since the message was queued")
             val source = FileSource(file.name, stored.size) { file.inputStream() }
-            val element = client.conversation(item.conversation).upload(source, "${item.key}-${item.record.filesCount}") {
-                show(Unsent(item.key, item.record, it))
-            }
-            item = Unsent(item.key, item.record.toBuilder().removeFiles(0).setDraft(item.draft.toBuilder().addElements(element)).build())
-            mutex.withLock { write(item) }
-            show(item)
+            client.conversation(item.conversation).upload(source, "${item.key}-${item.millis}-$index") { show(Unsent(item.key, item.record, it)) }
         }
-        return item.draft
+        return item.draft.toBuilder().addAllElements(elements).build()
     }
 
     private suspend fun describe(file: File): FileRecord = withContext(Dispatchers.IO) {

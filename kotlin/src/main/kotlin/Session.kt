@@ -32,6 +32,8 @@ private const val MAX_UNREAD_FRAMES = 64
 
 /** One WebSocket connection to a node, from the hello to the close. */
 internal class Session(val server: HttpUrl, http: OkHttpClient, parent: CoroutineScope) {
+    /** The server's URL for error messages, without the parts that may hold credentials. */
+    val name = server.newBuilder().username("").password("").query(null).toString()
     private val job = SupervisorJob(parent.coroutineContext[Job])
     private val inbox = Channel<ServerFrame>(MAX_UNREAD_FRAMES)
     private val socket = http.newWebSocket(okhttp3.Request.Builder().url(server).header("Sec-WebSocket-Protocol", "quorate.v1").build(), Reader())
@@ -66,7 +68,7 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
     suspend fun signIn(hello: Hello) {
         write(ClientFrame.newBuilder().setHello(hello))
         val frame = read()
-        if (!frame.welcome.chats) throw QuorateException(Code.UNAVAILABLE, "$server runs an older version of Quorate: upgrade it")
+        if (!frame.welcome.chats) throw QuorateException(Code.UNAVAILABLE, "$name runs an older version of Quorate: upgrade it")
         welcome = frame.welcome
         nodes = welcome.nodesList
     }
@@ -125,7 +127,7 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
         val waited = ticksSincePing?.inc()
         ticksSincePing = waited
         if (waited != null) {
-            if (waited >= TICKS_OF_SILENCE - 1) end(QuorateException(Code.UNAVAILABLE, "$server does not respond"))
+            if (waited >= TICKS_OF_SILENCE - 1) end(QuorateException(Code.UNAVAILABLE, "$name does not respond"))
         } else if (++quietTicks > maxQuietTicks || now() - wrote >= heartbeatMillis / 2) {
             ticksSincePing = 0
             write(ClientFrame.newBuilder().setPing(Ping.getDefaultInstance()))
@@ -148,11 +150,11 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
                 4009 -> Code.CONFLICT
                 else -> Code.UNAVAILABLE
             }
-            inbox.close(QuorateException(meaning, "$server has closed the connection with $code"))
+            inbox.close(QuorateException(meaning, "$name has closed the connection with $code"))
         }
 
         override fun onFailure(webSocket: WebSocket, t: Throwable, response: okhttp3.Response?) {
-            inbox.close(t.wrapped(Code.UNAVAILABLE, "connection to $server"))
+            inbox.close(t.wrapped(Code.UNAVAILABLE, "connection to $name"))
         }
     }
 }

@@ -12,7 +12,8 @@ public class Stream internal constructor(private val conversation: Conversation,
 
     /** The first half of a surrogate pair, whose second half comes with the next text. */
     private var half = ""
-    private var failure: QuorateException? = null
+
+    @Volatile private var failure: QuorateException? = null
 
     /** How many bytes of UTF-8 are acknowledged. */
     @Volatile public var length: Int = length
@@ -27,9 +28,14 @@ public class Stream internal constructor(private val conversation: Conversation,
     /** Like [append], for the last text. */
     public suspend fun end(text: String = ""): Unit = write(text, last = true)
 
-    private suspend fun write(text: String, last: Boolean) = conversation.client.loop.confined {
+    private suspend fun write(text: String, last: Boolean) = notingFailure {
+        // A caller can be cancelled before it reaches the loop. On the loop, a failure must be noted before the next writer runs.
+        conversation.client.loop.confined { notingFailure { mutex.withLock { writeParts(text, last) } } }
+    }
+
+    private inline fun notingFailure(block: () -> Unit) {
         try {
-            mutex.withLock { writeParts(text, last) }
+            block()
         } catch (e: Exception) {
             failure = e.wrapped(Code.CLOSED, "an earlier append was interrupted, so resume the stream")
             throw e

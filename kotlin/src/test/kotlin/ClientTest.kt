@@ -1,7 +1,10 @@
 package quorate.client
 
+import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.async
+import kotlinx.coroutines.awaitCancellation
+import kotlinx.coroutines.cancel
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.launch
 import okhttp3.mockwebserver.MockResponse
@@ -21,6 +24,7 @@ import quorate.v1.Upload
 import quorate.v1.WatchPeople
 import java.io.ByteArrayOutputStream
 import java.io.IOException
+import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CopyOnWriteArrayList
 import kotlin.random.Random
 import quorate.v1.Error as WireError
@@ -79,12 +83,54 @@ class ClientTest {
     }
 
     @Test fun `a failed connection names its cause`() = withNode {
-        val causes = mapOf("404" to client(path = "/wrong"), "no login" to client { error("no login") })
+        val causes = mapOf("404" to client(path = "/wrong?key=secret"), "no login" to client { error("no login") })
         for ((cause, client) in causes) {
             client.state.first { it != ConnectionState.Disconnected(null) }
-            assertTrue(cause in assertCode(Code.UNAVAILABLE) { client.ready(1) }.message)
+            val message = assertCode(Code.UNAVAILABLE) { client.ready(1) }.message
+            assertTrue(message, cause in message && "secret" !in message)
         }
         assertCode(Code.INVALID) { Client(Options(listOf("localhost:7400"), "app") { "" }) }
+    }
+
+    @Test fun `a silent address leaves time for the host's next one`() = withNode {
+        val client = Client(Options(listOf("ws://localhost"), "app", attemptMillis = 9000) { awaitCancellation() })
+        client.close()
+        assertEquals(3000, client.http.connectTimeoutMillis)
+    }
+
+    @Test fun `reconnect moves a pending call to a new connection`() = withNode {
+        val client = client()
+        val send = launch { client.conversation("c").send("a") }
+        val first = next()
+        client.reconnect()
+        assertEquals(first.n, next().answer().n)
+        assertEquals(2, hellos.size)
+        send.join()
+    }
+
+    @Test fun `close does not wait for a token function that blocks`() = withNode {
+        val called = CompletableDeferred<Unit>()
+        val token = CompletableFuture<String>()
+        val client = client {
+            called.complete(Unit)
+            token.get()
+        }
+        try {
+            called.await()
+            launch { client.close() }.join()
+            assertEquals(Code.CLOSED, client.error?.code)
+        } finally {
+            token.complete("tom")
+        }
+    }
+
+    @Test fun `an append that is cancelled before it starts leaves no gap`() = withNode {
+        val stream = Stream(client().conversation("c"), "m", 0)
+        launch {
+            cancel()
+            stream.append("lost")
+        }.join()
+        assertCode(Code.CLOSED) { stream.append("next") }
     }
 
     @Test fun `a silent node is left, and another user's token ends the client`() = withNode {

@@ -2,7 +2,9 @@ package quorate.client
 
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.flow.first
+import kotlinx.coroutines.yield
 import org.junit.Assert.assertEquals
+import org.junit.Assert.assertNotEquals
 import org.junit.Assert.assertThrows
 import org.junit.Assert.assertTrue
 import org.junit.Rule
@@ -63,6 +65,21 @@ class StoreTest {
         client.outbox.flush()
         client.close()
         assertEquals(listOf(Code.MUTED, Code.INVALID), client(store).outbox.unsent.first { it.isNotEmpty() }.map { it.failure?.code })
+    }
+
+    @Test fun `a retry uploads the files again, because uploads expire`() = withNode {
+        val outbox = client(store).outbox
+        val queued = outbox.send("c", files = listOf(folder.newFile()))
+        val keys = List(2) {
+            val begin = next().answer()
+            assertTrue(begin.hasBeginUpload() && next().answer().hasFinishUpload())
+            assertEquals(1, next().refuse(Code.MUTED).sendMessage.elementsCount)
+            outbox.flush()
+            while (now() == queued.millis) yield()
+            outbox.retry(queued.clientId)
+            begin.beginUpload.key
+        }
+        assertNotEquals(keys[0], keys[1])
     }
 
     @Test fun `a message that cannot be stored is not queued`() = withNode {
