@@ -16,7 +16,7 @@ import (
 
 const (
 	binary    = "../../bin/quorate"
-	firstPort = 24600
+	firstPort = 26000
 )
 
 // faults end every node once, so each client loses its session and each shard its leader.
@@ -71,6 +71,12 @@ func TestClients(t *testing.T) {
 			}
 			running.Wait()
 		})
+		for _, a := range talkers {
+			eventually(t, true, func() bool {
+				node := a.do(t, command{Op: "status"}).Node
+				return node != "" && node != wire.NodeID(cluster.Nodes[fault.node].Name)
+			})
+		}
 		cluster.Restart(fault.node)
 		eventually(t, true, func() bool { return isHealthy(cluster.HTTP(fault.node)) })
 		if t.Failed() {
@@ -84,6 +90,7 @@ func TestClients(t *testing.T) {
 		t.Run("kotlin/outbox", func(t *testing.T) { outboxSurvivesKill(t, newActor(t, "kotlin", "outbox")) })
 		t.Run("kotlin/store", func(t *testing.T) { storeFollowsCluster(t, newActor(t, "kotlin", "store")) })
 		t.Run("kotlin/rejoin", func(t *testing.T) { timelineResumes(t, newActor(t, "kotlin", "rejoin")) })
+		t.Run("kotlin/tls", func(t *testing.T) { overTLS(t, cluster, newActor(t, "kotlin", "tls")) })
 	}
 }
 

@@ -84,6 +84,7 @@ type process struct {
 func startProcess(t *testing.T, name string, args ...string) *process {
 	t.Helper()
 	p := &process{cmd: exec.Command(name, args...), ended: make(chan struct{})}
+	p.cmd.Env = append(os.Environ(), "LC_ALL=C.UTF-8") // a JVM encodes file names by the locale
 	p.cmd.Stderr = os.Stderr
 	in, err := p.cmd.StdinPipe()
 	must(t, err)
@@ -147,11 +148,12 @@ func startTypeScript(t *testing.T) *process {
 	return startProcess(t, "node", bundle)
 }
 
-func startKotlin(t *testing.T) *process {
+func startKotlin(t *testing.T, jvmFlags ...string) *process {
 	t.Helper()
 	classPath, err := os.ReadFile(kotlinClassPath)
 	must(t, err)
-	return startProcess(t, "java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", string(classPath), "quorate.client.ScenarioDriverKt")
+	jvmFlags = append(jvmFlags, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", string(classPath))
+	return startProcess(t, "java", append(jvmFlags, "quorate.client.ScenarioDriverKt")...)
 }
 
 // isBuilt reports whether a language's file exists. If not, it adds a skipped test, or with ALL=1 a failed one.

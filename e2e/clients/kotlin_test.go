@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/quorate/quorate/e2e"
@@ -106,6 +107,29 @@ func timelineResumes(t *testing.T, a *actor) {
 	_, err = a.talk.Add(t.Context(), a.login.User)
 	must(t, err)
 	a.shows(t, "meanwhile")
+}
+
+// overTLS restarts the first node with TLS. The client uses version 1.2, like Android 9 and older.
+func overTLS(t *testing.T, cluster *e2e.Cluster, a *actor) {
+	dir, trusted := cluster.Nodes[0].Dir, filepath.Join(t.TempDir(), "trusted.p12")
+	path := filepath.Join(dir, "quorate.toml")
+	config, err := os.ReadFile(path)
+	must(t, err)
+	must(t, os.WriteFile(path, bytes.Replace(config, []byte("plain_clients = true"), []byte("plain_clients = false"), 1), 0o600))
+	must(t, syscall.Kill(cluster.Nodes[0].PID, syscall.SIGTERM))
+	cluster.Restart(0)
+	keytool := exec.Command("keytool", "-importcert", "-noprompt", "-file", filepath.Join(dir, "../ca.crt"), "-keystore", trusted, "-storepass", "public")
+	if out, err := keytool.CombinedOutput(); err != nil {
+		t.Fatalf("import the cluster's CA: %v\n%s", err, out)
+	}
+
+	a = a.device("phone")
+	a.driver = startKotlin(t, "-Djavax.net.ssl.trustStore="+trusted, "-Djavax.net.ssl.trustStorePassword=public", "-Djdk.tls.client.protocols=TLSv1.2")
+	a.login.Server = strings.Replace(a.login.Server, "http:", "https:", 1)
+	a.do(t, command{Op: "connect"})
+	transfer := files(t, a)
+	transfer(t, 0)
+	transfer(t, 1)
 }
 
 // TestKotlinGuide builds the guide's code against the installed artifact, outside the checkout, and runs its program.
