@@ -22,9 +22,10 @@ const (
 	AuditOperatorChanges AuditClass = iota // by full operator keys, and the operator app's master key on the admin API
 	AuditOperatorReads                     // by the same keys, and all requests of read-only keys
 	AuditAppAdmin                          // by other master keys on the admin API
-	AuditCommandLine                       // by the command line's sessions without an operator key, and changes of class permissions
+	AuditCommandLine                       // by the command line's sessions with a master key, and changes of class permissions
 	AuditBackEnd                           // by master keys on all other APIs
 	AuditWrongKeys
+	AuditTokens // by sessions with a user's access token that claim to be the command line
 	auditClasses
 )
 

@@ -5042,8 +5042,8 @@ type Conversation struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Id                string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                                                                            // the conversation's id
 	Name              string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                                                                                        // the display name
-	Kind              Kind                   `protobuf:"varint,3,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                                                                  // the type of conversation
-	Creator           string                 `protobuf:"bytes,4,opt,name=creator,proto3" json:"creator,omitempty"`                                                                                  // the user who created it; empty: the app
+	Kind              Kind                   `protobuf:"varint,3,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                                                                  // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
+	Creator           string                 `protobuf:"bytes,4,opt,name=creator,proto3" json:"creator,omitempty"`                                                                                  // the user who created it, or the owner that the app named; empty: the app
 	CreatedMillis     int64                  `protobuf:"varint,5,opt,name=created_millis,json=createdMillis,proto3" json:"created_millis,omitempty"`                                                // when it was created
 	UpdatedMillis     int64                  `protobuf:"varint,6,opt,name=updated_millis,json=updatedMillis,proto3" json:"updated_millis,omitempty"`                                                // when it was last updated
 	Members           []string               `protobuf:"bytes,7,rep,name=members,proto3" json:"members,omitempty"`                                                                                  // the first members in the order of their ids, as many as were requested
@@ -16819,7 +16819,7 @@ func (x *DisappearingSet) GetSeconds() uint32 {
 type Chat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                       // the conversation's id
-	Kind          Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                 // the type of conversation
+	Kind          Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                 // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
 	Preset        Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`           // the conversation's preset; PRESET_PAIR for a direct chat
 	Title         string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                                     // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
 	Avatar        string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                                   // the conversation's property "avatar", or the other user's avatar in a direct chat
@@ -20896,7 +20896,7 @@ func (x *DeviceList) GetDevices() []*Device {
 type Device struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Name            string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`                                                 // its name, from the access token or the client
-	Platform        string                 `protobuf:"bytes,2,opt,name=platform,proto3" json:"platform,omitempty"`                                         // android, ios, ipad, web, windows, mac, linux or other
+	Platform        string                 `protobuf:"bytes,2,opt,name=platform,proto3" json:"platform,omitempty"`                                         // one of android, ios, ipad, web, windows, mac, linux and other
 	Agent           string                 `protobuf:"bytes,3,opt,name=agent,proto3" json:"agent,omitempty"`                                               // the client's name and version
 	SignedInMillis  int64                  `protobuf:"varint,4,opt,name=signed_in_millis,json=signedInMillis,proto3" json:"signed_in_millis,omitempty"`    // when the login began
 	LastLoginMillis int64                  `protobuf:"varint,5,opt,name=last_login_millis,json=lastLoginMillis,proto3" json:"last_login_millis,omitempty"` // when it last connected; a reconnect updates it once a day

@@ -46,7 +46,7 @@ type Recorder struct {
 	mu       sync.Mutex
 	enabled  bool
 	serial   uint64
-	windows  [state.AuditWrongKeys + 1]window
+	windows  [state.AuditTokens + 1]window
 	backlog  []*Entry // what the shard lacks, or has with older counts
 	overflow *Entry
 }

@@ -187,3 +187,12 @@ func BenchmarkCoalescedRead(b *testing.B) {
 		r.End(r.Begin(read(i)), nil)
 	}
 }
+
+func TestUsersCannotEvictEntriesOfKeys(t *testing.T) {
+	user := Request{Actor: Actor{Kind: Token}, Source: Interactive}
+	for source := range ClusterAdmin + 1 {
+		if key := (Request{Actor: Actor{Kind: Master}, Source: source}); key.policy().class == user.policy().class {
+			t.Errorf("source %d shares its class with users", source)
+		}
+	}
+}

@@ -57,7 +57,7 @@ func (q *Request) policy() policy {
 	case q.Actor.Kind == Unknown:
 		return policy{state.AuditWrongKeys, shortWindow, fewTargets}
 	case q.Actor.Kind == Token: // any user can claim to be the command line
-		return policy{state.AuditCommandLine, shortWindow, fewTargets}
+		return policy{state.AuditTokens, shortWindow, fewTargets}
 	case q.Actor.Kind == Operator, q.Source == ClusterAdmin:
 		if changes {
 			p.class = state.AuditOperatorChanges

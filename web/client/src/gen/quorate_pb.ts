@@ -1762,14 +1762,14 @@ export type Conversation = Message$1<"quorate.v1.Conversation"> & {
   name: string;
 
   /**
-   * the type of conversation
+   * the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
    *
    * @generated from field: quorate.v1.Kind kind = 3;
    */
   kind: Kind;
 
   /**
-   * the user who created it; empty: the app
+   * the user who created it, or the owner that the app named; empty: the app
    *
    * @generated from field: string creator = 4;
    */
@@ -8769,7 +8769,7 @@ export type Chat = Message$1<"quorate.v1.Chat"> & {
   conversation: string;
 
   /**
-   * the type of conversation
+   * the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
    *
    * @generated from field: quorate.v1.Kind kind = 2;
    */
@@ -11203,7 +11203,7 @@ export type Device = Message$1<"quorate.v1.Device"> & {
   name: string;
 
   /**
-   * android, ios, ipad, web, windows, mac, linux or other
+   * one of android, ios, ipad, web, windows, mac, linux and other
    *
    * @generated from field: string platform = 2;
    */
