@@ -107,7 +107,20 @@ func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 	if err != nil {
 		return nil, err
 	}
+	if warning := c.challengeWarning(local.cfg.Listen.HTTP); warning != "" {
+		e.say("%s", warning)
+	}
 	return local, c.checkSameNode(local)
+}
+
+// challengeWarning is not empty if http-01 is chosen for a node that was created without port 80.
+// That is no error, because a proxy may forward the challenges.
+func (c *upCmd) challengeWarning(listenHTTP string) string {
+	if c.Challenge != cluster.ChallengeHTTP || listenHTTP != "" {
+		return ""
+	}
+	return fmt.Sprintf(`This node does not listen on port 80. Unless a proxy forwards the challenges, set listen.http to ":80" in %s, and restart the node.`,
+		filepath.Join(c.Dir, nodeConfig))
 }
 
 // create writes the directory of a new node. It first checks all that it can.

@@ -106,3 +106,16 @@ func TestStartService(t *testing.T) {
 		}
 	}
 }
+
+func TestUpWarnsOfHTTPChallengeWithoutListener(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		challenge, listen string
+		warns             bool
+	}{{"http-01", "", true}, {"http-01", ":80", false}, {"", "", false}} {
+		c := upCmd{acmeFlags: acmeFlags{Challenge: tc.challenge}}
+		if got := c.challengeWarning(tc.listen); (got != "") != tc.warns {
+			t.Errorf("%+v: the warning is %q", tc, got)
+		}
+	}
+}
