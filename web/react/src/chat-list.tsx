@@ -49,12 +49,16 @@ export interface ChatRowProps {
 }
 
 /** Reports whether the user has turned a chat's notifications off. */
-export function isMuted({ notify }: Chat): boolean {
+export function isMuted({ notify }: Pick<Chat, "notify">): boolean {
   return notify === Notify.QUIET || notify === Notify.NOTHING;
 }
 
 /** The avatar of a chat, with the peer's presence. */
-export function ChatAvatar({ chat }: { chat: Chat }): ReactNode {
+export function ChatAvatar({
+  chat,
+}: {
+  chat: Pick<Chat, "conversation" | "peer" | "title" | "avatar">;
+}): ReactNode {
   const { Avatar } = useConfig();
   const online = usePerson(chat.peer)?.presence?.online === Online.YES;
   return (
@@ -68,7 +72,10 @@ export function ChatAvatar({ chat }: { chat: Chat }): ReactNode {
   );
 }
 
-const badgeDelayMillis = 1000;
+/** Longer than the pause between the message list's reports of what was read. */
+const badgeDelayMillis = 2000;
+/** More than fits into a row. The browser also lays out the part that it cuts off. */
+const previewLength = 120;
 
 /** Returns the unread count to show. In the open chat it appears only once the user has stopped reading along. */
 function useBadge({ unread, readSeq }: Chat, selected: boolean): number {
@@ -120,7 +127,7 @@ export const ChatRow = memo(function ChatRow({
             {draft && !selected ? (
               <>
                 <bdi className="qr-danger">{strings.draft}</bdi>:{" "}
-                {draft.slice(0, 200)}
+                {draft.slice(0, previewLength)}
               </>
             ) : (
               <>
@@ -129,7 +136,9 @@ export const ChatRow = memo(function ChatRow({
                     <bdi>{sender}</bdi>:{" "}
                   </>
                 )}
-                {last ? previewOf(last, strings) : strings.noMessages}
+                {last
+                  ? previewOf(last, strings, previewLength)
+                  : strings.noMessages}
               </>
             )}
           </span>

@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { ChatAvatar, isMuted } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { Menu, MenuItem } from "./dialog.js";
+import { useChatFields } from "./hooks/chats.js";
 import {
-  useChat,
   useConnection,
   useConversationInfo,
   useName,
@@ -22,6 +22,16 @@ export interface ConversationHeaderProps {
   onMembers?: () => void;
 }
 
+const shownFields = [
+  "conversation",
+  "peer",
+  "title",
+  "avatar",
+  "pinned",
+  "notify",
+  "memberCount",
+] as const;
+
 /** A conversation's title, who is typing or online, and its menu. */
 export function ConversationHeader({
   conversation,
@@ -31,7 +41,7 @@ export function ConversationHeader({
 }: ConversationHeaderProps): ReactNode {
   const { strings } = useConfig();
   const { client, report } = useSession();
-  const chat = useChat(conversation);
+  const chat = useChatFields(conversation, shownFields);
   const subtitle = useSubtitle(conversation, chat);
   const conversations = [conversation];
   return (
@@ -105,7 +115,10 @@ function UnlistedName({ conversation }: { conversation: string }): ReactNode {
   return useConversationInfo(conversation).info?.name;
 }
 
-function useSubtitle(conversation: string, chat?: Chat | null): string {
+function useSubtitle(
+  conversation: string,
+  chat?: Pick<Chat, "peer" | "memberCount"> | null,
+): string {
   const { strings, formats } = useConfig();
   const { status } = useConnection();
   const typists = useTyping(conversation);

@@ -1,7 +1,8 @@
 import type { Chat, Info, Totals } from "@quorate/client";
-import { useCallback, useSyncExternalStore } from "react";
+import { useCallback, useMemo, useSyncExternalStore } from "react";
 import { useClient, useSession } from "./provider.js";
 import { useRequest } from "./resource.js";
+import { Throttle } from "./throttle.js";
 
 /** The user's chat list. */
 export interface Chats {
@@ -16,10 +17,30 @@ export interface Chats {
   loadMore: () => void;
 }
 
-/** Follows the chat list. */
+const listMillis = 500;
+
+/** Follows the chat list. Each message in any chat changes it, so such changes render at most twice a second. */
 export function useChats(): Chats {
   const { chats: list, report } = useSession();
-  useSyncExternalStore(list.subscribe, () => list.version);
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      const throttle = new Throttle(listener, listMillis);
+      let { chats, current } = list;
+      const stop = list.subscribe(() => {
+        // The user waits for the first load, a further page or a new chat.
+        if (list.current !== current || list.chats.length !== chats.length)
+          throttle.cancel();
+        ({ chats, current } = list);
+        throttle.request();
+      });
+      return () => {
+        stop();
+        throttle.cancel();
+      };
+    },
+    [list],
+  );
+  useSyncExternalStore(subscribe, () => list.version);
   const loadMore = useCallback(
     () => void list.loadMore().catch(report),
     [list, report],
@@ -30,9 +51,28 @@ export function useChats(): Chats {
 
 /** Follows one chat, even if it is not in the loaded list. It is undefined while loading, and null if the user has no such chat. */
 export function useChat(conversation: string): Chat | null | undefined {
+  return useChatFields(conversation);
+}
+
+/** Like `useChat`, but it renders only when one of `fields` changes, which must keep its identity. Default: all fields. */
+export function useChatFields<K extends keyof Chat = keyof Chat>(
+  conversation: string,
+  fields?: readonly K[],
+): Pick<Chat, K> | null | undefined {
   const { client, chats } = useSession();
-  const listed = useSyncExternalStore(chats.subscribe, () =>
-    chats.get(conversation),
+  const listed = useSyncExternalStore(
+    chats.subscribe,
+    useMemo(() => {
+      let held: Chat | undefined;
+      return () => {
+        const chat = chats.get(conversation);
+        if (
+          !fields?.every((field) => chat && held && chat[field] === held[field])
+        )
+          held = chat;
+        return held;
+      };
+    }, [chats, conversation, fields]),
   );
   const missing = !listed;
   const { value, error } = useRequest(

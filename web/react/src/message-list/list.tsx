@@ -1,4 +1,4 @@
-import type { TimelineTarget } from "@quorate/client";
+import type { Chat, TimelineTarget } from "@quorate/client";
 import {
   memo,
   useCallback,
@@ -11,14 +11,15 @@ import {
 } from "react";
 import { Virtualizer, type CustomContainerComponentProps } from "virtua";
 import { useStrings } from "../config.js";
+import { useChatFields } from "../hooks/chats.js";
 import { useChat, useMarkRead, useMessages } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { useResource, useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
 import { moveFocus } from "../keyboard.js";
 import { Announcer } from "./announcer.js";
-import { ListRow } from "./row.js";
-import { indexAt, isUnsent, keyOf, messageAt } from "./rows.js";
+import { RowElements } from "./row.js";
+import { indexAt, isUnsent, messageAt } from "./rows.js";
 import { useScroll } from "./scroll.js";
 import { VisibilityTracker } from "./visibility.js";
 
@@ -38,6 +39,7 @@ export interface MessageListProps {
 const highlightMillis = 2500;
 const bufferPixels = 600;
 const maxKeptRows = 60;
+const fieldsAfterStart = ["peer"] as const;
 
 /** A virtualised list of messages. It loads pages as the user scrolls, and marks as read what was on screen. */
 export function MessageList(props: MessageListProps): ReactNode {
@@ -49,9 +51,12 @@ export function MessageList(props: MessageListProps): ReactNode {
 /** Shows stored messages until the cluster says where the unread ones begin, and then opens the list there. */
 function FromFirstUnread(props: MessageListProps): ReactNode {
   const { chats } = useSession();
-  const chat = useChat(props.conversation);
   const current = useSyncExternalStore(chats.subscribe, () => chats.current);
   const [start, setStart] = useState<{ unread?: { seq: bigint } }>();
+  const chat = useChatFields<keyof Chat>(
+    props.conversation,
+    start && fieldsAfterStart,
+  );
   if (!start && current && chat !== undefined)
     setStart(
       chat?.unread && !props.thread
@@ -99,6 +104,7 @@ const OpenList = memo(function OpenList({
   const tracker = useResource(
     useCallback(() => new VisibilityTracker(markRead), [markRead]),
   );
+  const [elements] = useState(() => new RowElements());
   const [focused, setFocused] = useState<bigint>();
   const [highlighted, setHighlighted] = useState<bigint>();
   const openThread = useStable((id: string) => onOpenThread?.(id));
@@ -168,28 +174,24 @@ const OpenList = memo(function OpenList({
         >
           {(row, index) => {
             const message = isUnsent(row) ? undefined : row;
-            return (
-              <ListRow
-                key={keyOf(row)}
-                conversation={conversation}
-                row={row}
-                previous={rows[index - 1]}
-                quoted={messageAt(rows, message?.reply?.seq)}
-                receipt={message && timeline.receipt(message.id)}
-                direct={direct}
-                firstUnread={
-                  !!message &&
-                  index === unreadIndex &&
-                  (index > 0 || !timeline.more)
-                }
-                focused={!!message && message.seq === focused}
-                highlighted={!!message && message.seq === highlighted}
-                tracker={marksRead ? tracker : undefined}
-                onFocus={setFocused}
-                onJump={show}
-                onOpenThread={onOpenThread && openThread}
-              />
-            );
+            return elements.get({
+              conversation,
+              row,
+              previous: rows[index - 1],
+              quoted: messageAt(rows, message?.reply?.seq),
+              receipt: message && timeline.receipt(message.id),
+              direct,
+              firstUnread:
+                !!message &&
+                index === unreadIndex &&
+                (index > 0 || !timeline.more),
+              focused: !!message && message.seq === focused,
+              highlighted: !!message && message.seq === highlighted,
+              tracker: marksRead ? tracker : undefined,
+              onFocus: setFocused,
+              onJump: show,
+              onOpenThread: onOpenThread && openThread,
+            });
           }}
         </Virtualizer>
       </div>

@@ -1,5 +1,11 @@
 import type { Message } from "@quorate/client";
-import { memo, useEffect, useRef, type ReactNode } from "react";
+import {
+  memo,
+  useEffect,
+  useRef,
+  type ReactElement,
+  type ReactNode,
+} from "react";
 import { useConfig } from "../config.js";
 import { dayOf } from "../formats.js";
 import { useUser } from "../hooks/index.js";
@@ -7,7 +13,7 @@ import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "../message/boundary.js";
 import { UnsentView } from "../message/unsent.js";
 import type { MessageViewProps } from "../message/view.js";
-import { isUnsent, millisOf, type Row } from "./rows.js";
+import { isUnsent, keyOf, millisOf, type Row } from "./rows.js";
 import type { VisibilityTracker } from "./visibility.js";
 
 /** Messages of one sender within this time form a group. */
@@ -22,8 +28,27 @@ interface ListRowProps extends Omit<MessageViewProps, "message" | "continued"> {
   onFocus: (seq?: bigint) => void;
 }
 
+const maxElements = 500;
+
+/** Reuses a row's element while its props are the same. The virtualiser renders several times for a new message, and skips such rows. */
+export class RowElements {
+  readonly #elements = new Map<string, ReactElement<ListRowProps>>();
+
+  get(props: ListRowProps): ReactElement {
+    const key = keyOf(props.row);
+    const old = this.#elements.get(key);
+    const names = Object.keys(props) as (keyof ListRowProps)[];
+    if (old && names.every((name) => old.props[name] === props[name]))
+      return old;
+    if (this.#elements.size >= maxElements) this.#elements.clear();
+    const element = <ListRow key={key} {...props} />;
+    this.#elements.set(key, element);
+    return element;
+  }
+}
+
 /** A message in the list, with the dividers above it. */
-export const ListRow = memo(function ListRow({
+const ListRow = memo(function ListRow({
   row,
   previous,
   firstUnread,

@@ -49,6 +49,8 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     jumping: !startsAtEnd,
     offset: 0,
     jumps: 0,
+    /** Whether a row was appended since the last measurement. */
+    unmeasured: false,
   }).current;
 
   const absence = useAbsence(messages);
@@ -89,6 +91,25 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     if (moreNewer && distance < preloadPixels) void timeline.loadNewer();
   });
 
+  /** Scrolls to a new last row before the frame starts. After its measurement, the scroll event would cost a second frame. */
+  const followEarly = useStable(() => {
+    if (
+      state.unmeasured ||
+      state.jumping ||
+      !state.following ||
+      absence.current
+    )
+      return;
+    state.unmeasured = true; // a burst forces only one layout
+    const element = scroller.current!;
+    const row = element.lastElementChild?.lastElementChild;
+    if (!row || element.scrollTop < state.offset) return;
+    const below =
+      row.getBoundingClientRect().bottom -
+      element.getBoundingClientRect().bottom;
+    if (below > 0) element.scrollTop += below;
+  });
+
   useLayoutEffect(() => {
     const appended = !stage.shift && stage.rows.length > shown.current.length;
     shown.current = stage.rows;
@@ -99,8 +120,9 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
       });
       setGoal(undefined);
     }
-    // New rows at the followed end are measured before the next paint, which settles without forcing a layout here.
-    else if (!appended || !atEnd) settle(true);
+    // New rows at the followed end settle when they are measured, before the next paint.
+    else if (appended && atEnd) followEarly();
+    else settle(true);
   }, [
     stage.rows,
     stage.shift,
@@ -111,6 +133,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     atEnd,
     timeline.loaded,
     settle,
+    followEarly,
   ]);
 
   // The virtualiser renders a frame or more after a scroll. By then a row may have entered the viewport with an
@@ -156,6 +179,9 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     jumpTo,
     jumpToEnd,
     onScroll: () => settle(false),
-    onResize: () => settle(true),
+    onResize: () => {
+      state.unmeasured = false;
+      settle(true);
+    },
   };
 }

@@ -1,7 +1,10 @@
 import type { Message } from "@quorate/client";
+import { Throttle } from "../hooks/throttle.js";
 
 /** A message counts as seen if it is on screen at two checks in a row, so scrolling past it does not count. */
 const checkMillis = 200;
+/** Each report costs two requests and an update of the chat list, so a busy chat reports in batches. */
+const reportMillis = 1000;
 /** Half of a row must be visible, or this much of a tall one. */
 const enoughPixels = 120;
 const threshold = [0, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.35, 0.5];
@@ -16,9 +19,11 @@ export class VisibilityTracker {
   /** The unreported rows in the viewport, and whether each was visible at the last check. */
   readonly #candidates = new Map<Element, boolean>();
   #timer?: ReturnType<typeof setTimeout>;
+  readonly #seen: Message[] = [];
+  readonly #reports = new Throttle(() => this.#report(), reportMillis);
 
   constructor(private readonly onSeen: (messages: Message[]) => void) {
-    document.addEventListener("visibilitychange", this.#schedule);
+    document.addEventListener("visibilitychange", this.#onVisibilityChange);
   }
 
   /** Watches a row until it was seen, or until the returned function is called. */
@@ -30,8 +35,9 @@ export class VisibilityTracker {
 
   close(): void {
     this.#observer.disconnect();
+    if (this.#reports.cancel()) this.#report();
     clearTimeout(this.#timer);
-    document.removeEventListener("visibilitychange", this.#schedule);
+    document.removeEventListener("visibilitychange", this.#onVisibilityChange);
   }
 
   #forget(row: Element): void {
@@ -51,24 +57,32 @@ export class VisibilityTracker {
     this.#schedule();
   }
 
-  readonly #schedule = (): void => {
+  readonly #onVisibilityChange = (): void => {
+    if (this.#reports.cancel()) this.#report(); // a hidden page may never run again
+    this.#schedule();
+  };
+
+  #report(): void {
+    this.onSeen(this.#seen.splice(0));
+  }
+
+  #schedule(): void {
     if (this.#candidates.size > 0 && !document.hidden)
       this.#timer ??= setTimeout(() => this.#check(), checkMillis);
-  };
+  }
 
   #check(): void {
     this.#timer = undefined;
-    const seen: Message[] = [];
     for (const [row, wasVisible] of this.#candidates) {
       // In the narrow layout a panel hides the list, which keeps its geometry.
       const visible =
         !document.hidden && getComputedStyle(row).visibility === "visible";
       this.#candidates.set(row, visible);
       if (!visible || !wasVisible) continue;
-      seen.push(this.#messages.get(row)!());
+      this.#seen.push(this.#messages.get(row)!());
       this.#forget(row);
     }
-    if (seen.length > 0) this.onSeen(seen);
+    if (this.#seen.length > 0) this.#reports.request();
     this.#schedule();
   }
 }
