@@ -1,9 +1,16 @@
 import { Notify, Online, type Chat } from "@quorate/client";
 import { memo, useEffect, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
-import { useChats, useDraft, usePerson, useUser } from "./hooks/index.js";
+import {
+  useChats,
+  useConnection,
+  useDraft,
+  usePerson,
+  useUser,
+} from "./hooks/index.js";
 import { useStable } from "./hooks/resource.js";
 import { Icon } from "./icon.js";
+import type { Strings } from "./locales/en.js";
 import { previewOf } from "./message/preview.js";
 import { useSender } from "./message/sender.js";
 import { PagedList } from "./paged-list.js";
@@ -19,15 +26,16 @@ export interface ChatListProps {
 export function ChatList({ selected, onSelect }: ChatListProps): ReactNode {
   const { strings, ChatRow } = useConfig();
   const { chats, current, more, loadMore } = useChats();
+  const ended = useConnection().status === "ended";
   const select = useStable(onSelect);
   return (
     <PagedList
       label={strings.chats}
       items={chats}
-      loading={!current}
-      more={more}
+      loading={!current && !ended}
+      more={more && !ended}
       loadMore={loadMore}
-      empty={strings.noChats}
+      empty={ended ? undefined : strings.noChats}
       keyOf={(chat) => chat.conversation}
     >
       {(chat) => (
@@ -53,18 +61,28 @@ export function isMuted({ notify }: Pick<Chat, "notify">): boolean {
   return notify === Notify.QUIET || notify === Notify.NOTHING;
 }
 
+/** Returns a chat's title. The cluster gives a group without a name its id as the title. */
+export function titleOf(
+  { conversation, title }: Pick<Chat, "conversation" | "title">,
+  strings: Strings,
+): string {
+  return title === conversation && /^[0-9a-f]{24,}$/.test(title)
+    ? strings.unnamedGroup
+    : title;
+}
+
 /** The avatar of a chat, with the peer's presence. */
 export function ChatAvatar({
   chat,
 }: {
   chat: Pick<Chat, "conversation" | "peer" | "title" | "avatar">;
 }): ReactNode {
-  const { Avatar } = useConfig();
+  const { strings, Avatar } = useConfig();
   const online = usePerson(chat.peer)?.presence?.online === Online.YES;
   return (
     <Avatar
       id={chat.peer || chat.conversation}
-      name={chat.title}
+      name={titleOf(chat, strings)}
       url={chat.avatar}
       group={!chat.peer}
       online={online}
@@ -114,7 +132,7 @@ export const ChatRow = memo(function ChatRow({
       <span className="qr-row-body">
         <span className="qr-line">
           <b className="qr-chat-title" dir="auto">
-            {chat.title}
+            {titleOf(chat, strings)}
           </b>
           {isMuted(chat) && <Icon name="muted" label={strings.muted} />}
           {chat.pinned && <Icon name="pin" label={strings.pinned} />}

@@ -1,6 +1,6 @@
 import { Notify, Online, type Chat } from "@quorate/client";
 import type { ReactNode } from "react";
-import { ChatAvatar, isMuted } from "./chat-list.js";
+import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { Menu, MenuItem } from "./dialog.js";
 import { useChatFields } from "./hooks/chats.js";
@@ -60,7 +60,7 @@ export function ConversationHeader({
           {chat === null ? (
             <UnlistedName conversation={conversation} />
           ) : (
-            chat?.title
+            chat && titleOf(chat, strings)
           )}
         </h2>
         <small className="qr-subtitle" dir="auto">

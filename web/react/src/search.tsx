@@ -1,6 +1,6 @@
 import type { Message } from "@quorate/client";
 import { useState, type ReactNode } from "react";
-import { ChatAvatar } from "./chat-list.js";
+import { ChatAvatar, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { useChat, useSearch } from "./hooks/index.js";
 import { Icon } from "./icon.js";
@@ -82,7 +82,7 @@ function Result({
       {chat && <ChatAvatar chat={chat} />}
       <span className="qr-row-body">
         <span className="qr-line">
-          <b dir="auto">{chat?.title}</b>
+          <b dir="auto">{chat && titleOf(chat, strings)}</b>
           <small>{formats.recent(message.timestampMillis)}</small>
         </span>
         <span className="qr-snippet" dir="auto">

@@ -152,6 +152,25 @@ export function composerTests(stage: Stage): void {
     await shows(page, ".qr-unsent").toEqual([]);
   });
 
+  test("a reply can be sent again after its original was edited or recalled", async () => {
+    const [ann, bob] = await stage.group();
+    const { id } = await bob.send("Tea?");
+    const page = await stage.show(ann);
+    const reply = async (text: string, meanwhile: () => Promise<unknown>) => {
+      await page.locator('[data-seq="1"] .qr-meta button').click();
+      await button("Reply").click();
+      await meanwhile();
+      await page.locator("textarea").fill(text);
+      await button("Send").click();
+      await button("Retry").click();
+      await shows(page, stored).toContain(text);
+    };
+    await reply("Yes", () => bob.edit({ id, editedMillis: 0n }, "Coffee?"));
+    await shows(page, ".qr-quote span").toEqual(["Coffee?"]);
+    await reply("No", () => bob.recall(id));
+    await shows(page, ".qr-text").toEqual(["Yes", "No"]);
+  });
+
   test("a voice message is recorded and played, and a dropped file waits for Send", async () => {
     const [ann, bob] = await stage.group();
     const page = await stage.show(ann);

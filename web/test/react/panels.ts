@@ -58,6 +58,20 @@ export function panelTests(stage: Stage): void {
     expect(await page.getByRole("alert").allTextContents()).toEqual([]);
   });
 
+  test("a group without a name does not show its id, and the header follows its members", async () => {
+    const ann = await stage.user("Ann");
+    const group = ann.conversation(
+      (await ann.call("createConversation", {})).id,
+    );
+    const page = await stage.show(group);
+    await shows(page, ".qr-title, .qr-chat-title").toEqual([
+      "Unnamed group",
+      "Unnamed group",
+    ]);
+    await group.add(["bob"]);
+    await shows(page, ".qr-subtitle").toEqual(["2 members"]);
+  });
+
   test("the chat list loads more as it scrolls, and a chat is pinned", async () => {
     const [ann] = await stage.group();
     const made = await Promise.all(

@@ -1,4 +1,10 @@
-import { Kind, type Info, type Message, type Unsent } from "@quorate/client";
+import {
+  Kind,
+  type Draft,
+  type Info,
+  type Message,
+  type Unsent,
+} from "@quorate/client";
 import { useCallback, useMemo, useSyncExternalStore } from "react";
 import { Cell } from "./cell.js";
 import { useSession } from "./provider.js";
@@ -98,9 +104,18 @@ export function allowsReceipts({ kind, policy }: Info): boolean {
   return kind !== Kind.ROOM && !!policy?.receipts;
 }
 
+/** Returns what a refused reply must drop, if its original may have been edited or removed while the user wrote. */
+function staleReplyFields(draft: Draft, code?: string): Draft {
+  if (draft.replyTo && (code === "not_found" || code === "gone"))
+    return { replyTo: "", quote: "" };
+  return draft.quote && (code === "invalid" || code === "limit")
+    ? { quote: "" }
+    : {};
+}
+
 /** What a user can do with an unsent message. */
 export interface UnsentActions {
-  /** Sends a refused message again. */
+  /** Sends a refused message again, without a quote, a reply or a request for receipts that would be refused again. */
   retry: () => void;
   /** Forgets the message, and cancels its upload. */
   discard: () => void;
@@ -111,6 +126,7 @@ export function useUnsentActions({
   clientId,
   conversation,
   draft,
+  failure,
   files = [],
 }: Unsent): UnsentActions {
   const session = useSession();
@@ -120,12 +136,12 @@ export function useUnsentActions({
     void outbox.discard(clientId);
   };
   const retry = async () => {
-    if (
-      !draft.askReceipts ||
-      allowsReceipts(await client.conversation(conversation).info())
-    )
-      return outbox.retry(clientId);
-    // The message was written before the policy was known, and would be refused again.
+    const changes: Draft =
+      draft.askReceipts &&
+      !allowsReceipts(await client.conversation(conversation).info())
+        ? { askReceipts: false }
+        : staleReplyFields(draft, failure?.code);
+    if (Object.keys(changes).length === 0) return outbox.retry(clientId);
     const copies = [];
     for (const [index, { name, type, size, media }] of files.entries()) {
       const bytes = await outbox.bytes(clientId, index);
@@ -138,7 +154,7 @@ export function useUnsentActions({
       return undefined;
     const sending = outbox.send(
       conversation,
-      { ...draft, askReceipts: false },
+      { ...draft, ...changes },
       { files: copies },
     );
     discard();

@@ -26,19 +26,21 @@ export function Announcer({
         after !== undefined && seq > after && from !== user && !streaming,
     );
   return (
-    <div
-      className="qr-sr-only"
-      role="log"
-      aria-live="polite"
-      aria-label={strings.newMessages}
-    >
-      {fresh.map((message) => (
-        <p key={message.id}>
-          <SenderName message={message} />
-          {message.from && ": "}
-          {previewOf(message, strings)}
-        </p>
-      ))}
+    <div className="qr-sr-only">
+      <div
+        className="qr-announcer"
+        role="log"
+        aria-live="polite"
+        aria-label={strings.newMessages}
+      >
+        {fresh.map((message) => (
+          <p key={message.id}>
+            <SenderName message={message} />
+            {message.from && ": "}
+            {previewOf(message, strings)}
+          </p>
+        ))}
+      </div>
     </div>
   );
 }
