@@ -1,7 +1,6 @@
 package node
 
 import (
-
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/web/console"
 )

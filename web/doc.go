@@ -2,7 +2,7 @@
 // page of web/demo, and what an app's own server would do for it. It signs
 // tokens, and stores pictures with the app's key.
 //
-// It signs a token for any user, without a password. So no node has any of it,
+// It signs a token for any user, without a password. So nodes serve only the page,
 // and these always hold:
 //
 //   - It listens on loopback alone.
