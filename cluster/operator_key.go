@@ -78,7 +78,7 @@ func (c AddOperatorKey) apply(t *Table) Result {
 	return Result{}
 }
 
-func (c RevokeOperatorKey) apply(t *Table) Result {
+func (c RevokeOperatorKey) apply(t *Table) Result { //nolint:unparam // it implements Command
 	t.rec.OperatorKeys = slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Hash == c.Hash })
 	return Result{}
 }

@@ -79,18 +79,23 @@ func readValueFile(path string) (string, error) {
 	return value, err
 }
 
-// resolveServeFlag gives kong the value of a flag of serve that the command line lacks, or nil.
-func resolveServeFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, error) {
+// resolveFlag gives kong the value of a flag of serve that the command line lacks, or nil.
+// For other commands, it reads the _FILE form of the variables that their flags declare.
+func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, error) {
 	given := func(name string) bool {
 		return slices.ContainsFunc(ctx.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == name })
 	}
+	name := variableOf(flag.Name)
 	switch {
-	case parent.Command == nil || parent.Command.Name != "serve",
-		flag.Name == "config" && given("dir"),
+	case parent.Command == nil || parent.Command.Name != "serve":
+		if len(flag.Envs) == 0 || getVariable(flag.Envs[0]+fileSuffix) == "" {
+			return nil, nil // kong reads the variable itself
+		}
+		name = flag.Envs[0]
+	case flag.Name == "config" && given("dir"),
 		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // it is the key dir then
 		return nil, nil
 	}
-	name := variableOf(flag.Name)
 	value, err := readVariable(name, flag.Target.Kind())
 	if value == "" {
 		return nil, err
@@ -106,6 +111,7 @@ func resolveServeFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (an
 // AfterApply warns of variables that nothing reads. They are no error, since scripts may have their own.
 func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
 	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING"}
+	known = append(known, "QUORATE_MASTER_KEY_FILE", "QUORATE_OPERATOR_KEY_FILE")
 	for _, flag := range ctx.Selected().Flags {
 		known = append(known, variableOf(flag.Name), variableOf(flag.Name)+fileSuffix)
 	}

@@ -200,3 +200,23 @@ func TestWrongVariables(t *testing.T) {
 		})
 	}
 }
+
+func TestFileVariablesOfOtherCommands(t *testing.T) {
+	setVariables(t, "JOIN_FILE="+fileWith(t, "token\n"), "MASTER_KEY=", "MASTER_KEY_FILE="+fileWith(t, "master\n"))
+	var c cli
+	parser, err := newParser(&c)
+	if err == nil {
+		_, err = parser.Parse([]string{"up", "--domain", "chat.example.org"})
+	}
+	if err != nil || c.Up.Join != "token" {
+		t.Errorf("up joins with %q, %v", c.Up.Join, err)
+	}
+	p := profile{MasterKey: "stored"}
+	if err := (connection{}).applyKeys(&p); err != nil || p.MasterKey != "master" {
+		t.Errorf("the key is %q, %v", p.MasterKey, err)
+	}
+	setVariables(t, "OPERATOR_KEY_FILE="+fileWith(t, ""))
+	if (connection{}).applyKeys(&p) == nil {
+		t.Error("an empty file for the operator key falls back to the master key")
+	}
+}

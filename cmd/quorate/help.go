@@ -20,7 +20,7 @@ Start with "quorate dev". Then, in another terminal:
 // newParser returns the parser of the whole command line.
 func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 	return kong.New(c, append([]kong.Option{
-		kong.Name("quorate"), kong.Description(description), kong.Help(printHelp), kong.Resolvers(kong.ResolverFunc(resolveServeFlag)),
+		kong.Name("quorate"), kong.Description(description), kong.Help(printHelp), kong.Resolvers(kong.ResolverFunc(resolveFlag)),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, FlagsLast: true}), kong.ValueFormatter(flagHelp),
 	}, options...)...)
 }

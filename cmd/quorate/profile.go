@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -206,12 +207,16 @@ func (c connection) applyKeys(p *profile) error {
 			p.MasterKey = ""
 		}
 	}
-	operator := strings.TrimSpace(os.Getenv("QUORATE_OPERATOR_KEY"))
+	operator, badOperator := readVariable("QUORATE_OPERATOR_KEY", reflect.String)
+	master, badMaster := readVariable("QUORATE_MASTER_KEY", reflect.String)
+	if err := errors.Join(badOperator, badMaster); err != nil {
+		return misused("%v", err)
+	}
 	if operator != "" && !operatorkey.Is(operator) {
 		return misused(`QUORATE_OPERATOR_KEY is not a whole key from "quorate operator key create", which begins with %s`, operatorkey.Prefix)
 	}
 	p.Key = cmp.Or(strings.TrimSpace(c.Key), p.Key)
-	p.MasterKey = cmp.Or(operator, strings.TrimSpace(os.Getenv("QUORATE_MASTER_KEY")), p.MasterKey)
+	p.MasterKey = cmp.Or(operator, master, p.MasterKey)
 	return nil
 }
 

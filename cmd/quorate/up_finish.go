@@ -34,7 +34,7 @@ func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
 	if err != nil {
 		return fmt.Errorf("create a link to the console: %w", err)
 	}
-	next, err := c.nextNodes(ctx, p)
+	next, err := c.nextNodes(ctx, p, sharedFlags(local))
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, p profile) (string, error) 
 
 // nextNodes returns the commands that complete a cluster of three, or else add one node. A node that
 // has joined prints none, because the first node has.
-func (c *upCmd) nextNodes(ctx context.Context, p profile) (string, error) {
+func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string, error) {
 	var status node.Status
 	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
 		return "", err
@@ -110,18 +110,18 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile) (string, error) {
 		if err := p.askPatiently(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
 			return "", fmt.Errorf("create a join token: %w", err)
 		}
-		fmt.Fprintf(&text, "\n  sudo quorate up --domain n%d.%s%s --join %s\n", count+1+i, c.Domain[len(c.Domain)-1], c.sharedFlags(), token.Token)
+		fmt.Fprintf(&text, "\n  sudo quorate up --domain n%d.%s%s --join %s\n", count+1+i, c.Domain[len(c.Domain)-1], flags, token.Token)
 	}
 	return text.String(), nil
 }
 
 // sharedFlags returns the flags that the next nodes need too.
-func (c *upCmd) sharedFlags() (flags string) {
-	if c.HTTPSPort != httpsPort {
-		flags += fmt.Sprint(" --https-port ", c.HTTPSPort)
+func sharedFlags(local *localNode) (flags string) {
+	if port := local.public.Port(); port != "" {
+		flags += " --https-port " + port
 	}
-	if c.Challenge == cluster.ChallengeHTTP {
-		flags += " --acme-challenge " + c.Challenge
+	if local.cfg.Listen.HTTP != "" {
+		flags += " --acme-challenge " + cluster.ChallengeHTTP
 	}
 	return flags
 }

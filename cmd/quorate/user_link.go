@@ -42,7 +42,10 @@ func (c *userLinkCmd) Run(e *env) error {
 		return misused("a link needs an HTTP address: add --server https://HOST")
 	}
 	key := p.Key
-	if c.Key == "" && !operatorkey.Is(p.MasterKey) {
+	if c.Key == "" {
+		if operatorkey.Is(p.MasterKey) { // the profile's app key would give more than the operator has chosen
+			return misused("an operator key cannot sign a link: set QUORATE_KEY to a key of the app")
+		}
 		key = cmp.Or(p.MasterKey, key) // an app key that is public signs no token
 	}
 	if key == "" || p.App == "" {

@@ -14,7 +14,7 @@ import (
 )
 
 // claimTypes lists the claims that [Verify] decodes, with what to say when one has the wrong type.
-var claimTypes = []struct {
+var claimTypes = []struct { //nolint:gochecknoglobals // a constant table
 	names []string
 	want  string
 }{

@@ -35,7 +35,7 @@ func (c *PseudonymizeAudit) Decode(in *bin.Reader) {
 	c.User, c.Entries = in.String(), kernel.ReadMany(in, ReadAuditEntry)
 }
 
-func (c *PseudonymizeAudit) apply(t *txn, h *kernel.Header) kernel.Result {
+func (c *PseudonymizeAudit) apply(t *txn, h *kernel.Header) kernel.Result { //nolint:unparam // the signature of every command
 	for i := range c.Entries {
 		key := auditKey(c.Entries[i].Class, c.Entries[i].ID)
 		value := t.Get(key)

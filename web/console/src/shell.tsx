@@ -31,7 +31,7 @@ export function Shell({
   );
   const page = section?.pages.find((p) => p.path === route.page);
   const title = page?.title ?? "No such page";
-  const app = section?.ofApp ? (route.params.app ?? me.app) : "";
+  const app = section?.ofApp ? route.params.app || me.app : "";
   const api = useMemo(() => new Api(key, app), [key, app]);
   const status = useQuery<Status>("/v1/cluster/status", {
     every: 300_000,
