@@ -33,6 +33,7 @@ var layers = map[string]int{
 	"cmd/quorate":                     23,
 	"e2e":                             23,
 	"e2e/clients":                     23,
+	"e2e/containers":                  23,
 	"e2e/nemesis":                     23,
 	"e2e/sim":                         23,
 	"e2e/sim/check":                   8,

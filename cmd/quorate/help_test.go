@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/alecthomas/kong"
 )
 
 // TestOldNames checks that each renamed command and flag parses to the same values under both
@@ -11,7 +13,7 @@ import (
 func TestOldNames(t *testing.T) {
 	parse := func(line string) (c cli, selected string) {
 		t.Helper()
-		parser, err := newParser(&c)
+		parser, err := newParser(&c, kong.Bind(&env{stderr: t.Output()}))
 		if err != nil {
 			t.Fatal(err)
 		}

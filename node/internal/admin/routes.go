@@ -80,7 +80,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /readyz", Access: Anyone, Handle: h.Probes.ready},
 		{Pattern: "GET /healthz", Access: Anyone, Handle: h.Probes.healthy},
 
-		{Pattern: "POST /v1/node/memory", Access: MasterKey, Repeated: true, Handle: h.Usage.memory},
+		{Pattern: "POST /v1/node/memory", Access: MasterKey, Effect: audit.Reads, Handle: h.Usage.memory},
 		{Pattern: "GET /v1/node/usage", Access: MasterKey, Effect: audit.Reads, Handle: h.Usage.usage},
 
 		{Pattern: "GET /v1/cluster/status", Access: MasterKey, Effect: audit.Reads, Handle: h.Status.get},
