@@ -15,6 +15,9 @@ RACED    ?= all
 # Throwaway builds need no debug information.
 BRIEF := -gcflags=all=-dwarf=false
 
+# The compiler and the linker are faster with more memory, which tests must not inherit.
+FAST := -toolexec='env GOGC=400'
+
 # Tools are pinned here, except apidiff, a library that internal/apicheck/go.mod pins.
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
@@ -60,9 +63,9 @@ RELEASES ?= 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 
-# The quick tests, to run while you work.
+# The Go tests without the race detector and the large inputs, to run while you work.
 unit:
-	$(GO) test -short ./...
+	$(GO) test -vet=off $(FAST) -short -timeout=30m -skip='^Test($(sizes))$$' ./...
 
 # All tests. The race detector makes them ten times as slow, so it runs only in the packages of RACED;
 # "all" means those that start goroutines. The state machine is single-threaded, except in two tests that read while it applies.
@@ -79,16 +82,16 @@ unraced  := Test($(matrices)|$(sizes))
 with_unraced = $(filter $(raced),$(shell git grep -lE '^func $(unraced)\b' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'))
 # Otherwise each test process sleeps for a second when it exits.
 race: export GORACE := atexit_sleep_ms=0
-race: # vet is in lint; the compiler is faster with more memory, which tests must not inherit
-	GOGC=400 $(GO) build -race $(BRIEF) ./transport $(filter ./shard,$(raced))
-	$(GO) test -vet=off -race $(BRIEF) -timeout=60m -skip='^$(unraced)$$' $(raced)
+race: # vet is in lint
+	$(GO) build $(FAST) -race $(BRIEF) ./transport $(filter ./shard,$(raced))
+	$(GO) test -vet=off $(FAST) -race $(BRIEF) -timeout=60m -skip='^$(unraced)$$' $(raced)
 	$(if $(with_unraced),$(GO) test -vet=off -run='^$(unraced)$$' $(with_unraced))
 	$(if $(filter ./shard,$(raced)),$(GO) test -vet=off -race $(BRIEF) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state)
-	$(GO) test -vet=off -timeout=30m $(filter-out $(raced),$(tested))
+	$(GO) test -vet=off $(FAST) -timeout=30m $(filter-out $(raced),$(tested))
 
-# Real processes on loopback.
+# Real processes on loopback. SKIP is a regular expression of tests to leave out.
 e2e: build
-	$(GO) test -vet=off -count=1 -tags=e2e -parallel=3 -timeout=30m ./e2e
+	$(GO) test -vet=off $(FAST) -count=1 -skip='$(SKIP)' -tags=e2e -parallel=3 -timeout=30m ./e2e
 
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build
