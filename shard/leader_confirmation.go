@@ -21,6 +21,8 @@ type tap struct {
 	raft.Transport
 	raft.WithPreVote
 
+	transfers failedTransfers
+
 	round atomic.Uint64 // of the reads that are under way; requests carry it in their heads
 	mu    struct {
 		sync.Mutex

@@ -42,6 +42,11 @@ func (r *Replica) transfer(to wire.NodeID) error {
 	if err != nil {
 		return err
 	}
+	failed := &r.group.tap.transfers
+	// An idle leader appends at least once per election timeout.
+	if !failed.await(r.ctx, successor.ID, r.opts.ElectionTimeout) {
+		return fmt.Errorf("transfer leadership of shard %d to %q: replication to it has stalled since the last attempt", r.place.Shard, to)
+	}
 	r.proposer.hold()
 	defer r.proposer.release()
 	var future raft.Future
@@ -51,6 +56,9 @@ func (r *Replica) transfer(to wire.NodeID) error {
 		future = instance.LeadershipTransferToServer(successor.ID, successor.Address)
 	}
 	if err := future.Error(); err != nil {
+		if to != "" {
+			failed.add(successor.ID)
+		}
 		return fmt.Errorf("transfer leadership of shard %d to %q: %w", r.place.Shard, to, err)
 	}
 	r.lead.awaitSuccessor(r.ctx, r.place.Node, r.opts.ElectionTimeout/4)

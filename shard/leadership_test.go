@@ -146,6 +146,30 @@ func TestTransferToNobody(t *testing.T) {
 	})
 }
 
+func TestRetriedTransferBlocksNoCommands(t *testing.T) {
+	inBubble(t, shard.Options{}, func(t *testing.T, g *group) {
+		leader := g.leader()
+		away := g.nodes[(slices.Index(g.nodes, leader)+1)%3]
+		g.cut(away)
+		g.propose(leader, "missed text")
+		time.Sleep(time.Minute) // replication to it now backs off for longer than a transfer takes
+		for i := range 4 {
+			if err := leader.replica.TransferLeadership(t.Context(), away.id); err == nil {
+				t.Fatal("a transfer to an unreachable node succeeded")
+			}
+			time.Sleep(time.Millisecond)
+			if _, err := leader.replica.Propose(t.Context(), 0, fmt.Appendf(nil, "%d text", i)); err != nil {
+				t.Errorf("after transfer %d: %v", i+1, err)
+			}
+		}
+		g.heal(away)
+		time.Sleep(20 * time.Second)
+		if err := leader.replica.TransferLeadership(t.Context(), away.id); err != nil || g.leader() != away {
+			t.Errorf("%s leads after a transfer to %s, which has caught up: %v", g.leader().id, away.id, err)
+		}
+	})
+}
+
 func TestLeadershipIsTold(t *testing.T) {
 	inBubble(t, shard.Options{}, func(t *testing.T, g *group) {
 		old := g.leader()

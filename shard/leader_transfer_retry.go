@@ -1,0 +1,84 @@
+package shard
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// failedTransfers holds back a leadership transfer to a voter whose replication has stalled since
+// the previous one failed.
+//
+// A transfer that times out leaves a request in a channel of capacity 1, which the voter's replication
+// goroutine reads. The next transfer blocks on that channel without a timeout, and Raft refuses all
+// commands meanwhile. If the goroutine ends first, the transfer never does.
+type failedTransfers struct {
+	mu      sync.Mutex
+	stalled map[raft.ServerID]chan struct{} // closed when replication resumes
+}
+
+func (f *failedTransfers) add(id raft.ServerID) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.stalled == nil {
+		f.stalled = make(map[raft.ServerID]chan struct{})
+	}
+	if f.stalled[id] == nil {
+		f.stalled[id] = make(chan struct{})
+	}
+}
+
+func (f *failedTransfers) resume(id raft.ServerID) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if resumed := f.stalled[id]; resumed != nil {
+		close(resumed)
+		delete(f.stalled, id)
+	}
+}
+
+// await reports whether a transfer to the voter may start, and waits up to limit for that.
+func (f *failedTransfers) await(ctx context.Context, id raft.ServerID, limit time.Duration) bool {
+	f.mu.Lock()
+	resumed := f.stalled[id]
+	f.mu.Unlock()
+	if resumed == nil {
+		return true
+	}
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	select {
+	case <-resumed:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// AppendEntriesPipeline implements raft.Transport. Raft calls it when a follower has caught up.
+func (t *tap) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
+	pipeline, err := t.Transport.AppendEntriesPipeline(id, target)
+	if err != nil {
+		t.transfers.resume(id) // without pipelining, this is the only sign of progress
+		return nil, err
+	}
+	return &tappedPipeline{pipeline, &t.transfers, id}, nil
+}
+
+// tappedPipeline reports that replication to a follower makes progress.
+type tappedPipeline struct {
+	raft.AppendPipeline
+
+	transfers *failedTransfers
+	id        raft.ServerID
+}
+
+func (p *tappedPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+	future, err := p.AppendPipeline.AppendEntries(args, resp)
+	if err == nil {
+		p.transfers.resume(p.id)
+	}
+	return future, err
+}
