@@ -1,5 +1,5 @@
-# "make run" starts a cluster on this machine; "make test" runs the tests, and with
-# FULL=1 all that CI runs. Everything else is a part of these two.
+# "make run" starts a cluster on this machine; "make test" runs the main test suites, and with
+# FULL=1 all checks. Everything else is a part of these two.
 
 GO       ?= go
 BIN      := bin
@@ -23,7 +23,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -63,29 +63,38 @@ RELEASES ?= 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 
-# The Go tests without the race detector and the large inputs, to run while you work.
+# The Go tests without the race detector, the large inputs and the clusters of ./node, to run while you work.
 unit:
 	$(GO) test -vet=off $(FAST) -short -timeout=30m -skip='^Test($(sizes))$$' ./...
 
-# All tests. The race detector makes them ten times as slow, so it runs only in the packages of RACED;
-# "all" means those that start goroutines. The state machine is single-threaded, except in two tests that read while it applies.
+# Whole clusters in one process, in virtual time.
+integration:
+	$(GO) test -vet=off $(FAST) -timeout=30m -skip='^Test($(sizes))$$' ./node
+
+# All tests. The race detector makes them several times as slow, so it runs only in the packages of RACED.
+# "all" means those that start goroutines. A number N means every Nth of those, and every Nth test of ./node, rotating with each commit.
+# The state machine is single-threaded, except in two tests that read while it applies.
 own      := ':!bench/compare' ':!internal/apicheck' # leaves out the separate modules
 tested   = $(shell git ls-files '*_test.go' $(own) | xargs -n1 dirname | sort -u | sed 's|^|./|')
 parallel = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' $(own) ':!shard/state' \
   ':(exclude,glob)e2e/*' ':!e2e/nemesis' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
-raced    = $(if $(filter all,$(RACED)),$(parallel),$(RACED))
+stride   = $(shell echo '$(RACED)' | grep -x '[1-9][0-9]*')
+sample   = $(shell printf '%s\n' $(1) | awk -v turn=$$(git rev-list --count HEAD) '(NR + turn) % $(stride) == 0')
+raced    = $(if $(stride),$(sort ./node $(call sample,$(parallel))),$(if $(filter all,$(RACED)),$(parallel),$(RACED)))
+node_tests = $(shell git grep -hoE '^func Test[A-Za-z0-9_]+' -- ':(glob)node/*_test.go' | cut -c 10-)
+unsampled  = $(if $(stride),$(shell printf '|%s' $(filter-out $(call sample,$(node_tests)),$(node_tests))))
 # These tests run without the race detector, where they take minutes. They go through every route, role or rule one
 # request at a time, or through large inputs. Other tests race the same code.
 matrices := Rules|ChatAccess|ErasureLeavesNoMarker|LM105_Rights|PublicKeyAccess|(Permissions|ColumnRules|Hidden|Defaults)OnEveryPath|EveryOperationHasItsRateLimit|OldNames
 sizes    := (Large|Largest|Many)Objects|(Object|Batch)Sizes|ObjectsOutlastNodes|Indexed(EqualsScan|Cost)|FindsTheSame|Memory(OfWholeThumbnail|Estimate)|ScaleEqualsBiLinear|BacklogBeyondTheMirror|KeyFilterGrows|MemoryChangesNoRead
-unraced  := Test($(matrices)|$(sizes))
+unraced  = Test($(matrices)|$(sizes)$(unsampled))
 with_unraced = $(filter $(raced),$(shell git grep -lE '^func $(unraced)\b' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'))
 # Otherwise each test process sleeps for a second when it exits.
 race: export GORACE := atexit_sleep_ms=0
 race: # vet is in lint
 	$(GO) build $(FAST) -race $(BRIEF) ./transport $(filter ./shard,$(raced))
 	$(GO) test -vet=off $(FAST) -race $(BRIEF) -timeout=60m -skip='^$(unraced)$$' $(raced)
-	$(if $(with_unraced),$(GO) test -vet=off -run='^$(unraced)$$' $(with_unraced))
+	$(if $(with_unraced),$(GO) test -vet=off $(FAST) -timeout=30m -run='^$(unraced)$$' $(with_unraced))
 	$(if $(filter ./shard,$(raced)),$(GO) test -vet=off -race $(BRIEF) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state)
 	$(GO) test -vet=off $(FAST) -timeout=30m $(filter-out $(raced),$(tested))
 
@@ -145,6 +154,10 @@ leanmessage-java: build
 # Chromium (without /usr/bin/chromium that part is skipped). ARGS=demo selects files by name.
 web: build web/node_modules/.package-lock.json
 	cd web && npm run --silent check && npm run --silent test -- $(ARGS)
+
+# The same without the formatter, the linter and the type checks of the pages.
+web-test: build web/node_modules/.package-lock.json
+	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(ARGS)
 
 # Regenerates the committed files after a change to wire/quorate.proto, the client, the kit, the demo or the console.
 web-generate: web/node_modules/.package-lock.json
