@@ -52,5 +52,9 @@ func (n *Node) newRenewer() *acme.Renewer {
 	return &acme.Renewer{
 		Table: n.table, IsLeader: n.meta.IsLeader, Wall: n.env.Wall, Logger: n.env.Logger,
 		Propose: func(ctx context.Context, c cluster.Command) error { return propose.Meta(ctx, n.meta, c) },
+		Latest: func(ctx context.Context, name string) (*cluster.Domain, error) {
+			err := n.meta.Refresh(ctx)
+			return n.table().Domain(name), err
+		},
 	}
 }

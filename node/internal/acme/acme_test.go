@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// Whole orders are tested against Pebble, in package e2e.
+// Validation is tested against Pebble, in package e2e.
 
 func TestNames(t *testing.T) {
 	for given, want := range map[string]string{
@@ -62,6 +62,7 @@ func TestRefusalsSetTheBackoff(t *testing.T) {
 		{429, "rateLimited", "", time.Hour, true},
 		{429, "rateLimited", "4000000000", maxRetryAfter, true},
 		{503, "serverInternal", "600", 10 * time.Minute, true},
+		{429, "rateLimited", "60", 5 * time.Minute, false}, // the operator may cut our own backoff short
 		{403, "userActionRequired", "", 5 * time.Minute, false},
 	} {
 		var posts atomic.Int32

@@ -2,9 +2,7 @@ package acme
 
 import (
 	"context"
-	"crypto/rand"
 	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"net/http"
@@ -80,43 +78,6 @@ func Terms(ctx context.Context, a adminapi.ACMEAccount) (string, error) {
 		return "", errors.New("this CA requires an external account binding, which is not supported: choose another CA")
 	}
 	return directory.Terms, nil
-}
-
-// obtain orders a certificate for a name, and returns its chain with a new key, as PEM.
-func obtain(ctx context.Context, account cluster.ACMEAccount, name string, publish publishFunc) (cluster.Secret, error) {
-	c, err := newClient(account.Directory, account.Roots)
-	if err != nil {
-		return "", err
-	}
-	defer c.HTTPClient.CloseIdleConnections()
-	if err := c.signIn(ctx, account); err != nil {
-		return "", fmt.Errorf("register at the CA: %w", err)
-	}
-	order, err := c.AuthorizeOrder(ctx, acme.DomainIDs(name))
-	if err != nil {
-		return "", fmt.Errorf("place the order: %w", err)
-	}
-	for _, url := range order.AuthzURLs {
-		if err := c.authorize(ctx, url, account.Challenge, publish); err != nil {
-			return "", fmt.Errorf("have the name validated: %w", err)
-		}
-	}
-	if _, err := c.WaitOrder(ctx, order.URI); err != nil {
-		return "", fmt.Errorf("wait for the order: %w", err)
-	}
-	key, err := newKey()
-	if err != nil {
-		return "", err
-	}
-	request, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{DNSNames: []string{name}}, key)
-	if err != nil {
-		return "", err
-	}
-	chain, _, err := c.CreateCertFromOrder(ctx, order, request, true)
-	if err != nil {
-		return "", fmt.Errorf("fetch the certificate: %w", err)
-	}
-	return encodePEM(chain, key)
 }
 
 // signIn finds the account of the key, or creates it. The operator has agreed to the terms.

@@ -49,6 +49,9 @@ func retryAfter(err error, now time.Time) time.Duration {
 	if end, err := http.ParseTime(header); err == nil {
 		return min(max(end.Sub(now), 0), maxRetryAfter)
 	}
+	if problem.StatusCode == http.StatusServiceUnavailable { // Let's Encrypt says rateLimited when it is only busy
+		return 0
+	}
 	if _, limited := acme.RateLimit(problem); limited || problem.StatusCode == http.StatusTooManyRequests {
 		return defaultRetryAfter
 	}

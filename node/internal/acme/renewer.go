@@ -34,8 +34,10 @@ type Renewer struct {
 	IsLeader func() bool
 	// Propose returns when Table has the command's effect. A refusal is an error.
 	Propose func(context.Context, cluster.Command) error
-	Wall    clock.Wall
-	Logger  *slog.Logger
+	// Latest returns a domain with all committed changes, or nil if it was removed.
+	Latest func(ctx context.Context, name string) (*cluster.Domain, error)
+	Wall   clock.Wall
+	Logger *slog.Logger
 }
 
 // Run works until ctx is done.
@@ -49,18 +51,27 @@ func (r *Renewer) Run(ctx context.Context) error {
 // orderIfDue makes one attempt for the domain that has waited longest.
 func (r *Renewer) orderIfDue(ctx context.Context) {
 	table := r.Table()
-	var due *cluster.Domain
-	for i := range table.Domains() {
-		if d := &table.Domains()[i]; due == nil || d.Order.Next < due.Order.Next {
-			due = d
-		}
-	}
-	if due == nil || due.Order.Next > r.Wall.Millis() || !r.IsLeader() {
+	due := firstDue(table.Domains(), r.Wall())
+	if due == nil || !r.IsLeader() {
 		return
 	}
 	if err := r.attempt(ctx, table.ACMEAccount(), due); err != nil && ctx.Err() == nil {
 		r.Logger.Warn("the progress of a certificate order was not stored", "domain", due.Name, "error", err)
 	}
+}
+
+// firstDue returns nil if no order is due.
+func firstDue(domains []cluster.Domain, now time.Time) (due *cluster.Domain) {
+	for i := range domains {
+		d := &domains[i]
+		wait := time.UnixMilli(d.Order.Next).Sub(now)
+		// No backoff is this long. A leader whose clock was ahead has set it, and it may outlast the certificate.
+		skewed := d.Order.Attempts > 0 && wait > maxRetryAfter+24*time.Hour
+		if (wait <= 0 || skewed) && (due == nil || d.Order.Next < due.Order.Next) {
+			due = d
+		}
+	}
+	return due
 }
 
 // attempt orders a certificate, and stores the outcome.
@@ -73,7 +84,7 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 	}
 	ordering, cancel := context.WithTimeout(ctx, orderTimeout)
 	defer cancel()
-	pair, err := obtain(ordering, account, d.Name, func(ctx context.Context, token string, response cluster.Secret) error {
+	pair, err := obtain(ordering, account, d.Name, r.Wall, func(ctx context.Context, token string, response cluster.Secret) error {
 		progress.Order.Token, progress.Order.Response = token, response
 		if err := r.store(ctx, &progress); err != nil {
 			return err
@@ -91,7 +102,8 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 	default:
 		asked := retryAfter(err, r.Wall())
 		next := r.Wall().Add(max(asked, retryDelay(attempts)))
-		progress.Order = cluster.DomainOrder{Attempts: attempts, Error: explain(err, account.Challenge), Next: next.UnixMilli(), RateLimited: asked > 0}
+		progress.Order = cluster.DomainOrder{Attempts: attempts, Error: explain(err, account.Challenge), Next: next.UnixMilli()}
+		progress.Order.RateLimited = asked >= retryDelay(attempts)
 		r.Logger.Error("a certificate order failed", "domain", d.Name, "error", progress.Order.Error, "next", next.UTC())
 	}
 	return r.store(ctx, &progress)
@@ -101,7 +113,7 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) error {
 	for {
 		try, cancel := context.WithTimeout(ctx, propose.Timeout)
-		err := r.Propose(try, *progress)
+		err := r.proposeOnce(try, progress)
 		cancel()
 		if err == nil {
 			progress.Version++
@@ -110,6 +122,22 @@ func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) erro
 			return err
 		}
 	}
+}
+
+// proposeOnce succeeds also if the progress is refused because an earlier proposal of it, which timed out, was applied.
+func (r *Renewer) proposeOnce(ctx context.Context, progress *cluster.RecordOrder) error {
+	err := r.Propose(ctx, *progress)
+	if !errors.As(err, new(*cluster.RefusedError)) {
+		return err
+	}
+	d, unread := r.Latest(ctx, progress.Name)
+	if unread != nil {
+		return unread
+	}
+	if d != nil && d.Version == progress.Version+1 && d.Order == progress.Order {
+		return nil
+	}
+	return err
 }
 
 // accept checks a new certificate, and puts it into d. Its renewal is due after two thirds of its

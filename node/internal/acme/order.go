@@ -1,0 +1,100 @@
+package acme
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"golang.org/x/crypto/acme"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+)
+
+// maxResumeDelay bounds a wait within an attempt. Longer ones are stored as the name's backoff.
+const maxResumeDelay = 30 * time.Second
+
+// order is one attempt's progress at the CA. It is resumed after a transient failure, because a
+// certificate counts against the CA's limits even if it is never fetched.
+type order struct {
+	client  client
+	account cluster.ACMEAccount
+	name    string
+	csr     []byte
+	publish publishFunc
+
+	placed  *acme.Order
+	csrSent bool
+}
+
+// obtain orders a certificate for a name, and returns its chain with a new key, as PEM.
+func obtain(ctx context.Context, account cluster.ACMEAccount, name string, wall clock.Wall, publish publishFunc) (cluster.Secret, error) {
+	c, err := newClient(account.Directory, account.Roots)
+	if err != nil {
+		return "", err
+	}
+	defer c.HTTPClient.CloseIdleConnections()
+	key, err := newKey()
+	if err != nil {
+		return "", err
+	}
+	csr, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{DNSNames: []string{name}}, key)
+	if err != nil {
+		return "", err
+	}
+	o := order{client: c, account: account, name: name, csr: csr, publish: publish}
+	for backoff := time.Second; ; backoff *= 2 {
+		chain, err := o.resume(ctx)
+		if err == nil {
+			return encodePEM(chain, key)
+		}
+		wait := max(backoff, retryAfter(err, wall()))
+		if !o.transient(err) || wait > maxResumeDelay || clock.Sleep(ctx, wait) != nil {
+			return "", err
+		}
+	}
+}
+
+// transient reports whether the order may still succeed. Let's Encrypt responds with 503 under load,
+// and with 404 while a new object has not reached its database replicas.
+func (o *order) transient(err error) bool {
+	if response, ok := errors.AsType[*acme.Error](err); ok {
+		return response.StatusCode >= http.StatusInternalServerError || response.StatusCode == http.StatusNotFound && o.placed != nil
+	}
+	return o.csrSent && !errors.As(err, new(*acme.OrderError))
+}
+
+// resume does the steps that remain, and returns the chain.
+func (o *order) resume(ctx context.Context) (chain [][]byte, err error) {
+	if o.placed == nil {
+		if err := o.client.signIn(ctx, o.account); err != nil {
+			return nil, fmt.Errorf("register at the CA: %w", err)
+		}
+		if o.placed, err = o.client.AuthorizeOrder(ctx, acme.DomainIDs(o.name)); err != nil {
+			return nil, fmt.Errorf("place the order: %w", err)
+		}
+	}
+	for _, url := range o.placed.AuthzURLs {
+		if err := o.client.authorize(ctx, url, o.account.Challenge, o.publish); err != nil {
+			return nil, fmt.Errorf("have the name validated: %w", err)
+		}
+	}
+	current, err := o.client.WaitOrder(ctx, o.placed.URI)
+	if err != nil {
+		return nil, fmt.Errorf("wait for the order: %w", err)
+	}
+	if o.csrSent && current.Status == acme.StatusValid {
+		chain, err = o.client.FetchCert(ctx, current.CertURL, true)
+	} else {
+		o.csrSent = true
+		chain, _, err = o.client.CreateCertFromOrder(ctx, o.placed, o.csr, true)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("fetch the certificate: %w", err)
+	}
+	return chain, nil
+}
