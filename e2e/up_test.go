@@ -37,6 +37,11 @@ func TestUp(t *testing.T) {
 	printed := s.run(1, first+agreed, 0, fmt.Sprintf("https://chat.test:%d/console/#key=", s.port))
 	serial := s.serial(1, "chat.test")
 	s.run(1, first, 0, "every 24h")
+	// The commands for the next nodes follow the node's port and the cluster's challenge, not this run's flags.
+	again := "up --dir h1 --domain chat.test --acme-directory " + s.directory()
+	s.run(1, again+" --acme-challenge http-01", 0, "does not listen on port 80")
+	s.run(1, again, 0, fmt.Sprintf("--https-port %d --acme-challenge http-01 --join", s.port))
+	s.run(1, again+" --acme-challenge tls-alpn-01", 0, fmt.Sprintf("--https-port %d --join", s.port))
 	s.run(1, s.up(1, "--domain other.test"), 2, "whose name is chat.test")
 	s.run(1, "app harden", 0, "hardened already")
 	s.run(1, "app show --json", 0, `"messages.retention":"forever"`)

@@ -68,9 +68,14 @@ func (c *upCmd) Run(ctx context.Context, e *env) error {
 		e.say("Node %s is already running.", local.cfg.Node)
 		return c.finish(ctx, e, local)
 	}
-	if c.Foreground || c.Dir != usualDir || !hasService(ctx) {
+	if c.Dir != usualDir {
 		return c.serve(ctx, e, local)
 	}
+	if c.Foreground || !hasService(ctx) {
+		defer restoreOwners(e, usualDir, usualBackups)
+		return c.serve(ctx, e, local)
+	}
+	restoreOwners(e, usualBackups) // a node in the foreground may have been killed
 	if err := startService(ctx, c.Dir); err != nil {
 		return err
 	}
@@ -181,7 +186,7 @@ func (c *upCmd) checkSameNode(local *localNode) error {
 // serve runs the node in this process. It keeps running if the setup fails, because the cluster may
 // already need it for a quorum.
 func (c *upCmd) serve(ctx context.Context, e *env, local *localNode) error {
-	e.say("Running node %s in the foreground. Ctrl-C stops it, and this starts it again: quorate serve --dir %s", local.cfg.Node, quoted(c.Dir))
+	e.say("Running node %s in the foreground. Ctrl-C stops it, and the same command starts it again.", local.cfg.Node)
 	setup, cancel := context.WithCancel(ctx)
 	finished := make(chan struct{})
 	go func() {

@@ -34,7 +34,11 @@ func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
 	if err != nil {
 		return fmt.Errorf("create a link to the console: %w", err)
 	}
-	next, err := c.nextNodes(ctx, p, sharedFlags(local))
+	flags, err := sharedFlags(ctx, local)
+	if err != nil {
+		return err
+	}
+	next, err := c.nextNodes(ctx, p, flags)
 	if err != nil {
 		return err
 	}
@@ -115,13 +119,18 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	return text.String(), nil
 }
 
-// sharedFlags returns the flags that the next nodes need too.
-func sharedFlags(local *localNode) (flags string) {
+// sharedFlags returns the flags that the next nodes need too. The challenge must be the cluster's
+// current one, because the flag also sets it.
+func sharedFlags(ctx context.Context, local *localNode) (flags string, _ error) {
+	var status node.ACMEStatus
+	if err := local.profile.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+		return "", err
+	}
 	if port := local.public.Port(); port != "" {
 		flags += " --https-port " + port
 	}
-	if local.cfg.Listen.HTTP != "" {
+	if status.Challenge == cluster.ChallengeHTTP {
 		flags += " --acme-challenge " + cluster.ChallengeHTTP
 	}
-	return flags
+	return flags, nil
 }

@@ -11,9 +11,13 @@ import (
 	"os/user"
 	"strconv"
 	"strings"
+	"syscall"
 )
 
-const serviceUnit = "quorate.service"
+const (
+	serviceUnit  = "quorate.service"
+	usualBackups = "/var/backups/quorate" // the unit may write there
+)
 
 // systemctl runs a command on the unit, and returns its output.
 func systemctl(ctx context.Context, args ...string) (string, error) {
@@ -46,20 +50,34 @@ func startService(ctx context.Context, dir string) error {
 	if err != nil {
 		return fmt.Errorf("find the user of %s: %w", serviceUnit, err)
 	}
-	if err := chownAll(dir, owner); err != nil {
+	uid, badUser := strconv.Atoi(owner.Uid)
+	gid, badGroup := strconv.Atoi(owner.Gid)
+	if err := errors.Join(badUser, badGroup); err != nil {
+		return err
+	}
+	if err := chownAll(dir, uid, gid); err != nil {
 		return fmt.Errorf("give %s to the user %s: %w", dir, owner.Username, err)
 	}
 	_, err = systemctl(ctx, "enable", "--now")
 	return err
 }
 
-// chownAll changes the owner of a tree. It follows no link out of it, since that user can create links there.
-func chownAll(dir string, owner *user.User) error {
-	uid, badUser := strconv.Atoi(owner.Uid)
-	gid, badGroup := strconv.Atoi(owner.Gid)
-	if err := errors.Join(badUser, badGroup); err != nil {
-		return err
+// restoreOwners gives the contents of each directory to its owner, who could not open what a node
+// has written as root. It skips directories that are missing or belong to root.
+func restoreOwners(e *env, dirs ...string) {
+	for _, dir := range dirs {
+		var stat syscall.Stat_t
+		if os.Geteuid() != 0 || syscall.Stat(dir, &stat) != nil || stat.Uid == 0 {
+			continue
+		}
+		if err := chownAll(dir, int(stat.Uid), int(stat.Gid)); err != nil {
+			e.say("Files in %s may still belong to root (%v). Run: chown -R %d:%d %[1]s", dir, err, stat.Uid, stat.Gid)
+		}
 	}
+}
+
+// chownAll changes the owner of a tree. It follows no link out of it, since that user can create links there.
+func chownAll(dir string, uid, gid int) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
 		return err

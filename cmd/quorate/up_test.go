@@ -119,3 +119,21 @@ func TestUpWarnsOfHTTPChallengeWithoutListener(t *testing.T) {
 		}
 	}
 }
+
+func TestRestoreOwners(t *testing.T) {
+	const owner = 1
+	dir := t.TempDir()
+	if os.Geteuid() != 0 || os.Chown(dir, owner, owner) != nil {
+		t.Skip("only root can give files away")
+	}
+	path := filepath.Join(dir, "below", nodeProfile)
+	if err := (profile{}).storeIn(path); err != nil {
+		t.Fatal(err)
+	}
+	var said strings.Builder
+	restoreOwners(&env{stderr: &said}, filepath.Join(dir, "missing"), dir)
+	var stat syscall.Stat_t
+	if err := syscall.Stat(path, &stat); err != nil || stat.Uid != owner || said.Len() > 0 {
+		t.Errorf("the file belongs to %d: %v, %q", stat.Uid, err, said.String())
+	}
+}
