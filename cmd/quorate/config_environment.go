@@ -59,6 +59,19 @@ func clearEnvironment(cfg *node.Config) {
 	cfg.Cluster, cfg.Node, cfg.Role, cfg.Bootstrap = was.Cluster, was.Node, was.Role, was.Bootstrap
 }
 
+// clearCredentials is [clearEnvironment] for the bucket's credentials alone, and returns their variables.
+// The bucket stays, so a start without the variables fails instead of storing files on the node's disk.
+func clearCredentials(cfg *node.Config) (variables []string) {
+	drop := func(key string, value *string) {
+		if name := variableOf(key); *value != "" && hasVariable(name) {
+			*value, variables = "", append(variables, name)
+		}
+	}
+	drop("files.access_key", &cfg.Files.AccessKey)
+	drop("files.secret_key", &cfg.Files.SecretKey)
+	return variables
+}
+
 // validWithEnvironment reports whether variables supply what a configuration lacks.
 func validWithEnvironment(cfg node.Config) bool {
 	return applyEnvironment(&cfg) == nil && cfg.Validate() == nil

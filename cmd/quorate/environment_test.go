@@ -158,14 +158,20 @@ func TestInheritedConfiguration(t *testing.T) {
 		t.Fatal(err)
 	}
 	setVariables(t, "FILES_SECRET_KEY=own")
-	clearEnvironment(&w.Config)
 	c := serveCmd{Dir: t.TempDir(), DiskLost: true}
-	if err := c.writeNodeDir(&w, ""); err != nil {
+	if err := writeSecret(filepath.Join(c.Dir, pendingJoin), nil); err != nil {
+		t.Fatal(err)
+	}
+	if err := c.finishJoin(&env{stderr: new(strings.Builder)}, &w, ""); err != nil {
 		t.Fatalf("with one key of a section in the environment: %v", err)
 	}
 	got, err := readConfig(filepath.Join(c.Dir, nodeConfig))
 	if err != nil || got.Files.SecretKey != "own" || len(got.Proxy.Trusted) != 1 || got.Proxy.Listen != "" {
 		t.Errorf("got %+v, %+v, %v", got.Files, got.Proxy, err)
+	}
+	setVariables(t, "FILES_SECRET_KEY=")
+	if got, err := readConfig(filepath.Join(c.Dir, nodeConfig)); err == nil || !strings.Contains(err.Error(), "secret_key") {
+		t.Errorf("without its variable, the secret key is %q: %v", got.Files.SecretKey, err)
 	}
 }
 

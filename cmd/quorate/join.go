@@ -57,6 +57,9 @@ func (c *serveCmd) beginJoin(ctx context.Context) (_ string, err error) {
 }
 
 func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
+	for _, name := range clearCredentials(&w.Config) {
+		e.say("%s is not stored: set it at each start, under systemd in /etc/quorate/environment.", name)
+	}
 	if err := c.writeNodeDir(w, store); err != nil {
 		return err
 	}
