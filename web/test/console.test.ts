@@ -167,6 +167,11 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     await call("PUT", "/1.1/classes/_Permission/Note", {
       delete: { "role:admin": true },
     });
+    await call(
+      "POST",
+      "/1.1/classes/Wide",
+      Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`c${i}`, i])),
+    );
     await call("POST", "/1.1/users", {
       username: "spike",
       password: "a long password",
@@ -275,6 +280,59 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     readOnlyKey = await tab.act("New key", undefined, { Name: "viewer" });
   });
 
+  test.each(["Escape", "Enter", "navigation"])(
+    "a new key stays on screen after %s",
+    async (input) => {
+      await tab.go("keys");
+      await tab.press("New key");
+      await tab.confirm();
+      await tab.sees("Copy this now", tab.dialog);
+      if (input === "navigation") await tab.go("apps");
+      else for (let i = 0; i < 3; i++) await tab.page.keyboard.press(input);
+      expect(await tab.dialog.getByText("Copy this now").isVisible()).toBe(
+        true,
+      );
+      await tab.press("Close", tab.dialog);
+      await tab.dialog.waitFor({ state: "detached" });
+    },
+  );
+
+  test("apps with the same name can be told apart", async () => {
+    await tab.go("apps");
+    const twin = await tab.act("New app", undefined, { Name: markup });
+    await tab.go(`keys?app=${twin}`);
+    expect(
+      await tab.page
+        .locator("option:checked", { hasText: markup })
+        .textContent(),
+    ).toContain(twin);
+    await tab.press("New key");
+    await tab.sees(twin, tab.dialog);
+  });
+
+  test("a dialog keeps its app when the default app changes", async () => {
+    await tab.go("settings");
+    await tab.fill({ "Filter settings": "pair.blocked" });
+    await tab.press("Edit", tab.row("pair.blocked"));
+    const { id } = await call<{ id: string }>("POST", "/v1/apps", {
+      name: "Next",
+    });
+    const makeDefault = async (app: string) => {
+      await call("PUT", "/v1/operator", { app });
+      await tab.page
+        .locator("button:text-is('Refresh')")
+        .dispatchEvent("click");
+      await expect
+        .poll(() => tab.page.getByLabel("Selected app").inputValue())
+        .toBe(app);
+    };
+    onTestFinished(() => makeDefault(cluster.app.id));
+    await makeDefault(id);
+    await tab.confirm({ Value: "refused" });
+    await tab.dialog.waitFor({ state: "detached" });
+    expect(await settings()).toHaveProperty(["pair.blocked"], "refused");
+  });
+
   test("push", async () => {
     await tab.go("push");
     await tab.act("Set credentials", undefined, {
@@ -344,6 +402,10 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     await tab.sees("Popular");
     await tab.fill({ Class: "_User" });
     await tab.sees("spike@example.org");
+    await tab.go("classes?class=Wide");
+    expect(await tab.card("Objects").textContent()).toMatch(
+      /20 of 3\d columns/,
+    );
   });
 
   test("every page is accessible, shows names as text, and offers a read-only key no change", async () => {
@@ -473,6 +535,9 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     ]);
     await tab.inspect("large");
     await tab.go("shards");
+    expect(await tab.card("All shards").textContent()).toContain(
+      "n44 quarantined",
+    );
     await tab.press("Next", tab.card("All shards"));
     await tab.sees("26–50 of 1,000");
   });
@@ -502,6 +567,7 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     await tab.go("overview");
     await cluster.kill("n1");
     await tab.sees(/node is unavailable.*n2.*Showing data from.*Unknown/);
+    expect.soft(await tab.page.locator(".notice").count()).toBe(1);
     await tab.look("outage");
     await tab.go("keys");
     await tab.sees("Retrying");

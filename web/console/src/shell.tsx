@@ -13,7 +13,7 @@ import { refresh, useQuery } from "./query.js";
 import { link, navigate, queryString, useRoute } from "./route.js";
 import { ApiContext, useApi, useIdentity, type App } from "./session.js";
 import { Dialogs } from "./ui/action.js";
-import { Badge, Notice } from "./ui/notice.js";
+import { Badge, Notice, OutageContext } from "./ui/notice.js";
 
 /** The menu and the current page. `outage` is set while this node does not answer. */
 export function Shell({
@@ -96,7 +96,7 @@ export function Shell({
               {!selected && <option>{app}</option>}
               {apps.map((a) => (
                 <option key={a.id} value={a.id} disabled={!!a.state}>
-                  App: {a.name || a.id}
+                  App: {appLabel(a, apps)}
                 </option>
               ))}
             </select>
@@ -105,15 +105,23 @@ export function Shell({
         </header>
         {outage && <Outage cause={outage} status={status} />}
         <ApiContext value={api}>
-          <Boundary key={address}>
-            <Dialogs app={selected?.name || app}>
-              {page && <page.View />}
+          <OutageContext value={!!outage}>
+            <Dialogs app={selected ? appLabel(selected, apps) : app}>
+              <Boundary key={address}>{page && <page.View />}</Boundary>
             </Dialogs>
-          </Boundary>
+          </OutageContext>
         </ApiContext>
       </main>
     </div>
   );
+}
+
+/** Names an app, with its id if another app has the same name. */
+function appLabel({ id, name }: App, apps: App[]): string {
+  if (!name) return id;
+  return apps.some((a) => a.name === name && a.id !== id)
+    ? `${name} (${id})`
+    : name;
 }
 
 function Outage({ cause, status }: { cause: Error; status?: Status }) {

@@ -1,6 +1,6 @@
 import type { Node, Shard, Status } from "../../console/src/cluster/status.js";
 
-/** Grows a real status to 100 nodes and 1,000 shards. n77 is down, n5–n40 is relayed, and shard 500 moves. */
+/** Grows a real status to 100 nodes and 1,000 shards. n77 is down, n5–n40 is relayed, n44 has a quarantined replica, and shard 500 moves. */
 export function largeStatus(real: Status): Status {
   const nodes = Array.from({ length: 100 }, (_, i): Node => ({
     ...real.nodes[0]!,
@@ -31,5 +31,6 @@ export function largeStatus(real: Status): Status {
     lag: 1200,
     no_vote: true,
   });
+  shards[10]!.replicas![1]!.out_of_service = true;
   return { ...real, healthy: false, nodes, shards };
 }

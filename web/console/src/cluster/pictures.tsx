@@ -1,7 +1,13 @@
 import { count } from "../format.js";
 import { Card } from "../ui/card.js";
 import { Badge } from "../ui/notice.js";
-import { nodeState, shardState, type Node, type Shard } from "./status.js";
+import {
+  nodeState,
+  replicaFault,
+  shardState,
+  type Node,
+  type Shard,
+} from "./status.js";
 
 /** Above this many nodes, only faulty links are drawn, and only nodes with a problem are named. */
 const maxDetailedNodes = 12;
@@ -185,11 +191,7 @@ export function Placement({ node, shards }: { node: Node; shards: Shard[] }) {
 function Replicas({ shard }: { shard: Shard }) {
   return shard.voters.map((id) => {
     const role =
-      id === shard.leader
-        ? "leader"
-        : shard.replicas?.some((r) => r.node === id)
-          ? "follower"
-          : "missing";
+      replicaFault(shard, id) ?? (id === shard.leader ? "leader" : "follower");
     return (
       <span key={id} className={`replica ${role}`}>
         {id} {role}

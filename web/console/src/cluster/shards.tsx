@@ -6,7 +6,7 @@ import { Field, useFilter } from "../ui/form.js";
 import { Badge, Loaded } from "../ui/notice.js";
 import { Table } from "../ui/table.js";
 import { Moves } from "./moves.js";
-import { shardState, useStatus, worstFirst } from "./status.js";
+import { replicaFault, shardState, useStatus, worstFirst } from "./status.js";
 
 /** All shards, their moves, and the settings that cause those. */
 export function Shards() {
@@ -36,15 +36,14 @@ export function Shards() {
                   Slots: (s) => `${s.first_slot}–${s.last_slot}`,
                   Leader: (s) => s.leader ?? "–",
                   Replicas: (s) =>
-                    s.voters.map((id) =>
-                      s.replicas?.some((r) => r.node === id) ? (
-                        <Badge key={id}>{id}</Badge>
-                      ) : (
-                        <Badge key={id} tone="bad">
-                          {id} missing
+                    s.voters.map((id) => {
+                      const fault = replicaFault(s, id);
+                      return (
+                        <Badge key={id} tone={fault ? "bad" : "plain"}>
+                          {id} {fault}
                         </Badge>
-                      ),
-                    ),
+                      );
+                    }),
                   Lag: (s) =>
                     count(Math.max(0, ...(s.replicas ?? []).map((r) => r.lag))),
                   "On disk": (s) => bytes(s.load.bytes),

@@ -42,7 +42,14 @@ export interface Shard {
   voters: string[];
   target?: string[];
   replicas:
-    { node: string; applied: number; lag: number; no_vote?: boolean }[] | null;
+    | {
+        node: string;
+        applied: number;
+        lag: number;
+        no_vote?: boolean;
+        out_of_service?: boolean;
+      }[]
+    | null;
   load: { bytes: number; commands: number };
 }
 
@@ -75,6 +82,14 @@ export function shardState(shard: Shard): State {
   return shard.target
     ? { text: "moving", tone: "plain" }
     : { text: "healthy", tone: "good" };
+}
+
+/** Says why a voter's replica does not count towards the quorum. Undefined if it does. */
+export function replicaFault(shard: Shard, node: string): string | undefined {
+  const replica = shard.replicas?.find((r) => r.node === node);
+  if (!replica) return "missing";
+  if (replica.out_of_service) return "quarantined";
+  return replica.no_vote ? "non-voting" : undefined;
 }
 
 /** Sorts problems first, so that they are on a long list's first page. */

@@ -137,9 +137,9 @@ function Objects({
     url`/1.1/scan/classes/${name}?` +
       queryString({ where, cursor, limit: `${pageSize}`, returnACL: "true" }),
   );
-  const columns = Object.entries(schema)
-    .filter(([column]) => !builtIn.includes(column))
-    .slice(0, maxColumns);
+  const columns = Object.entries(schema).filter(
+    ([column]) => !builtIn.includes(column),
+  );
   const cell = (column: string) => (row: Row) => {
     const text = jsonText(row[column]);
     return text.length > maxCellLength
@@ -147,7 +147,10 @@ function Objects({
       : text;
   };
   return (
-    <Card title="Objects" help="Select an id to see the whole object.">
+    <Card
+      title="Objects"
+      help={`${columns.length > maxColumns ? `The table shows ${maxColumns} of ${columns.length} columns. ` : ""}Select an id to see the whole object.`}
+    >
       <Loaded query={query}>
         {({ results }) => (
           <Table
@@ -158,10 +161,12 @@ function Objects({
                 <JsonDetails summary={row.objectId} value={row} />
               ),
               ...Object.fromEntries(
-                columns.map(([column, { type }]) => [
-                  column === "ACL" ? column : `${column} · ${type}`,
-                  cell(column),
-                ]),
+                columns
+                  .slice(0, maxColumns)
+                  .map(([column, { type }]) => [
+                    column === "ACL" ? column : `${column} · ${type}`,
+                    cell(column),
+                  ]),
               ),
               Created: (row) => time(row.createdAt),
             }}

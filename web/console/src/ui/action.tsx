@@ -3,6 +3,7 @@ import {
   isValidElement,
   useContext,
   useEffect,
+  useEffectEvent,
   useId,
   useRef,
   useState,
@@ -51,7 +52,14 @@ export function Action(action: ActionProps) {
   );
 }
 
-/** Holds the open dialog apart from its button, so that polling cannot change its target. */
+/** An action, with the app that it was opened for. */
+interface Opened {
+  action: ActionProps;
+  api: Api;
+  app: string;
+}
+
+/** Holds the open dialog apart from its page, so that neither polling nor navigation can change its target. */
 export function Dialogs({
   app,
   children,
@@ -59,16 +67,16 @@ export function Dialogs({
   app: string;
   children: ReactNode;
 }) {
-  const [action, setAction] = useState<ActionProps>();
+  const api = useApi();
+  const [opened, setOpened] = useState<Opened>();
   const [done, setDone] = useState("");
   return (
-    <OpenDialog value={setAction}>
+    <OpenDialog value={(action) => setOpened({ action, api, app })}>
       {children}
-      {action && (
+      {opened && (
         <Dialog
-          action={action}
-          app={app}
-          closed={() => setAction(undefined)}
+          opened={opened}
+          closed={() => setOpened(undefined)}
           done={setDone}
         />
       )}
@@ -83,18 +91,18 @@ export function Dialogs({
   );
 }
 
+/** The result takes the focus. On the Close button, a repeated Enter would discard it. */
+const focus = (result: HTMLElement | null) => result?.focus();
+
 function Dialog({
-  action,
-  app,
+  opened: { action, api, app },
   closed,
   done,
 }: {
-  action: ActionProps;
-  app: string;
+  opened: Opened;
   closed: () => void;
   done: (title: string) => void;
 }) {
-  const api = useApi();
   const id = useId();
   const dialog = useRef<HTMLDialogElement>(null);
   const [typed, setTyped] = useState("");
@@ -106,6 +114,14 @@ function Dialog({
   const title = action.title ?? action.label;
   const close = () => dialog.current?.close();
   useEffect(() => dialog.current?.showModal(), []);
+  // The outcome, such as a new key, is shown only once. Escape and the Back button must not discard it.
+  const locked = busy || !!result;
+  const navigated = useEffectEvent(() => locked || closed());
+  useEffect(() => {
+    const listener = () => navigated();
+    addEventListener("hashchange", listener);
+    return () => removeEventListener("hashchange", listener);
+  }, []);
 
   const submit = async (values: Values) => {
     setState({ busy: true });
@@ -134,17 +150,16 @@ function Dialog({
       ref={dialog}
       aria-labelledby={id}
       onClose={closed}
-      onCancel={(event) => busy && event.preventDefault()}
+      closedby={locked ? "none" : undefined} // Chromium lets onCancel prevent only the first Escape
+      onCancel={(event) => locked && event.preventDefault()}
     >
       <h2 id={id}>{title}</h2>
       {app && <small>App: {app}</small>}
       {result ? (
-        <div className="stack">
+        <div className="stack" tabIndex={-1} ref={focus}>
           {result}
           <div className="buttons">
-            <button autoFocus onClick={close}>
-              Close
-            </button>
+            <button onClick={close}>Close</button>
           </div>
         </div>
       ) : (

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { createContext, useContext, type ReactNode } from "react";
 import { time } from "../format.js";
 import type { Query } from "../query.js";
 
@@ -45,6 +45,9 @@ export function Missing({ nodes }: { nodes?: string[] }) {
   );
 }
 
+/** True while the page's banner says that the console's node is unavailable. */
+export const OutageContext = createContext(false);
+
 /** Renders the data of a query, and says if it is loading, failed or out of date. */
 export function Loaded<T>({
   query: { data, error, at },
@@ -53,9 +56,15 @@ export function Loaded<T>({
   query: Query<T>;
   children: (data: T) => ReactNode;
 }) {
+  const announced = useContext(OutageContext) && error?.transient;
   return (
     <>
-      {error && (
+      {announced && (
+        <p className={at ? "stale muted" : "empty"}>
+          {at ? `Showing data from ${time(at)}.` : "Retrying…"}
+        </p>
+      )}
+      {error && !announced && (
         <Notice tone={data ? "warn" : "bad"}>
           {error.transient
             ? `Unavailable: ${error.message}. Retrying.`
