@@ -92,6 +92,11 @@ export function composerTests(stage: Stage): void {
     await draft().toBe("half a thought");
     await button("Send").click();
     await saved().toBe("");
+    await ann.client.call("setChats", {
+      conversations: [ann.id],
+      draft: "from the phone",
+    });
+    await draft().toBe("from the phone");
   });
 
   test("reply, edit and recall, by keyboard", async () => {

@@ -126,23 +126,11 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
 }
 
 function useSaveDraft(conversation: string, thread: string): () => void {
-  const { client, chats, drafts, report } = useSession();
+  const { drafts, writes } = useSession();
   const save = useCallback(() => {
-    const { text, saved } = drafts.get(conversation, thread) ?? {};
-    const chat = chats.get(conversation);
-    if (
-      thread ||
-      !chat ||
-      text === undefined ||
-      text === (saved ?? chat.draft) ||
-      excessOf(text) > 0
-    )
-      return;
-    drafts.update(conversation, thread, { saved: text });
-    client
-      .call("setChats", { conversations: [conversation], draft: text })
-      .catch(report);
-  }, [client, chats, drafts, report, conversation, thread]);
+    if (!thread && excessOf(drafts.get(conversation, "")?.text ?? "") === 0)
+      writes.add(drafts.save(conversation));
+  }, [drafts, writes, conversation, thread]);
   useEffect(() => save, [save]);
   return save;
 }

@@ -14,7 +14,7 @@ export function useMarkRead(
   conversation: string,
   thread?: string,
 ): (messages: readonly Message[]) => void {
-  const { client, user, report } = useSession();
+  const { client, user, report, writes } = useSession();
   return useMemo(() => {
     const to = client.conversation(conversation);
     const sent = new Set<string>();
@@ -23,6 +23,7 @@ export function useMarkRead(
     const fail = (error: unknown) =>
       ["not_member", "forbidden"].includes(codeOf(error) ?? "") ||
       report(error);
+    const send = (call: Promise<unknown>) => writes.add(call.catch(fail));
     return (messages) => {
       const newest = messages.reduce(
         (max, { seq }) => (seq > max ? seq : max),
@@ -30,10 +31,11 @@ export function useMarkRead(
       );
       if (newest > readSeq) {
         readSeq = newest;
-        (thread
-          ? to.call("markThreadRead", { thread, readSeq })
-          : to.markRead(readSeq)
-        ).catch(fail);
+        send(
+          thread
+            ? to.call("markThreadRead", { thread, readSeq })
+            : to.markRead(readSeq),
+        );
       }
       if (sent.size > maxRemembered) sent.clear();
       const ids = messages
@@ -47,9 +49,7 @@ export function useMarkRead(
         .map(({ id }) => id);
       for (const id of ids) sent.add(id);
       while (ids.length > 0)
-        to.call("sendReceipts", { ids: ids.splice(0, idsPerRequest) }).catch(
-          fail,
-        );
+        send(to.call("sendReceipts", { ids: ids.splice(0, idsPerRequest) }));
     };
-  }, [client, user, report, conversation, thread]);
+  }, [client, user, report, writes, conversation, thread]);
 }

@@ -99,7 +99,7 @@ export function QuorateProvider({
         session,
         close() {
           session.close();
-          if (!given) void client.close();
+          if (!given) void session.writes.thenClose(client);
         },
       };
     }, [given, user, store, fixed, latest, report]),

@@ -9,6 +9,7 @@ import { Cell } from "./cell.js";
 import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
 import { viewStore } from "./view-store.js";
+import { PendingWrites } from "./pending-writes.js";
 import { PeopleWatcher } from "./people-watcher.js";
 
 /** What all hooks under one provider share. */
@@ -19,7 +20,8 @@ export class Session {
   readonly outbox: Outbox;
   readonly people: PeopleWatcher;
   readonly links: LinkCache;
-  readonly drafts = new Drafts();
+  readonly drafts: Drafts;
+  readonly writes = new PendingWrites();
   /** The latest failure of an action or of background work. */
   readonly error = new Cell<Error | undefined>(undefined);
   /** The `clientId` of the message that the user has discarded last. */
@@ -34,6 +36,7 @@ export class Session {
   ) {
     this.store = viewStore(store, () => this.#closed || !!client.error);
     this.chats = new ChatList(client, { store: this.store });
+    this.drafts = new Drafts(client, this.chats, this.report);
     this.outbox = new Outbox(client, store);
     this.people = new PeopleWatcher(new People(client));
     this.links = new LinkCache(client);
