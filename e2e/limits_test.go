@@ -52,7 +52,9 @@ func TestLimits(t *testing.T) { //nolint:paralleltest // it sets the environment
 		args = append(args, "--app-setting", s)
 	}
 	l := &limitsRun{Cluster: Start(t, 25600, args...)}
-	l.client = &http.Client{Timeout: time.Minute, Transport: &http.Transport{MaxIdleConnsPerHost: 128}}
+	// A POST is not retried, so it must never get a connection that the node closes: an unused one after
+	// 10 s, an idle one after 2 minutes, or the 201st from one address.
+	l.client = &http.Client{Timeout: time.Minute, Transport: &http.Transport{MaxConnsPerHost: 128, MaxIdleConnsPerHost: 128, IdleConnTimeout: 5 * time.Second}}
 	t.Cleanup(l.client.CloseIdleConnections)
 	l.enforceCap()
 	began := time.Now()
