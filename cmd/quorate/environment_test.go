@@ -145,6 +145,24 @@ func TestDirVariable(t *testing.T) {
 }
 
 func TestInheritedConfiguration(t *testing.T) {
+	t.Run("seeds", func(t *testing.T) {
+		checkInherited(t, func(c *serveCmd, w *node.Welcome) error {
+			clearEnvironment(&w.Config)
+			return c.writeNodeDir(w, "")
+		})
+	})
+	t.Run("token", func(t *testing.T) {
+		checkInherited(t, func(c *serveCmd, w *node.Welcome) error {
+			if err := writeSecret(filepath.Join(c.Dir, pendingJoin), nil); err != nil {
+				return err
+			}
+			return c.finishJoin(&env{stderr: new(strings.Builder)}, w, "")
+		})
+	})
+}
+
+func checkInherited(t *testing.T, store func(*serveCmd, *node.Welcome) error) {
+	t.Helper()
 	ca, err := transport.NewCA("c", clock.System)
 	if err != nil {
 		t.Fatal(err)
@@ -159,10 +177,7 @@ func TestInheritedConfiguration(t *testing.T) {
 	}
 	setVariables(t, "FILES_SECRET_KEY=own")
 	c := serveCmd{Dir: t.TempDir(), DiskLost: true}
-	if err := writeSecret(filepath.Join(c.Dir, pendingJoin), nil); err != nil {
-		t.Fatal(err)
-	}
-	if err := c.finishJoin(&env{stderr: new(strings.Builder)}, &w, ""); err != nil {
+	if err := store(&c, &w); err != nil {
 		t.Fatalf("with one key of a section in the environment: %v", err)
 	}
 	got, err := readConfig(filepath.Join(c.Dir, nodeConfig))
