@@ -11,6 +11,10 @@ import "time"
 // Wall returns the wall time. It may jump in either direction.
 type Wall func() time.Time
 
+// Trusted returns the wall time, and whether it is certain enough to delete data by. Whatever
+// deletes by age reads both in one call, and waits while the time is in doubt.
+type Trusted func() (now time.Time, ok bool)
+
 // System is the machine's clock.
 func System() time.Time { return time.Now() }
 

@@ -7,6 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// safeguardsLevel is the format level at which a shard's time can be set back, and a shorter retention undone.
+const safeguardsLevel = 16
+
+// KnowsSafeguards reports whether every node has reached format level 16.
+func KnowsSafeguards(t *Table) bool { return Knows(t, safeguardsLevel) }
+
 // mergeLevel is the format level with three-way imports, unique indexes and auto-increment columns.
 const mergeLevel = 15
 
@@ -56,7 +62,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 15
+const FormatLevel = 16
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many

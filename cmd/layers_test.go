@@ -99,6 +99,7 @@ var layers = map[string]int{
 	"node/internal/fairqueue":         3,
 	"node/internal/filestore":         16,
 	"node/internal/forward":           11,
+	"node/internal/clustertime":       5,
 	"node/internal/connectivity":      15,
 	"node/internal/health":            16,
 	"node/internal/hookqueue":         9,

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/backups"
+	"github.com/quorate/quorate/node/internal/clustertime"
 	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/disk"
@@ -55,6 +56,7 @@ type Node struct {
 	cfg         Config
 	env         Env
 	plainLogger *slog.Logger // for packages that add the node's id themselves
+	clock       *clustertime.Clock
 	started     time.Time
 	serving     atomic.Bool
 	parts       *stack
@@ -148,6 +150,8 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	n := &Node{cfg: cfg, env: env, started: env.Wall(), parts: newStack(env.Logger.With("node", cfg.Node))}
 	n.env.Logger = env.Logger.With("node", cfg.Node)
 	n.plainLogger = env.Logger
+	n.clock = clustertime.New(env.Wall)
+	n.env.Wall = n.clock.Now
 	if cfg.isEdge() {
 		n.mirror = cluster.NewMirror()
 	}
