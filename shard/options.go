@@ -15,6 +15,10 @@ type Options struct {
 	// Clock stamps the entries this replica proposes. Default: the machine's.
 	Clock clock.Wall
 
+	// ClockReady reports whether Clock may stamp entries. It is called for each entry. While it
+	// returns false, commands are not proposed and fail with ErrOverloaded. Default: always.
+	ClockReady func() bool
+
 	// MaxPending and MaxPendingBytes are how many commands may wait for their
 	// answers at once, and how large they may be together. One key may have a
 	// quarter of either. Beyond it a command is refused with ErrOverloaded
@@ -92,6 +96,9 @@ type Options struct {
 func (o Options) withDefaults() Options {
 	if o.Clock == nil {
 		o.Clock = clock.System
+	}
+	if o.ClockReady == nil {
+		o.ClockReady = func() bool { return true }
 	}
 	o.MaxPending = cmp.Or(o.MaxPending, 8192)
 	o.MaxPendingBytes = cmp.Or(o.MaxPendingBytes, 8<<20)

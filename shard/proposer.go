@@ -24,7 +24,8 @@ type proposer struct {
 	refuse  func() error               // non-nil while this replica is not the leader
 	last    func() int64               // stamp of the last applied entry
 	clock   clock.Wall
-	stuck   func() // told that raft has refused for too long because of a transfer
+	ready   func() bool // whether clock may stamp entries
+	stuck   func()      // told that raft has refused for too long because of a transfer
 	limit   time.Duration
 	bundles func() bool
 	level   func() uint32
@@ -65,7 +66,7 @@ type batch struct {
 
 func (p *proposer) init(o Options) {
 	p.clock, p.beat, p.seat.wake = o.Clock, o.Beat, p.signal
-	p.bundles, p.level = o.Bundles, o.Level
+	p.ready, p.bundles, p.level = o.ClockReady, o.Bundles, o.Level
 	p.limit = 2 * o.ElectionTimeout
 	p.mu.queue = newQueue(o)
 	p.wake = make(chan struct{}, 1)
@@ -202,6 +203,10 @@ func (p *proposer) batch() *batch {
 
 // propose hands a batch to raft and to the answering goroutine.
 func (p *proposer) propose(b *batch) {
+	if b.err == nil && !p.ready() {
+		b.err = ErrOverloaded
+		p.counters.refused.Add(uint64(len(b.calls)))
+	}
 	if b.err == nil {
 		b.cmds = b.cmds[:0]
 		size := entryOverhead

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -351,6 +352,23 @@ func TestStuckTransferIsNoticed(t *testing.T) {
 		}
 		if b.stuckAt != before {
 			t.Error("transfers that end were taken for one that does not")
+		}
+	})
+}
+
+func TestProposerStampsNothingUntilClockIsReady(t *testing.T) {
+	var ready atomic.Bool
+	withProposer(t, Options{ClockReady: ready.Load}, func(t *testing.T, b *bench) {
+		b.now = time.UnixMilli(9000)
+		b.send(t, 0, 1)
+		if got := b.raft.proposed(); len(got) > 0 || len(b.outcomes) != 1 || !errors.Is(b.outcomes[0].Err, ErrOverloaded) {
+			t.Fatalf("entries %v and outcomes %v, want no entry and ErrOverloaded", got, b.outcomes)
+		}
+		b.now = time.UnixMilli(2000)
+		ready.Store(true)
+		b.send(t, 1, 2)
+		if stamp, _, _ := kernel.DecodeEntry(b.raft.entries[0].entry); stamp != 2000 {
+			t.Fatalf("stamp %d, want 2000", stamp)
 		}
 	})
 }
