@@ -81,6 +81,8 @@ type Env struct {
 
 // Listeners observe what happens in the node.
 type Listeners struct {
+	// Waiting is called every few seconds while the node cannot start without its peers. It may be nil.
+	Waiting func(reason string)
 	// LeaderChanged is told what this node's replicas know of their leaders, as
 	// [shard.Options] says. Nil: nobody is told.
 	LeaderChanged func(cluster.Life, shard.Leadership)

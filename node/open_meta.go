@@ -171,6 +171,6 @@ func (n *Node) awaitCluster(ctx context.Context) error {
 		}
 		reason := n.store.Diagnose(ctx)
 		n.wait.Set(reason)
-		startup.Log(n.env.Logger, reason)
+		n.wait.Report(n.env.Logger, reason)
 	}
 }

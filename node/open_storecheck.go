@@ -12,6 +12,7 @@ import (
 // newStoreGuards creates the parts that decide whether the node may run with its
 // data. They exist before anything opens, because peers and failures can come at any time.
 func (n *Node) newStoreGuards() {
+	n.wait.OnReport = n.env.Waiting
 	n.peers = n.newPeerList()
 	n.store = storecheck.NewChecker(storecheck.Options{
 		Self: n.cfg.Node, FS: n.env.FS, Dir: n.cfg.Dir, Bootstrap: n.cfg.bootstrap(),

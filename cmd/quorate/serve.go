@@ -89,7 +89,8 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	setThreads(cfg, env.Processors)
 	defer limitHeap(env.Memory, storesOnHeap)()
 	go reload(ctx, hangup, env.Certificates.Reload)
-	if err := node.Run(ctx, cfg, env, nil); err != nil {
+	env.Waiting = func(reason string) { notifyStarted(ctx, e, "Waiting: "+reason) }
+	if err := node.Run(ctx, cfg, env, func(*node.Node) { notifyStarted(ctx, e, "Running") }); err != nil {
 		if errors.Is(err, node.ErrDamaged) {
 			fatal(err)
 		}

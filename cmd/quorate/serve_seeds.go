@@ -165,7 +165,10 @@ func (s *seeker) await(ctx context.Context, e *env) (node.Welcome, error) {
 			}
 			reasons = append(reasons, reason)
 		}
-		logged.Do(func() { e.say("waiting for the cluster:\n\t%s", strings.Join(reasons, "\n\t")) })
+		logged.Do(func() {
+			e.say("waiting for the cluster:\n\t%s", strings.Join(reasons, "\n\t"))
+			notifyStarted(ctx, e, "Waiting: "+strings.Join(reasons, "; "))
+		})
 		if clock.Sleep(ctx, time.Second) != nil {
 			return node.Welcome{}, errEnded
 		}

@@ -121,8 +121,9 @@ func (h *heard) wait(t *testing.T, want string) {
 	}
 }
 
-// TestHangup: SIGHUP ends no node, and has it read its certificates.
-func TestHangup(t *testing.T) {
+// configureNode changes to a new directory with quorate.toml and the certificates of n1.
+func configureNode(t *testing.T, config string) {
+	t.Helper()
 	dir := t.TempDir()
 	t.Chdir(dir)
 	for _, args := range [][]string{{"authority", ".", "--cluster", "c"}, {"node", "n1", "--ca", ".", "--host", "127.0.0.1", "--out", "."}} {
@@ -130,9 +131,14 @@ func TestHangup(t *testing.T) {
 			t.Fatal(errs)
 		}
 	}
-	if err := os.WriteFile("quorate.toml", []byte(valid), 0o600); err != nil {
+	if err := os.WriteFile("quorate.toml", []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// TestHangup: SIGHUP ends no node, and has it read its certificates.
+func TestHangup(t *testing.T) {
+	configureNode(t, valid)
 	ctx, stop := context.WithCancel(t.Context())
 	log, code := &heard{changed: make(chan struct{})}, make(chan int)
 	go func() { code <- run(ctx, []string{"serve", "--config", "quorate.toml"}, io.Discard, log) }()

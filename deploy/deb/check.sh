@@ -24,6 +24,10 @@ life_cycle() {
 		[[ $(contents) == "$before" ]]
 	done
 	[[ ! -e /usr/bin/quorate && ! -L /etc/systemd/system/multi-user.target.wants/quorate.service ]]
+
+	[[ $(dpkg --install /quorate.deb) == *'systemctl enable quorate'* ]]
+	systemctl enable quorate
+	[[ $(dpkg --install /quorate.deb) == *'restart one node at a time'* ]]
 }
 
 in_overlay() {

@@ -71,7 +71,7 @@ func (f *Follower) Start(ctx context.Context) (Secrets, error) {
 			logged = time.Now()
 			reason := fmt.Sprintf("an edge needs one of the storage nodes %v to start: %v", f.opts.Storage(), err)
 			f.opts.Wait.Set(reason)
-			startup.Log(f.opts.Logger, reason)
+			f.opts.Wait.Report(f.opts.Logger, reason)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func (r *Recovery) Quarantine(ctx context.Context, visit peer.Transport) (Outcom
 		reason := fmt.Sprintf("its data are damaged, and are kept until the others can do without them (%v). To try them again, delete %s",
 			err, fs.PathJoin(dir, identity.DamageName))
 		r.opts.Wait.Set(reason)
-		startup.Log(r.opts.Logger, reason)
+		r.opts.Wait.Report(r.opts.Logger, reason)
 		if err := clock.Sleep(ctx, startup.LogInterval/2); err != nil {
 			return Untouched, err
 		}

@@ -19,7 +19,12 @@ const marker = " waits: "
 
 // Wait holds the reason why a node does not continue to start. The zero value has
 // none. It is safe for concurrent use.
-type Wait struct{ reason atomic.Pointer[string] }
+type Wait struct {
+	// OnReport also gets each reported reason. It may be nil.
+	OnReport func(reason string)
+
+	reason atomic.Pointer[string]
+}
 
 // Set records a reason.
 func (w *Wait) Set(reason string) { w.reason.Store(&reason) }
@@ -47,5 +52,11 @@ func (w *Wait) Err(self wire.NodeID) error {
 // IsWaiting reports whether err includes the answer of a blocked peer.
 func IsWaiting(err error) bool { return strings.Contains(err.Error(), marker) }
 
-// Log logs why the node is blocked.
-func Log(logger *slog.Logger, reason string) { logger.Warn("this node waits", "reason", reason) }
+// Report tells the operator why the node is blocked. Every wait for peers that has no timeout must
+// call it, or "systemctl start" does not return.
+func (w *Wait) Report(logger *slog.Logger, reason string) {
+	logger.Warn("this node waits", "reason", reason)
+	if w.OnReport != nil {
+		w.OnReport(reason)
+	}
+}

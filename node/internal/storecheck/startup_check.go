@@ -40,7 +40,7 @@ func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 		c.opts.Wait.Set(reason)
 		if time.Since(logged) >= startup.LogInterval {
 			logged = time.Now()
-			startup.Log(c.opts.Logger, reason)
+			c.opts.Wait.Report(c.opts.Logger, reason)
 		}
 		select {
 		case <-time.After(min(max(minRetryDelay, time.Since(began)/10), maxRetryDelay)):
