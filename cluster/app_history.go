@@ -40,7 +40,10 @@ func (s *AppState) Policy() map[string]string {
 	return settings
 }
 
-func isPolicySetting(key string) bool { return CheckPolicy(key, "") == nil }
+// isPolicySetting leaves out the hold of an upgrade, which must not pass to a restored cluster.
+func isPolicySetting(key string) bool {
+	return key != SettingUpgradeHold && CheckPolicy(key, "") == nil
+}
 
 func isSavedSetting(key string) bool {
 	return key == SettingOperator || strings.HasPrefix(key, restorePrefix) || isPolicySetting(key)

@@ -81,7 +81,7 @@ type envelope struct {
 
 // errUnknownCommand is the cause when a command is of a kind that this build
 // does not have.
-var errUnknownCommand = errors.New("unknown kind of command")
+var errUnknownCommand = errors.New("unknown kind of command: a newer version wrote it, so upgrade this node")
 
 func encodeCommand(c Command) ([]byte, error) {
 	body, err := json.Marshal(c)

@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"errors"
+	"math"
 	"slices"
 
+	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -34,11 +36,15 @@ func KnowsRules(t *Table) bool { return Knows(t, rulesLevel) }
 
 // ReachedLevel returns the newest format level that every node reads, this build included. It is 0
 // until the cluster is set up.
-func ReachedLevel(t *Table) uint32 {
+func ReachedLevel(t *Table) uint32 { return min(t.Level(), FormatLevel) }
+
+// Level returns the cluster's format level: the lowest that a node or an edge has announced. It is
+// above [FormatLevel] if this build is too old for the cluster, and 0 until the cluster is set up.
+func (t *Table) Level() uint32 {
 	if !t.Ready() {
 		return 0
 	}
-	level := uint32(FormatLevel)
+	level := uint32(math.MaxUint32)
 	for i := range t.rec.Nodes {
 		if n := &t.rec.Nodes[i]; n.State != NodeRemoved {
 			level = min(level, n.FormatMax)
@@ -108,8 +114,8 @@ func KnowsChats(t *Table) bool { return Knows(t, chatsLevel) }
 // Knows tells whether every node reads a format level.
 func Knows(t *Table, level uint32) bool { return allKnow(t, level, "") }
 
-// ErrOldNodes is the answer while not.
-var ErrOldNodes = errors.New("a node runs an earlier version, which cannot do this: upgrade all nodes first")
+// ErrOldNodes refuses a feature whose format level the cluster has not reached.
+var ErrOldNodes = errors.New("this needs a newer format level: " + release.UpgradeAdvice)
 
 func allKnow(t *Table, level uint32, but wire.NodeID) bool {
 	return t.Ready() && !slices.ContainsFunc(t.rec.Nodes, func(n Node) bool {

@@ -40,6 +40,7 @@ func (p *Policy) settings() []PolicySetting {
 		{"split.mib", "32768", "Split a shard that is larger than this many MiB. 0: never.", &p.SplitMiB},
 		{"split.commands", "50000", "Split a shard that handles more commands per second than this, over a minute. 0: never.", &p.SplitCommands},
 		{"split.busy", "70", "Split a shard that spends more than this percentage of a minute applying commands. 0: never.", &p.SplitBusy},
+		{SettingUpgradeHold, "off", "Keep the format level, so that an upgrade can be rolled back. Features of later levels wait until it is off.", new(bool)},
 	}
 }
 

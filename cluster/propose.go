@@ -212,7 +212,12 @@ func (m *Meta) runProposer(ctx context.Context) {
 			select {
 			case <-p.cancel: // nobody waits any more: the time is better spent on the next
 			default:
-				res, err := m.commit(p.data)
+				res, err := m.guardLevel(ctx, p.data)
+				if err != nil || res.Refusal != "" {
+					p.done <- outcome{res, err}
+					continue
+				}
+				res, err = m.commit(p.data)
 				p.done <- outcome{res, err}
 				if err == nil {
 					m.publish()

@@ -46,7 +46,7 @@ func (t *Table) Index() uint64 { return t.rec.Index }
 // ClusterID returns the cluster's name for itself, or "" before it is set up.
 func (t *Table) ClusterID() string { return t.rec.ClusterID }
 
-// FormatLevel returns the level of stored forms that may be written.
+// FormatLevel returns the level at which the cluster was created. [Table.Level] is the current one.
 func (t *Table) FormatLevel() uint32 { return t.rec.FormatLevel }
 
 // Epoch returns the version of the slot map.

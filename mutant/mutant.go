@@ -81,6 +81,11 @@ const (
 	DeadEdgesListed       Mutant = 71 // clients are sent to edges although none is running
 	EdgeMayAdminister     Mutant = 72 // an edge may make every peer RPC
 	RemovedEdgeServed     Mutant = 73 // a removed edge is still served
+
+	NodeHoldIgnored    Mutant = 120 // a node that is told to hold an upgrade does not
+	HeldLevelRises     Mutant = 121 // a late announcement raises a held format level
+	LevelGoesBack      Mutant = 122 // a late announcement lowers the format level
+	LateRollbackStarts Mutant = 123 // a node runs in a cluster whose format level it cannot read
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -163,6 +168,10 @@ var catalog = []struct {
 	{DeadEdgesListed, "DeadEdgesListed", "clients are sent to edges although none is running"},
 	{EdgeMayAdminister, "EdgeMayAdminister", "an edge may make every peer RPC"},
 	{RemovedEdgeServed, "RemovedEdgeServed", "a removed edge is still served"},
+	{NodeHoldIgnored, "NodeHoldIgnored", "a node that is told to hold an upgrade does not"},
+	{HeldLevelRises, "HeldLevelRises", "a late announcement raises a held format level"},
+	{LevelGoesBack, "LevelGoesBack", "a late announcement lowers the format level"},
+	{LateRollbackStarts, "LateRollbackStarts", "a node runs in a cluster whose format level it cannot read"},
 }
 
 // All returns every mutant, by number.

@@ -55,6 +55,9 @@ type Start struct {
 	// AcceptLoss names nodes that are permanently lost, with their data. In each
 	// Raft group where this node holds the last replica, it continues alone.
 	AcceptLoss []wire.NodeID
+	// UpgradeHold turns on the cluster setting upgrade.hold, unless the cluster has reached this
+	// build's format level. It is not a key of the file, because earlier releases refuse unknown keys.
+	UpgradeHold bool
 }
 
 // Listen holds the addresses a node listens on, as host:port. Others reach it

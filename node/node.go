@@ -183,7 +183,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 // by the caller.
 func (n *Node) open(ctx context.Context) error {
 	steps := []func(context.Context) error{
-		n.takePorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
+		n.checkFormatLevel, n.takePorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
 		n.admitStore, n.recovery.Finish, n.openStores, n.openMeta, n.awaitCluster,
 		n.openShards, n.openEdge, n.openFiles, n.openHealth, n.startJobs,
 		n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins,

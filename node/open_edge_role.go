@@ -27,6 +27,9 @@ func (n *Node) followCluster(ctx context.Context) error {
 	if err := n.makeDir(); err != nil {
 		return fmt.Errorf("make the directory %s: %w", n.cfg.Dir, err)
 	}
+	if n.cfg.Start.UpgradeHold {
+		n.env.Logger.Warn("an edge cannot hold an upgrade: set QUORATE_UPGRADE_HOLD on the storage nodes")
+	}
 	follower := edges.NewFollower(edges.FollowerOptions{
 		Self: n.cfg.configuredSelf(), Mirror: n.mirror, Mux: n.mux, Storage: n.peers.Others, Wait: &n.wait, Logger: n.env.Logger,
 	})

@@ -25,6 +25,12 @@ func (n *Node) loadPeerList(context.Context) error {
 	return nil
 }
 
+func (n *Node) rollbackGuard() membership.RollbackGuard {
+	return membership.RollbackGuard{FS: n.env.FS, Dir: n.cfg.Dir, Logger: n.env.Logger}
+}
+
+func (n *Node) checkFormatLevel(context.Context) error { return n.rollbackGuard().Check() }
+
 // updatePeerList follows a table. It disconnects removed nodes and contacts new ones.
 func (n *Node) updatePeerList(t *cluster.Table) {
 	edges.DisconnectRemoved(t, n.mux)
@@ -77,9 +83,8 @@ func (c Config) configuredSelf() cluster.Node {
 
 // runMembershipJobs announces this node's addresses, and watches for its removal.
 func (n *Node) runMembershipJobs() {
-	n.parts.run("addresses", func(ctx context.Context) error {
-		return membership.Announce(ctx, n.meta, n.cfg.configuredSelf(), n.env.Logger)
-	})
+	announcer := &membership.Announcer{Meta: n.meta, Self: n.cfg.configuredSelf(), Hold: n.cfg.Start.UpgradeHold, Logger: n.env.Logger}
+	n.parts.run("announcements", announcer.Run)
 	n.removal = membership.NewRemovalWatch(membership.RemovalOptions{
 		Self: n.cfg.Node, Peers: n.peers, Meta: n.meta, Query: n.store.Query, Stop: n.marks.StopRemoved,
 		LostLinks: func() uint64 { return n.mux.Metrics().Losses },

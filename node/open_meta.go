@@ -103,6 +103,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	n.joins = join.NewService(n.cfg.Node, meta, n.env.Wall, n.env.Logger)
 	n.parts.push("meta group", func() error { return errors.Join(net.Close(), meta.Close()) })
 	n.parts.run("store identity watch", n.store.Watch)
+	n.parts.run("format level", eachTable(meta, n.rollbackGuard().Follow(n.parts.fail)))
 	n.parts.run("peer list", eachTable(meta, n.updatePeerList))
 	n.parts.push("peer RPC handlers", func() error {
 		n.peerTasks.Close()

@@ -11,6 +11,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/node"
 )
 
@@ -111,6 +112,9 @@ func (e *env) printStatus(s *node.Status) error {
 			applied, lag = max(applied, r.Applied), max(lag, r.Lag)
 		}
 		fmt.Fprintf(w, "%d\t%d-%d\t%s\t%d\t%d\t%d\t%d\t%s\n", sh.ID, sh.First, sh.Last, orDash(string(sh.Leader)), sh.Term, applied, lag, len(sh.Replicas), sh.Chains)
+	}
+	if s.UpgradeHeld {
+		fmt.Fprintf(w, "\nThe format level is held at %d. When you no longer need to roll back, run %s.\n", s.FormatLevel, release.EndHoldCommand)
 	}
 	if !s.Healthy && s.SeenFrom != "" {
 		fmt.Fprintf(w, "\nThis is the view of node %s.\n", s.SeenFrom)

@@ -27,6 +27,8 @@ type serveCmd struct {
 	AcceptLoss []wire.NodeID `placeholder:"NODE" help:"These nodes are permanently lost, along with any data that only they had. Where this node holds a shard's last replica, it continues without a quorum of the old replicas."`
 	Found      bool          `name:"bootstrap" aliases:"found" help:"Bootstrap a new cluster with only a majority of its initial nodes. The others must never have had data."`
 
+	UpgradeHold string `enum:"on,off" default:"off" help:"on: turn on the cluster setting upgrade.hold if this version is newer than the cluster's format level. Set it as QUORATE_UPGRADE_HOLD, which release 0.3.0 ignores after a rollback."`
+
 	AdvertiseURL advertisedURL `name:"advertise-url" placeholder:"URL" help:"The URL that clients are given for this node, such as that of a load balancer."`
 
 	Seeds       []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
@@ -56,7 +58,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	cfg.Start = node.Start{DiskLost: c.DiskLost, Found: c.Found, AcceptLoss: c.AcceptLoss}
+	cfg.Start = node.Start{DiskLost: c.DiskLost, Found: c.Found, AcceptLoss: c.AcceptLoss, UpgradeHold: c.UpgradeHold == "on"}
 	logger, err := c.logger(e)
 	if err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/node/internal/constraint"
 )
 
@@ -27,7 +28,7 @@ const (
 	maxCachedClasses = 100_000
 )
 
-var errConstraintsTooEarly = fmt.Errorf("%w: unique indexes and auto-increment columns need a newer version on some nodes: upgrade all, then try again", ErrInvalid)
+var errConstraintsTooEarly = fmt.Errorf("%w: unique indexes and auto-increment columns need a newer format level: %s", ErrInvalid, release.UpgradeAdvice)
 
 // ConstraintCache holds the unique indexes and auto-increment columns that a node has read. The zero
 // value is empty.

@@ -83,7 +83,7 @@ func decodeEntry(in *bin.Reader, to [][]byte, b []byte) (stampMillis int64, comm
 	in.Reset(b)
 	if ReadVersion(in, levelVersion) == levelVersion {
 		if level := in.Byte(); (level < firstMarkedLevel || level > MaxLevel) && in.Err() == nil {
-			in.Fail(fmt.Errorf("format level %d is not known, want %d to %d", level, firstMarkedLevel, MaxLevel))
+			in.Fail(fmt.Errorf("format level %d is not known, want %d to %d: upgrade this node", level, firstMarkedLevel, MaxLevel))
 		}
 	}
 	stamp := in.Uvarint()

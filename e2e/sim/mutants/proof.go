@@ -95,6 +95,10 @@ var proofs = []proof{
 	{mutant: mutant.DeadEdgesListed, scenario: "edge leaves"},
 	{mutant: mutant.EdgeMayAdminister, pkg: "node", test: "TestEdgeCannotAdminister"},
 	{mutant: mutant.RemovedEdgeServed, pkg: "node", test: "TestRemovedEdgeIsLockedOut"},
+	{mutant: mutant.NodeHoldIgnored, pkg: "node", test: "TestUpgradeHold"},
+	{mutant: mutant.HeldLevelRises, pkg: "node", test: "TestFormatLevelGuard"},
+	{mutant: mutant.LevelGoesBack, pkg: "node", test: "TestFormatLevelGuard"},
+	{mutant: mutant.LateRollbackStarts, pkg: "node", test: "TestLateRollbackIsRefused"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

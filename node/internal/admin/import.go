@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/intake"
 	"github.com/quorate/quorate/node/internal/adminapi"
@@ -23,7 +24,7 @@ const (
 	batchOverhead = 64 << 10
 )
 
-var errImportDuringUpgrade = errors.New("some nodes still run a version that cannot read imported data: upgrade all nodes, then try again")
+var errImportDuringUpgrade = errors.New("imports need a newer format level: " + release.UpgradeAdvice)
 
 // Import loads data from another service into an app.
 type Import struct {

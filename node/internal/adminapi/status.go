@@ -26,6 +26,10 @@ type Status struct {
 	// Edges are not among Nodes, and one that is down does not make the cluster unhealthy.
 	Edges []ProcessStatus `json:"edges,omitempty"`
 
+	// FormatLevel is the level that the cluster writes. It does not rise while UpgradeHeld is true.
+	FormatLevel uint32 `json:"format_level,omitempty"`
+	UpgradeHeld bool   `json:"upgrade_held,omitempty"`
+
 	// SeenFrom is the node that collected the status. The nodes that it cannot reach appear as down.
 	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
 }

@@ -56,6 +56,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 	}
 	e.checkShards()
 	e.checkVersions()
+	e.checkUpgradeHold()
 	e.checkBackups()
 	for _, check := range []string{"nodes", "shards", "versions", "certificates", "clocks", "disks", "udp", "files", "directories", "backups", "keys", "logins", "apps"} {
 		found := slices.DeleteFunc(slices.Clone(e.found), func(f adminapi.Finding) bool { return f.Check != check })

@@ -96,6 +96,7 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 	go func() { edges <- c.edges(ctx) }()
 	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
 	table := c.local.Table()
+	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
 	for _, sh := range table.Shards() {
 		s.Shards = append(s.Shards, ShardStatus(table, &sh, s.Nodes))
 	}

@@ -1,0 +1,44 @@
+package cluster
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/mutant"
+)
+
+// SettingUpgradeHold names the setting that keeps the cluster at its format level, so that an
+// upgrade can be rolled back. While it is on, storage nodes announce that level instead of their
+// own. A release that does not know the setting therefore obeys it too.
+const SettingUpgradeHold = "upgrade.hold"
+
+// UpgradeHeld reports whether [SettingUpgradeHold] is on.
+func UpgradeHeld(t *Table) bool { return t.Setting(SettingUpgradeHold) == "on" }
+
+// guardLevel refuses a command that would lower the cluster's format level, or raise it during a
+// hold. Its sender decided by a table that may be outdated.
+//
+// Apply cannot check this, because the replicas of earlier releases would not. The leader's
+// proposer can, because it commits one command at a time.
+func (m *Meta) guardLevel(ctx context.Context, data []byte) (Result, error) {
+	c, err := decodeCommand(data)
+	if err != nil {
+		return Result{}, err
+	}
+	switch c.(type) {
+	case Announce, AnnounceEdge, SetNodeState, SetEdgeState:
+	default:
+		return Result{}, nil
+	}
+	if _, err := m.refreshHere(ctx); err != nil { // a new leader may not have applied everything
+		return Result{}, err
+	}
+	t := m.Table()
+	next, _ := t.apply(t.Index(), c)
+	switch before, after := t.Level(), next.Level(); {
+	case after < before && !mutant.On(mutant.LevelGoesBack):
+		return refuse(RefusedConflict, "the cluster has reached format level %d, and cannot go back to %d", before, after), nil
+	case after > before && UpgradeHeld(t) && !mutant.On(mutant.HeldLevelRises):
+		return refuse(RefusedConflict, "this would raise the format level, which %s keeps at %d: try again", SettingUpgradeHold, before), nil
+	}
+	return Result{}, nil
+}

@@ -1,0 +1,15 @@
+package doctor
+
+import (
+	"fmt"
+
+	"github.com/quorate/quorate/internal/release"
+)
+
+// checkUpgradeHold warns of a hold, so that it is not forgotten.
+func (e *examination) checkUpgradeHold() {
+	if e.status.UpgradeHeld {
+		e.warn("versions", "", fmt.Sprintf("upgrade.hold keeps the format level at %d: features of later levels wait", e.status.FormatLevel),
+			"when you no longer need to roll back, run "+release.EndHoldCommand)
+	}
+}

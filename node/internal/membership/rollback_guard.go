@@ -1,0 +1,59 @@
+package membership
+
+import (
+	"fmt"
+	"log/slog"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/identity"
+)
+
+// RollbackGuard stops a node whose binary is older than the cluster's format level. It keeps the
+// level in a file, so that the node stops before it opens a store that it cannot read.
+type RollbackGuard struct {
+	FS     vfs.FS
+	Dir    string
+	Logger *slog.Logger
+}
+
+// Check fails if the node's directory has a format level that this build does not read.
+func (g RollbackGuard) Check() error { return checkLevel(g.stored()) }
+
+// Follow returns a function that records the level of each table. It calls fail if this build does
+// not read that level, which the cluster may have reached while the node was down.
+func (g RollbackGuard) Follow(fail func(error)) func(*cluster.Table) {
+	stored := g.stored()
+	return func(t *cluster.Table) {
+		level := t.Level()
+		if level <= stored {
+			return
+		}
+		if err := identity.SaveFormatLevel(g.FS, g.Dir, level); err != nil {
+			g.Logger.Warn("the format level was not written", "error", err)
+		} else {
+			stored = level
+		}
+		if err := checkLevel(level); err != nil {
+			fail(err)
+		}
+	}
+}
+
+func (g RollbackGuard) stored() uint32 {
+	level, err := identity.ReadFormatLevel(g.FS, g.Dir)
+	if err != nil {
+		g.Logger.Warn("the format level is unreadable and will be rewritten", "error", err)
+	}
+	return level
+}
+
+func checkLevel(level uint32) error {
+	if level <= cluster.FormatLevel || mutant.On(mutant.LateRollbackStarts) {
+		return nil
+	}
+	return fmt.Errorf("the cluster has reached format level %d, and this version reads only up to %d, so it is too late to roll back: "+
+		"install the newer version again, or restore a backup from before the upgrade into a new cluster", level, cluster.FormatLevel)
+}
