@@ -20,3 +20,12 @@ func System() time.Time { return time.Now() }
 
 // Millis returns the wall time in milliseconds since 1970.
 func (w Wall) Millis() int64 { return w().UnixMilli() }
+
+// OrEpoch returns the trusted time. While the time is in doubt, it returns the first millisecond
+// of 1970, at which nothing has expired.
+func (t Trusted) OrEpoch() time.Time {
+	if now, ok := t(); ok {
+		return now
+	}
+	return time.UnixMilli(1)
+}

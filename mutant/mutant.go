@@ -86,6 +86,14 @@ const (
 	HeldLevelRises     Mutant = 121 // a late announcement raises a held format level
 	LevelGoesBack      Mutant = 122 // a late announcement lowers the format level
 	LateRollbackStarts Mutant = 123 // a node runs in a cluster whose format level it cannot read
+
+	SweepInDoubt      Mutant = 140 // timers delete by age while the time is in doubt
+	FutureShardSwept  Mutant = 141 // below format level 16, a shard that is dated in the future deletes by age
+	SweepByStamp      Mutant = 142 // a sweep deletes by its stamp, not by the trusted time
+	RoomTrimsByStamp  Mutant = 143 // a change in a room trims its log by the stamp
+	AuditTrimsByStamp Mutant = 144 // the audit log expires by the stamp
+	CollectInDoubt    Mutant = 145 // files are collected while the time is in doubt
+	CollectInRestore  Mutant = 146 // files are collected during a restore
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -172,6 +180,13 @@ var catalog = []struct {
 	{HeldLevelRises, "HeldLevelRises", "a late announcement raises a held format level"},
 	{LevelGoesBack, "LevelGoesBack", "a late announcement lowers the format level"},
 	{LateRollbackStarts, "LateRollbackStarts", "a node runs in a cluster whose format level it cannot read"},
+	{SweepInDoubt, "SweepInDoubt", "timers delete by age while the time is in doubt"},
+	{FutureShardSwept, "FutureShardSwept", "below format level 16, a shard that is dated in the future deletes by age"},
+	{SweepByStamp, "SweepByStamp", "a sweep deletes by its stamp, not by the trusted time"},
+	{RoomTrimsByStamp, "RoomTrimsByStamp", "a change in a room trims its log by the stamp"},
+	{AuditTrimsByStamp, "AuditTrimsByStamp", "the audit log expires by the stamp"},
+	{CollectInDoubt, "CollectInDoubt", "files are collected while the time is in doubt"},
+	{CollectInRestore, "CollectInRestore", "files are collected during a restore"},
 }
 
 // All returns every mutant, by number.

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/audit"
@@ -23,7 +24,11 @@ func (n *Node) openAudit() {
 		Self: n.cfg.Node, Wall: n.env.Wall, Logger: n.env.Logger,
 		Enabled: func() bool { return cluster.KnowsAudit(n.table()) },
 		Append: func(ctx context.Context, entries []state.AuditEntry) error {
-			return n.proposeAudit(ctx, "", &state.AppendAudit{Entries: entries, FromEdge: n.cfg.isEdge()})
+			c := &state.AppendAudit{Entries: entries, FromEdge: n.cfg.isEdge()}
+			if cluster.KnowsSafeguards(n.table()) {
+				c.Trusted = clock.Trusted(n.clock.Trusted).OrEpoch().UnixMilli()
+			}
+			return n.proposeAudit(ctx, "", c)
 		},
 	}
 	if !n.cfg.isEdge() {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/filestore"
 )
@@ -24,16 +26,17 @@ func (n *Node) openFiles(context.Context) error {
 		return err
 	}
 	n.files = stores
+	stores.Steward.CollectBy(filestore.CollectionTime(n.clock.Trusted, func() bool { return cluster.Restoring(n.table()) }))
 	if stores.Bucket != nil {
 		n.parts.run("bucket monitor", stores.Bucket.Watch)
 	}
 	n.parts.run("file repair", stores.Steward.Run)
 	n.parts.run("pending file copies", stores.Steward.Pay)
 	n.parts.run("file checksums", stores.Steward.Check)
-	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Wall: n.env.Wall, Logger: n.env.Logger}
+	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Trusted: n.clock.Trusted, Logger: n.env.Logger}
 	n.parts.run("orphaned files", orphans.Run)
 	n.parts.run("unfinished uploads", func(ctx context.Context) error {
-		files.Uploads{Store: stores, Objects: n.host().Objects()}.Run(ctx, objects, n.env.Wall, n.env.Logger)
+		files.Uploads{Store: stores, Objects: n.host().Objects()}.Run(ctx, objects, clock.Trusted(n.clock.Trusted).OrEpoch, n.env.Logger)
 		return nil
 	})
 	return nil

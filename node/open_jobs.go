@@ -26,7 +26,7 @@ func (n *Node) newDataJobs() {
 
 // runRetention starts the expiry of idle conversations and the retention of messages.
 func (n *Node) runRetention() {
-	jobs := retention.New(n.table, n.shards, n.shardClient, n.env.Wall, n.env.Logger)
+	jobs := retention.New(n.table, n.shards, n.shardClient, n.clock.Trusted, n.env.Logger)
 	n.parts.run("idle conversations", jobs.RunIdleExpiry)
 	n.parts.run("retention", jobs.RunMessageRetention)
 }

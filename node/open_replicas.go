@@ -16,6 +16,7 @@ func (n *Node) openShards(ctx context.Context) error {
 		Self:   raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
 		Stores: n.stores, Network: n.raftNetwork(), Meta: n.meta, Tracer: n.env.Tracer,
 		NewSinks: n.sinks.NewDelivery, Observer: n.pushes, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
+		Trusted:     n.clock.Trusted,
 		TimersFired: func(due []kernel.Timer) { n.scheduled.TimersFired(due) },
 		Tuning:      n.env.Replicas, Processors: n.env.Processors, Memory: n.env.Memory, DecodedRows: n.env.DecodedRows,
 		Wall: n.env.Wall, Fatal: n.env.Fatal, Logger: n.env.Logger,

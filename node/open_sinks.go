@@ -27,7 +27,7 @@ func (n *Node) newSinks() {
 	host, dialer, logger := lateHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
 	n.interceptors = n.newInterceptors(dialer)
 	n.pushes = pushes.NewManager(&pushes.Host{
-		Queries: func() pushes.Queries { return n.host() }, Wall: n.env.Wall, Meta: n.meta, Interceptors: n.interceptors,
+		Queries: func() pushes.Queries { return n.host() }, Wall: n.env.Wall, Trusted: n.clock.Trusted, Meta: n.meta, Interceptors: n.interceptors,
 		Replica: func(id wire.ShardID) *replicas.Replica { return n.shards.Get(id) },
 	}, n.pushServices, logger)
 	n.sinks = sinks.NewManager(sinks.Options{

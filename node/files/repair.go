@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -47,6 +48,7 @@ type Steward struct {
 	c       *Cluster
 	objects Objects
 	wall    clock.Wall
+	trusted clock.Trusted
 	logger  *slog.Logger
 	unnamed map[Sum]time.Time // since when no object names it
 
@@ -63,6 +65,7 @@ type Steward struct {
 // more after each disk that was lost.
 func NewSteward(c *Cluster, objects Objects, wall clock.Wall, generation uint32) *Steward {
 	s := &Steward{c: c, objects: objects, wall: wall, logger: c.logger, unnamed: map[Sum]time.Time{}, turn: make(chan struct{}, 1), generation: generation, moved: make(chan struct{}, 1)}
+	s.trusted = func() (time.Time, bool) { return wall(), true }
 	s.lacks.Store(generation > 1 && !c.shelf.wasWhole(generation))
 	return s
 }
@@ -112,7 +115,8 @@ func (s *Steward) Walk(ctx context.Context) error {
 // walk compares all files of the disk with all objects: some directories at a time, so
 // that what it remembers is bounded.
 func (s *Steward) walk(ctx context.Context) error {
-	began, moves := s.wall(), s.moves.Load()
+	began, collects := s.trusted()
+	moves := s.moves.Load()
 	dirs, err := s.c.shelf.directories()
 	if err != nil {
 		return err
@@ -139,7 +143,9 @@ func (s *Steward) walk(ctx context.Context) error {
 			return err
 		}
 		whole = whole && all
-		s.sweep(some, unnamed, began)
+		if collects || mutant.On(mutant.CollectInDoubt) {
+			s.sweep(some, unnamed, began)
+		}
 		clear(some)
 		from = i + 1
 	}

@@ -106,6 +106,22 @@ func TestStewardLacks(t *testing.T) {
 	is("on its first disk", begin(1), false)
 }
 
+func TestCollectionWaitsForTrustedTime(t *testing.T) {
+	r := newRoom(t)
+	alone := r.put("alone")
+	r.tasks.Wait()
+	d := newDay(t, r.nodes["n1"], &objects{})
+	for i, step := range []struct {
+		passed        time.Duration
+		trusted, kept bool
+	}{{0, true, true}, {365 * grace, false, true}, {0, true, true}, {grace, true, false}} {
+		d.CollectBy(func() (time.Time, bool) { return d.now, step.trusted })
+		if d.walkAfter(step.passed); r.nodes["n1"].shelf.has(alone) != step.kept {
+			t.Fatalf("step %d: want %+v", i, step)
+		}
+	}
+}
+
 // TestStewardRemoves: what no object names goes after a day, and nothing else.
 func TestStewardRemoves(t *testing.T) {
 	r := newRoom(t)

@@ -134,5 +134,9 @@ func (a *App) review(ctx context.Context) error {
 	if err := a.book().EachOpen(ctx, a.Announced); err != nil || !a.host.Leads(vaultOf(a.id)) { // one node is enough for the rest
 		return err
 	}
-	return a.book().Tidy(ctx)
+	book := a.book()
+	if host, ok := a.host.(TrustedClock); ok {
+		book.Millis = host.TrustedMillis
+	}
+	return book.Tidy(ctx)
 }

@@ -40,6 +40,12 @@ type baseNode interface {
 	Leads(at data.Place) bool
 }
 
+// TrustedClock is a [Node] that can tell when its time is in doubt.
+type TrustedClock interface {
+	// TrustedMillis is a time that has certainly passed. Old records are deleted by it.
+	TrustedMillis() int64
+}
+
 // Totals count a user's unread messages.
 type Totals struct {
 	Unread  int

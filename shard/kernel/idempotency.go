@@ -270,7 +270,7 @@ func sweepTokenRing(t *Txn, ringKey []byte) bool {
 	if len(keys) == 0 {
 		return false
 	}
-	if newest+tokenLife() > t.Stamp {
+	if newest+tokenLife() > t.TrustedTime() {
 		t.SetTimer(newest+tokenLife(), timerTokenRing, ringKey)
 		return false
 	}

@@ -25,7 +25,7 @@ const never = math.MaxInt64
 const nearMillis = 60_000
 
 // pending is what the Core keeps in memory of its timers and outboxes, so that a query does not look
-// into thousands of slots. Each committed row is in a mirror, or its slot is listed, or both. All of
+// into thousands of slots. Each committed row is in a mirror, or its slot is listed or held, or both. All of
 // it follows from the rows.
 type pending struct {
 	// rows counts outbox rows by target block, including those of the batch. Only apply uses it.
@@ -39,8 +39,9 @@ type pending struct {
 		sync.Mutex
 		mirrors [2]mirror
 		of      [2]map[wire.Slot]waiting
-		least   [2]int64 // no listed slot has anything before
-		clock   uint64   // counts changes over all slots and loads
+		held    map[wire.Slot]int64 // slots with timers that were set aside, and when the first was due
+		least   [2]int64            // no listed slot has anything before
+		clock   uint64              // counts changes over all slots and loads
 	}
 }
 
@@ -98,6 +99,30 @@ func (p *pending) listLocked(which int, slot wire.Slot, due int64) {
 	p.mu.clock++
 	w.change = p.mu.clock
 	p.mu.of[which][slot], p.mu.least[which] = w, min(p.mu.least[which], due)
+}
+
+// hold sets a due timer aside, so that searches do not pass over it again and again.
+func (p *pending) hold(key []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.mu.mirrors[pendingTimers].delete(key)
+	if first, ok := p.mu.held[KeySlot(key)]; !ok || timerKeyDue(key) < first {
+		p.mu.held[KeySlot(key)] = timerKeyDue(key)
+	}
+}
+
+// releaseHeld lets searches find the timers that were set aside.
+func (p *pending) releaseHeld() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.releaseHeldLocked()
+}
+
+func (p *pending) releaseHeldLocked() {
+	for slot, due := range p.mu.held {
+		p.listLocked(pendingTimers, slot, due)
+	}
+	clear(p.mu.held)
 }
 
 // committed ends a commit.
@@ -212,6 +237,7 @@ func (f *pendingRows) add(key, _ []byte) (more bool, _ error) {
 func (p *pending) within(slots wire.SlotRange) (timers *pendingRows, outboxes []wire.SlotRange) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.releaseHeldLocked()
 	timers = newPendingRows()
 	of := [2]map[wire.Slot]waiting{pendingTimers: timers.of[pendingTimers], pendingOutbox: {}}
 	for which, own := range of {
@@ -246,6 +272,7 @@ func (p *pending) reset(found *pendingRows) {
 		}
 	}
 	p.rows, p.mu.of, p.mu.least = found.rows, found.of, [2]int64{}
+	p.mu.held = map[wire.Slot]int64{}
 	p.mu.mirrors = [2]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0)}
 	p.allMirrored = p.count() == 0
 	p.firstUncommitted.Store(never)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -39,6 +40,11 @@ func (w Timer) key() []byte {
 	b := AppendTable(nil, KeySlot(w.Row), tableTimer)
 	b = append(binary.BigEndian.AppendUint64(b, uint64(w.Due)), byte(w.Kind))
 	return append(b, w.Row[2:]...)
+}
+
+// ForgetsIdempotencyKeys reports whether the timer deletes the stored responses that deduplicate retries.
+func (w Timer) ForgetsIdempotencyKeys() bool {
+	return w.Kind == timerTokens || w.Kind == timerTokenRing
 }
 
 // timerDueAt is where a timer's key has its time.
@@ -108,6 +114,9 @@ func Pass(slot wire.Slot) Command {
 // there or not due by the entry's stamp. Result.Count is how many it did.
 type Sweep struct {
 	Timers []Timer
+	// Trusted is a time in milliseconds that has certainly passed. It bounds what is deleted by age,
+	// whatever the entry's stamp says. It needs format level 16; with 0, the stamp alone counts.
+	Trusted int64 `json:",omitempty"`
 }
 
 func (*Sweep) Kind() Kind { return KindSweep }
@@ -124,10 +133,26 @@ func (c *Sweep) Append(b []byte) []byte {
 	for _, w := range c.Timers {
 		b = w.encode(b)
 	}
+	if c.Trusted != 0 {
+		b = bin.AppendVarint(b, c.Trusted)
+	}
 	return b
 }
 
-func (c *Sweep) Decode(in *bin.Reader) { c.Timers = ReadMany(in, readTimer) }
+func (c *Sweep) Decode(in *bin.Reader) {
+	*c = Sweep{Timers: ReadMany(in, readTimer)}
+	if in.Len() > 0 {
+		c.Trusted = in.Varint()
+	}
+}
+
+// TrustedTime returns the time by which a sweep may delete old data: see [Sweep.Trusted].
+func (t *Txn) TrustedTime() int64 {
+	if t.trusted == 0 || mutant.On(mutant.SweepByStamp) {
+		return t.Stamp
+	}
+	return min(t.trusted, t.Stamp)
+}
 
 func (c *Sweep) apply(t *Txn) Result {
 	for _, w := range c.Timers {
@@ -135,6 +160,8 @@ func (c *Sweep) apply(t *Txn) Result {
 			return Refuse(Moved, "a timer's slot is another shard's")
 		}
 	}
+	t.trusted = c.Trusted
+	defer func() { t.trusted = 0 }()
 	var result Result
 	for _, w := range c.Timers {
 		key := w.key()
@@ -172,14 +199,28 @@ func (w Timer) sweep(t *Txn) Refusal {
 // DueTimers returns timers that are due, oldest first within a slot, at most
 // limit of them. Give them to [Sweep].
 func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
+	c.pending.releaseHeld()
+	return c.DueTimersExcept(now, limit, func(Timer) bool { return false })
+}
+
+// DueTimersExcept is [Core.DueTimers] without the timers that hold selects. Those do not count
+// against the limit, and are set aside until the next call of DueTimers.
+func (c *Core) DueTimersExcept(now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
+	wanted := func(key []byte) bool {
+		if w, err := decodeTimerKey(key); err != nil || !hold(w) { // the caller reports the error
+			return true
+		}
+		c.pending.hold(key)
+		return false
+	}
 	// A new client instance sets a timer for the next day. Settling for each would make batches small.
 	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(now) {
 		if err := c.Settle(); err != nil {
 			return nil, err
 		}
 	}
-	s := c.pending.search(pendingTimers, now, limit, func([]byte) bool { return true })
-	due, err := c.storedTimers(s, now, limit) // first, so that a stream of new timers does not starve old ones
+	s := c.pending.search(pendingTimers, now, limit, wanted)
+	due, err := c.storedTimers(s, now, limit, wanted) // first, so that a stream of new timers does not starve old ones
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +235,7 @@ func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
 }
 
 // storedTimers returns due timers of the slots of a search.
-func (c *Core) storedTimers(s search, now int64, limit int) ([]Timer, error) {
+func (c *Core) storedTimers(s search, now int64, limit int, wanted func(key []byte) bool) ([]Timer, error) {
 	if len(s.slots) == 0 {
 		return nil, nil
 	}
@@ -204,7 +245,7 @@ func (c *Core) storedTimers(s search, now int64, limit int) ([]Timer, error) {
 	}
 	var due []Timer
 	for i, slot := range s.slots {
-		found, first := dueTimersOf(v, slot, now, limit-len(due))
+		found, first := dueTimersOf(v, slot, now, limit-len(due), wanted)
 		if v.Failed() != nil {
 			return nil, v.Close()
 		}
@@ -216,9 +257,9 @@ func (c *Core) storedTimers(s search, now int64, limit int) ([]Timer, error) {
 	return due, v.Close()
 }
 
-// dueTimersOf returns a slot's timers that are due, and when its first one is,
+// dueTimersOf returns a slot's wanted timers that are due, and when its first one is,
 // or has been; never, when it has none.
-func dueTimersOf(v *View, slot wire.Slot, now int64, limit int) (due []Timer, first int64) {
+func dueTimersOf(v *View, slot wire.Slot, now int64, limit int, wanted func(key []byte) bool) (due []Timer, first int64) {
 	first = never
 	prefix := AppendTable(nil, slot, tableTimer)
 	v.Scan(prefix, PrefixEnd(prefix), func(key, _ []byte) bool {
@@ -226,6 +267,9 @@ func dueTimersOf(v *View, slot wire.Slot, now int64, limit int) (due []Timer, fi
 		if err != nil {
 			v.Fail(err)
 			return false
+		}
+		if w.Due <= now && !wanted(key) {
+			return true
 		}
 		first = min(first, w.Due)
 		if w.Due > now || len(due) >= limit {

@@ -8,6 +8,7 @@ type Txn struct {
 	dirty   []DirtyRow
 	bundles bundles
 	level   uint32 // the entry's mark, or 0
+	trusted int64  // [Sweep.Trusted] during a sweep, else 0
 
 	// Of the entry.
 	Index  uint64

@@ -3,6 +3,7 @@ package state
 import (
 	"bytes"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -22,6 +23,8 @@ const (
 type AppendAudit struct {
 	Entries  []AuditEntry
 	FromEdge bool // it has a kind that edge nodes may propose
+	// Trusted bounds the expiry of old entries, like [kernel.Sweep.Trusted]. It needs format level 16.
+	Trusted int64 `json:",omitempty"`
 }
 
 func (c *AppendAudit) Kind() kernel.Kind {
@@ -33,9 +36,18 @@ func (c *AppendAudit) Kind() kernel.Kind {
 
 func (*AppendAudit) Subject() kernel.Subject { return kernel.Subject{Slots: true, Slot: AuditSlot} }
 
-func (c *AppendAudit) Append(b []byte) []byte { return appendAuditEntries(b, c.Entries) }
+func (c *AppendAudit) Append(b []byte) []byte {
+	if b = appendAuditEntries(b, c.Entries); c.Trusted != 0 {
+		b = bin.AppendVarint(b, c.Trusted)
+	}
+	return b
+}
 
-func (c *AppendAudit) Decode(in *bin.Reader) { c.Entries = kernel.ReadMany(in, ReadAuditEntry) }
+func (c *AppendAudit) Decode(in *bin.Reader) {
+	if c.Entries = kernel.ReadMany(in, ReadAuditEntry); in.Len() > 0 {
+		c.Trusted = in.Varint()
+	}
+}
 
 func appendAuditEntries(b []byte, entries []AuditEntry) []byte {
 	b = bin.AppendUvarint(b, uint64(len(entries)))
@@ -54,6 +66,10 @@ func (c *AppendAudit) apply(t *txn, _ *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Invalid, "an audit entry is too large")
 		}
 	}
+	now := t.Stamp
+	if c.Trusted != 0 && !mutant.On(mutant.AuditTrimsByStamp) {
+		now = min(now, c.Trusted)
+	}
 	for class := range auditClasses {
 		before := readAuditHead(t, class)
 		head := before
@@ -62,7 +78,7 @@ func (c *AppendAudit) apply(t *txn, _ *kernel.Header) kernel.Result {
 				head.put(t, e)
 			}
 		}
-		if head.trim(t, class); head != before {
+		if head.trim(t, class, now); head != before {
 			t.Put(auditHeadKey(class), bin.AppendUvarint(bin.AppendUvarint([]byte{1}, head.entries), uint64(head.oldest)))
 		}
 	}
@@ -103,9 +119,9 @@ func (h *auditHead) put(t *txn, e *AuditEntry) {
 	t.Put(key, e.Append(nil))
 }
 
-func (h *auditHead) trim(t *txn, class AuditClass) {
+func (h *auditHead) trim(t *txn, class AuditClass, now int64) {
 	due := func() bool {
-		return h.entries > maxAuditEntries || h.entries > 0 && h.oldest < t.Stamp-auditRetentionMillis
+		return h.entries > maxAuditEntries || h.entries > 0 && h.oldest < now-auditRetentionMillis
 	}
 	if !due() {
 		return

@@ -149,7 +149,7 @@ func (c *conversation) someMembers(t *txn, limit int) []wire.UserID {
 // A refusal keeps the timer.
 func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 	c := t.conversationAt(headKey)
-	if c == nil || c.head.flags&headGone != 0 || c.info.Expires == 0 || t.Stamp < c.info.Expires {
+	if c == nil || c.head.flags&headGone != 0 || c.info.Expires == 0 || t.TrustedTime() < c.info.Expires {
 		return kernel.None
 	}
 	_, r := c.destroy(t, true)

@@ -155,7 +155,7 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 func sweepBanned(t *txn, key []byte) {
 	s, user, err := kernel.SplitKey(key)
 	if c := t.conversation(s); err == nil && c != nil {
-		if row, _ := c.banOf(t, wire.UserID(user)); row.over(t.Stamp) {
+		if row, _ := c.banOf(t, wire.UserID(user)); row.over(t.TrustedTime()) {
 			roster{c, t}.unban(wire.UserID(user))
 		}
 	}

@@ -198,11 +198,15 @@ func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
 // sweepRetention trims what is past retention; a timer named the head. It sets
 // the next timer for the oldest message that is left.
 func sweepRetention(t *txn, headKey []byte) {
-	c := t.conversationAt(headKey)
-	if c.live(t.Stamp) != kernel.None || c.info.Policy.RetentionMillis == 0 {
+	if kernel.KeyTable(headKey) == tableEntry {
+		sweepLogWithoutMessages(t, headKey)
 		return
 	}
-	old := t.Stamp - c.info.Policy.RetentionMillis
+	c, now := t.conversationAt(headKey), t.TrustedTime()
+	if c.live(now) != kernel.None || c.info.Policy.RetentionMillis == 0 {
+		return
+	}
+	old := now - c.info.Policy.RetentionMillis
 	upto := c.head.floorSeq
 	lo := c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	t.Scan(lo, kernel.PrefixEnd(c.scope.Key(nil, tableMessage)), func(key, value []byte) bool {
@@ -221,7 +225,7 @@ func sweepRetention(t *txn, headKey []byte) {
 	c.trim(t, upto)
 	if next := loadMessage(t, c.scope, upto+1); next != nil {
 		// Not the time of the timer that this is about: the sweep deletes that one.
-		due := max(next.Timestamp+c.info.Policy.RetentionMillis, t.Stamp+1)
+		due := max(next.Timestamp+c.info.Policy.RetentionMillis, now+1)
 		t.SetTimer(due, timerRetention, headKey)
 	}
 }

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -14,25 +15,53 @@ func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind
 	return c.appendAs(t, actor, &Entry{Kind: kind, Stamp: c.info.Patched, Changed: encodeRow(changed)})
 }
 
-// trimWithoutMessages removes a few expired entries from a log that has no messages. Retention trims
-// entries together with the next message, so a room with nothing but likes would grow for ever.
+// trimWithoutMessages expires the entries of a log that has no messages. Retention trims entries
+// together with the next message, so a room with nothing but likes would grow for ever.
+//
+// From format level 16 it leaves the deletion to a timer, because only a sweep has a trusted time.
 func (c *conversation) trimWithoutMessages(t *txn) {
+	if !t.AtLevel(16) || mutant.On(mutant.RoomTrimsByStamp) {
+		const atOnce = 4 // more than the one entry that is added
+		c.dropEntries(t, c.expiredEntries(t, t.Stamp, atOnce))
+	} else if first := c.expiredEntries(t, t.Stamp, 1); len(first) > 0 {
+		t.SetTimer(first[0].Stamp+c.info.Policy.RetentionMillis, timerRetention, c.scope.Number(nil, tableEntry, uint64(first[0].Offset)))
+	}
+}
+
+// sweepLogWithoutMessages runs that timer, which names an entry.
+func sweepLogWithoutMessages(t *txn, entryKey []byte) {
+	s, _, err := kernel.SplitKey(entryKey)
+	if c := t.conversation(s); err == nil && c.live(t.TrustedTime()) == kernel.None {
+		c.dropEntries(t, c.expiredEntries(t, t.TrustedTime(), trimmedAtOnce))
+	}
+}
+
+// expiredEntries returns the first entries that are past retention, if the log has no messages.
+func (c *conversation) expiredEntries(t *txn, now int64, limit int) (expired []*Entry) {
 	retention := c.info.Policy.RetentionMillis
 	if retention == 0 || c.head.seq != c.head.floorSeq {
-		return
+		return nil
 	}
-	const atOnce = 4 // more than the one entry that is added
 	lo := c.scope.Number(nil, tableEntry, uint64(c.head.floorOffset)+1)
-	for _, key := range keysOf(t, lo, kernel.PrefixEnd(c.scope.Key(nil, tableEntry)), atOnce) {
-		e, err := decodeEntryRow(wire.Offset(kernel.LastNumber(key)), t.Get(key))
+	t.Scan(lo, kernel.PrefixEnd(c.scope.Key(nil, tableEntry)), func(key, value []byte) bool {
+		e, err := decodeEntryRow(wire.Offset(kernel.LastNumber(key)), value)
 		if err != nil {
 			t.Fail(err)
-			return
+			return false
 		}
-		if e.Stamp > t.Stamp-retention {
-			return
+		if e.Stamp > now-retention {
+			return false
 		}
-		t.Delete(key)
+		expired = append(expired, e)
+		return len(expired) < limit
+	})
+	return expired
+}
+
+// dropEntries deletes the first entries of the log.
+func (c *conversation) dropEntries(t *txn, first []*Entry) {
+	for _, e := range first {
+		t.Delete(c.scope.Number(nil, tableEntry, uint64(e.Offset)))
 		c.head.floorOffset, c.head.gaps = e.Offset, c.head.gaps.since(e.Offset)
 		c.touch(t)
 	}

@@ -103,6 +103,8 @@ func sweepScheduled(t *txn, w kernel.Timer) {
 	case !ok || !loadRow(t, w.Row, &s) || s.due() > t.Stamp:
 	case s.Refusal == kernel.None:
 		t.SetTimer(t.Stamp+resendMillis, timerScheduled, w.Row)
+	case s.due() > t.TrustedTime():
+		t.SetTimer(t.Stamp+dayMillis, timerScheduled, w.Row)
 	default:
 		t.Delete(w.Row)
 		t.scheduleList(conversationScope(of.App, of.Conversation), of.User).notify()

@@ -1,6 +1,10 @@
 package state
 
-import "github.com/quorate/quorate/shard/kernel"
+import (
+	"bytes"
+
+	"github.com/quorate/quorate/shard/kernel"
+)
 
 // The kinds of timers of conversations and users; the kernel has others. The key is
 // that of the row named.
@@ -25,4 +29,18 @@ const (
 // DeletesInSteps reports whether the sweep of a timer may leave rows for another that is due at once.
 func DeletesInSteps(w kernel.Timer) bool {
 	return w.Kind == timerExpire || w.Kind == timerRemove || w.Kind == timerRetention
+}
+
+// DeletesByAge reports whether a timer deletes lasting data, and so must wait while the time is in
+// doubt. The other timers are deadlines that users wait for, such as that of a disappearing message.
+func DeletesByAge(w kernel.Timer) bool {
+	switch w.Kind {
+	case timerRetention, timerExpire, timerBanned:
+		return true
+	case timerCall:
+		s, _, err := kernel.SplitKey(w.Row)
+		return err == nil && bytes.HasPrefix(w.Row, callKey(s, false, "")) // it has finished
+	default:
+		return w.ForgetsIdempotencyKeys()
+	}
 }

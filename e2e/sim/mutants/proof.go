@@ -99,6 +99,13 @@ var proofs = []proof{
 	{mutant: mutant.HeldLevelRises, pkg: "node", test: "TestFormatLevelGuard"},
 	{mutant: mutant.LevelGoesBack, pkg: "node", test: "TestFormatLevelGuard"},
 	{mutant: mutant.LateRollbackStarts, pkg: "node", test: "TestLateRollbackIsRefused"},
+	{mutant: mutant.SweepInDoubt, pkg: "node/internal/replicas", test: "TestDeletionsWaitForTrustedTime"},
+	{mutant: mutant.FutureShardSwept, pkg: "node/internal/replicas", test: "TestDeletionsWaitForTrustedTime"},
+	{mutant: mutant.SweepByStamp, pkg: "shard/state", test: "TestSweepDeletesByTrustedTime"},
+	{mutant: mutant.RoomTrimsByStamp, pkg: "shard/state", test: "TestRoomLogExpiresByTrustedTime"},
+	{mutant: mutant.AuditTrimsByStamp, pkg: "shard/state", test: "TestAuditLogExpiresByTrustedTime"},
+	{mutant: mutant.CollectInDoubt, pkg: "node/files", test: "TestCollectionWaitsForTrustedTime"},
+	{mutant: mutant.CollectInRestore, pkg: "node/internal/filestore", test: "TestCollectionWaitsForRestore"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

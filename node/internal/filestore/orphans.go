@@ -29,7 +29,7 @@ type Orphans struct {
 	Replicas *replicas.Set
 	Router   *route.Router
 	Store    files.Store
-	Wall     clock.Wall
+	Trusted  clock.Trusted
 	Logger   *slog.Logger
 }
 
@@ -51,7 +51,7 @@ func (o *Orphans) Run(ctx context.Context) error {
 
 func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, failed error) {
 	var onDisks, inBucket []state.FileRow // a bucket that fails must not hold up the others
-	if err := r.State.Files.EachOrphan(o.Wall.Millis(), func(file state.FileRow) bool {
+	if err := r.State.Files.EachOrphan(o.Trusted.OrEpoch().UnixMilli(), func(file state.FileRow) bool {
 		list := &onDisks
 		if slices.ContainsFunc(file.Blobs(), func(b state.Blob) bool { return b.Bucket != "" }) {
 			list = &inBucket

@@ -35,8 +35,9 @@ type Host struct {
 	// Queries is looked up at each call, because the host is created first.
 	Queries func() Queries
 
-	Wall clock.Wall
-	Meta *cluster.Meta
+	Wall    clock.Wall
+	Trusted clock.Trusted
+	Meta    *cluster.Meta
 	// Replica returns the node's replica of a shard, or nil.
 	Replica      func(wire.ShardID) *replicas.Replica
 	Interceptors *interceptors.Registry
@@ -44,6 +45,9 @@ type Host struct {
 
 // Millis implements [push.Node].
 func (h *Host) Millis() int64 { return h.Wall.Millis() }
+
+// TrustedMillis implements [push.TrustedClock].
+func (h *Host) TrustedMillis() int64 { return h.Trusted.OrEpoch().UnixMilli() }
 
 // Members implements [push.Node]. It is called on the leader of the conversation's shard.
 func (h *Host) Members(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (state.MemberPage, error) {

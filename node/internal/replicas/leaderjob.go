@@ -5,21 +5,19 @@ import (
 	"errors"
 	"time"
 
-	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/shard/kernel"
 )
 
 // jobQueue names the proposal queue that the outbox and the timers share.
 const jobQueue = "chores"
 
 // startJobs starts the outbox and timer jobs, and returns the context of the replica's jobs.
-func (r *Replica) startJobs(ctx context.Context, router *route.Router, table func() *cluster.Table, fired func([]kernel.Timer)) context.Context {
+func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Options) context.Context {
 	ctx, r.cancelJobs = context.WithCancel(ctx)
-	o := &outbox{replica: r, router: router, table: table}
+	o := &outbox{replica: r, router: router, table: opts.Meta.Table}
 	r.Go(func() { o.run(ctx) })
-	r.Go(func() { r.runTimers(ctx, router, fired) })
+	r.Go(func() { r.runTimers(ctx, router, opts) })
 	return ctx
 }
 

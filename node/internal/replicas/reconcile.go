@@ -39,7 +39,7 @@ func (s *Set) Run(ctx context.Context, router *route.Router, started func(contex
 		}
 		for _, r := range s.All() {
 			if r.cancelJobs == nil {
-				started(r.startJobs(ctx, router, s.opts.Meta.Table, s.opts.TimersFired), r)
+				started(r.startJobs(ctx, router, &s.opts), r)
 			}
 		}
 		select {

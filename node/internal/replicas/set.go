@@ -61,6 +61,8 @@ type Options struct {
 	Observer Observer
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
+	// Trusted is the time by which timers delete old data.
+	Trusted clock.Trusted
 	// TimersFired gets the timers that a leader has swept. It must not wait.
 	TimersFired func([]kernel.Timer)
 	// Admission decides what the replicas may write when disks are full.

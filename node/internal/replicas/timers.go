@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
@@ -24,26 +26,49 @@ const (
 )
 
 // runTimers sweeps due timers while the replica leads.
-func (r *Replica) runTimers(ctx context.Context, router *route.Router, fired func([]kernel.Timer)) {
+func (r *Replica) runTimers(ctx context.Context, router *route.Router, opts *Options) {
 	var pacer sweepPacer
 	var next time.Time
 	r.RunLeaderJob(ctx, r.wakeTimers, timersInterval, func(ctx context.Context) (bool, error) {
 		if delay := time.Until(next); delay > 0 {
 			return true, clock.Sleep(ctx, delay)
 		}
-		due, err := r.State.DueTimers(r.wall.Millis(), TimersPerSweep)
-		if err != nil || len(due) == 0 {
+		sweep, err := nextSweep(r.State.Core, opts.Trusted, cluster.KnowsSafeguards(opts.Meta.Table()))
+		if err != nil || len(sweep.Timers) == 0 {
 			return false, err
 		}
-		next = time.Now().Add(pacer.delay(due, r.wall.Millis()))
+		next = time.Now().Add(pacer.delay(sweep.Timers, r.wall.Millis()))
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 		defer cancel()
-		result, err := propose.Internal(ctx, router, jobQueue, &kernel.Sweep{Timers: due})
+		result, err := propose.Internal(ctx, router, jobQueue, sweep)
 		if err == nil {
-			fired(due)
+			opts.TimersFired(sweep.Timers)
 		}
 		return result.Count > 0, err // if none was swept, they wait for the next interval
 	})
+}
+
+// nextSweep chooses due timers. Those that delete by age wait while the time is in doubt.
+//
+// Unless the format level lets the sweep carry the trusted time, it deletes by the shard's stamp.
+// Those timers then also wait while that stamp is in the future.
+func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool) (_ *kernel.Sweep, err error) {
+	sweep, stamp := new(kernel.Sweep), shard.Record().Stamp
+	now, ok := trusted()
+	switch ok = ok || mutant.On(mutant.SweepInDoubt); {
+	case !carriesTime:
+		ok = ok && (stamp <= now.UnixMilli() || mutant.On(mutant.FutureShardSwept))
+	case ok:
+		sweep.Trusted = now.UnixMilli()
+	default:
+		sweep.Trusted = 1 // nothing is older
+	}
+	if ok {
+		sweep.Timers, err = shard.DueTimers(now.UnixMilli(), TimersPerSweep)
+	} else {
+		sweep.Timers, err = shard.DueTimersExcept(now.UnixMilli(), TimersPerSweep, state.DeletesByAge)
+	}
+	return sweep, err
 }
 
 // sweepPacer batches the sweeps of a busy shard.

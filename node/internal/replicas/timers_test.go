@@ -5,7 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 func TestSweepDelay(t *testing.T) {
@@ -28,5 +33,46 @@ func TestSweepDelay(t *testing.T) {
 		if got := pacer.delay(c.swept, c.now); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
+	}
+}
+
+func TestDeletionsWaitForTrustedTime(t *testing.T) {
+	const sent, year = int64(1e12), 365 * 24 * 3600 * 1000
+	for name, c := range map[string]struct {
+		stamp, trusted           int64
+		ok, carriesTime, deletes bool
+	}{
+		"trusted":                      {sent, sent + year, true, true, true},
+		"in doubt":                     {sent, 1, false, true, false},
+		"future stamp":                 {sent + 2*year, sent + year, true, true, true},
+		"trusted, below level 16":      {sent, 0, true, false, true},
+		"in doubt, below level 16":     {sent, 0, false, false, false},
+		"future stamp, below level 16": {sent + 2*year, 0, true, false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem()})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer func() { _ = db.Close() }()
+			s, err := state.Open(db, wire.SlotRange{Last: wire.Slots - 1}, state.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			apply := func(stamp int64, c kernel.Command) {
+				entry := kernel.AppendEntryAt(nil, 15, stamp, [][]byte{kernel.EncodeCommand(nil, kernel.Header{App: "app", Actor: "ann"}, c)})
+				if r, err := s.Apply([]kernel.LogEntry{{Index: s.Record().Applied + 1, Term: 1, Data: entry}}); err != nil || r[0][0].Refusal != kernel.None {
+					t.Fatal(r, err)
+				}
+			}
+			apply(sent, &state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: []wire.UserID{"ann"}})
+			apply(sent, &state.SetDisappearing{Conversation: "tea", Millis: year})
+			apply(sent, &state.SendMessage{Conversation: "tea"})
+			apply(c.stamp, kernel.Pass(0))
+			sweep, err := nextSweep(s.Core, func() (time.Time, bool) { return time.UnixMilli(sent + year), c.ok }, c.carriesTime)
+			if err != nil || len(sweep.Timers) == 0 || sweep.Trusted != c.trusted || slices.ContainsFunc(sweep.Timers, state.DeletesByAge) != c.deletes {
+				t.Errorf("got %+v, %v; want %+v", sweep, err, c)
+			}
+		})
 	}
 }

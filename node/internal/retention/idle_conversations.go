@@ -39,10 +39,11 @@ func (j *Jobs) RunIdleExpiry(ctx context.Context) error {
 
 // endIdle scans an app's conversations in a shard, if this node leads it.
 func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID, limit time.Duration) error {
-	if !r.Leads() {
+	now, ok := j.trusted()
+	if !ok || !r.Leads() {
 		return nil
 	}
-	before := j.wall.Millis() - limit.Milliseconds()
+	before := now.UnixMilli() - limit.Milliseconds()
 	var idle []wire.ConversationID
 	err := r.State.EachDetail(app, "", 0, func(c state.ConversationDetail) bool {
 		if c.Policy.Preset.EndsIdle() && c.LastActive(c.LastMessage) < before {

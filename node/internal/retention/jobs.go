@@ -28,11 +28,11 @@ type Jobs struct {
 	table    func() *cluster.Table
 	replicas *replicas.Set
 	shards   Proposer
-	wall     clock.Wall
+	trusted  clock.Trusted
 	logger   *slog.Logger
 }
 
 // New returns the jobs for the replicas in set.
-func New(table func() *cluster.Table, set *replicas.Set, shards Proposer, wall clock.Wall, logger *slog.Logger) *Jobs {
-	return &Jobs{table: table, replicas: set, shards: shards, wall: wall, logger: logger}
+func New(table func() *cluster.Table, set *replicas.Set, shards Proposer, trusted clock.Trusted, logger *slog.Logger) *Jobs {
+	return &Jobs{table: table, replicas: set, shards: shards, trusted: trusted, logger: logger}
 }
