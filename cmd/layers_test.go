@@ -48,6 +48,7 @@ var layers = map[string]int{
 	"internal/backoff":                1,
 	"internal/bom":                    0,
 	"internal/filecheck":              0,
+	"internal/fileowner":              0,
 	"internal/fileurl":                0,
 	"internal/operatorkey":            1,
 	"internal/release":                1,

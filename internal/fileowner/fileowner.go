@@ -1,0 +1,101 @@
+// Package fileowner keeps the files that root writes usable by the user who runs the node. It does
+// nothing in a process of another user.
+//
+// That user can create symbolic links in their directories, so no link there is followed.
+package fileowner
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"syscall"
+)
+
+// Owner is a user and a group.
+type Owner struct{ UID, GID int }
+
+func ownerOf(info fs.FileInfo) Owner {
+	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
+		return Owner{int(stat.Uid), int(stat.Gid)}
+	}
+	return Owner{}
+}
+
+// isPublic reports whether anyone can write to a directory. Owners there say nothing about the node's user.
+func isPublic(dir fs.FileInfo) bool { return dir.Mode()&0o002 != 0 }
+
+// Of returns the owner of a directory, and whether this process is root and should give files to them.
+func Of(dir string) (Owner, bool) {
+	info, err := os.Stat(dir)
+	if err != nil || os.Geteuid() != 0 || isPublic(info) {
+		return Owner{}, false
+	}
+	return ownerOf(info), ownerOf(info).UID != 0
+}
+
+// Inherit gives a new file to the owner of its directory. If that is root, it gives it to the owner of
+// target, the file in the same directory that it is about to replace.
+func Inherit(path, target string) error {
+	if os.Geteuid() != 0 {
+		return nil
+	}
+	dir, err := os.OpenRoot(filepath.Dir(path))
+	if err != nil {
+		return err
+	}
+	defer func() { _ = dir.Close() }()
+	info, err := dir.Stat(".")
+	if err != nil || isPublic(info) {
+		return err
+	}
+	owner := ownerOf(info)
+	if old, err := dir.Lstat(filepath.Base(target)); err == nil && owner.UID == 0 {
+		owner = ownerOf(old)
+	}
+	if owner.UID == 0 {
+		return nil
+	}
+	err = dir.Lchown(filepath.Base(path), owner.UID, owner.GID)
+	if errors.Is(err, fs.ErrPermission) || errors.Is(err, errors.ErrUnsupported) {
+		return nil // the file system chooses the owners, as NFS does with root_squash
+	}
+	return err
+}
+
+// MkdirAll creates a private directory and its parents, each for the owner of the one above.
+func MkdirAll(dir string) error {
+	dir = filepath.Clean(dir)
+	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) || dir == filepath.Dir(dir) {
+		return os.MkdirAll(dir, 0o700)
+	}
+	if err := MkdirAll(filepath.Dir(dir)); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return Inherit(dir, dir)
+}
+
+// Give changes the owner of a tree. A running node may delete files in it meanwhile.
+func (o Owner) Give(dir string) error {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = root.Close() }()
+	return fs.WalkDir(root.FS(), ".", func(path string, _ fs.DirEntry, err error) error {
+		var info fs.FileInfo
+		if err == nil {
+			info, err = root.Lstat(path)
+		}
+		if err == nil && ownerOf(info) != o {
+			err = root.Lchown(path, o.UID, o.GID)
+		}
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil
+		}
+		return err
+	})
+}
