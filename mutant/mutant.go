@@ -94,6 +94,15 @@ const (
 	AuditTrimsByStamp Mutant = 144 // the audit log expires by the stamp
 	CollectInDoubt    Mutant = 145 // files are collected while the time is in doubt
 	CollectInRestore  Mutant = 146 // files are collected during a restore
+
+	ClustersShareBackups Mutant = 180 // a cluster takes another's backups for its own
+	FutureBackupCounts   Mutant = 181 // a backup that is dated in the future counts as a recent one
+	PruneSkipsUnreadable Mutant = 182 // a prune deletes the chunks of a manifest that it cannot read
+	BackupOutlivesLease  Mutant = 183 // a backup succeeds although a prune took it for dead
+	PruneByDoubtfulClock Mutant = 184 // backups are pruned while the time is in doubt
+	ShortScheduleAtOnce  Mutant = 185 // a shorter schedule prunes the earlier backups at once
+	OrphanChunksAtOnce   Mutant = 186 // a schedule deletes chunks whose manifest is still being copied
+	AuditRestoredInUse   Mutant = 187 // a restore adds audit entries to a cluster in use
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -187,6 +196,14 @@ var catalog = []struct {
 	{AuditTrimsByStamp, "AuditTrimsByStamp", "the audit log expires by the stamp"},
 	{CollectInDoubt, "CollectInDoubt", "files are collected while the time is in doubt"},
 	{CollectInRestore, "CollectInRestore", "files are collected during a restore"},
+	{ClustersShareBackups, "ClustersShareBackups", "a cluster takes another's backups for its own"},
+	{FutureBackupCounts, "FutureBackupCounts", "a backup that is dated in the future counts as a recent one"},
+	{PruneSkipsUnreadable, "PruneSkipsUnreadable", "a prune deletes the chunks of a manifest that it cannot read"},
+	{BackupOutlivesLease, "BackupOutlivesLease", "a backup succeeds although a prune took it for dead"},
+	{PruneByDoubtfulClock, "PruneByDoubtfulClock", "backups are pruned while the time is in doubt"},
+	{ShortScheduleAtOnce, "ShortScheduleAtOnce", "a shorter schedule prunes the earlier backups at once"},
+	{OrphanChunksAtOnce, "OrphanChunksAtOnce", "a schedule deletes chunks whose manifest is still being copied"},
+	{AuditRestoredInUse, "AuditRestoredInUse", "a restore adds audit entries to a cluster in use"},
 }
 
 // All returns every mutant, by number.

@@ -28,10 +28,10 @@ const maxPassphraseBytes = 64 << 10
 
 // runBackups starts the schedule in the node's configuration, and follows the cluster's.
 func (n *Node) runBackups() {
-	n.backupJobs = &backups.Jobs{Self: n.cfg.Node, Cluster: n.cfg.Cluster, Meta: n.meta, New: n.clusterScheduler}
+	n.backupJobs = &backups.Jobs{Self: n.cfg.Node, Meta: n.meta, New: n.clusterScheduler}
 	if b := n.cfg.Backup; b.To != "" {
 		schedule := backups.Schedule{Destination: b.To, Open: b.Open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7)}
-		n.backupJobs.Configured = backups.NewScheduler(schedule, n.backupSource, n.env.Wall, n.env.Logger)
+		n.backupJobs.Configured = backups.NewScheduler(schedule, n.backupSource, n.clock.Trusted, n.env.Logger)
 		n.parts.run("backups", n.backupJobs.Configured.Run)
 	}
 	n.parts.run("backup schedule", n.backupJobs.Run)
@@ -46,7 +46,7 @@ func (n *Node) clusterScheduler(s *BackupSchedule) *backups.Scheduler {
 		}
 		return b.Open(ctx, opts)
 	}
-	return backups.NewScheduler(backups.Schedule{Destination: b.To, Open: open, Interval: b.every(), Keep: s.Keep}, n.backupSource, n.env.Wall, n.env.Logger)
+	return backups.NewScheduler(backups.Schedule{Destination: b.To, Open: open, Interval: b.every(), Keep: s.Keep}, n.backupSource, n.clock.Trusted, n.env.Logger)
 }
 
 // checkPaths refuses paths that would harm the node.

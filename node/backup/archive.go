@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"crypto/cipher"
 	"crypto/hmac"
@@ -12,6 +13,7 @@ import (
 	"fmt"
 	"io/fs"
 	"sync"
+	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/files"
@@ -40,6 +42,10 @@ type Options struct {
 	Make bool
 	// AllowMissingShards permits creating and restoring a backup that lacks shards.
 	AllowMissingShards bool
+	// KeepFor is recorded in new backups: see [Manifest].
+	KeepFor time.Duration
+	// Cache may be that of an earlier Archive of the same location.
+	Cache *Cache
 	// Say is told sentences about progress, and about damage that was mended in passing.
 	Say func(format string, args ...any)
 }
@@ -48,6 +54,13 @@ const keyName = "key"
 
 // Open opens an archive.
 func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
+	if opts.Wall == nil {
+		opts.Wall = clock.System
+	}
+	if opts.Say == nil {
+		opts.Say = func(string, ...any) {}
+	}
+	opts.Cache = cmp.Or(opts.Cache, new(Cache))
 	a := &Archive{place: place, opts: opts}
 	text, _, err := a.load(ctx, keyName)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -100,6 +113,19 @@ func (a *Archive) load(ctx context.Context, name string) (content []byte, mended
 type Chunk [sha256.Size]byte
 
 const chunksDir = "chunks"
+
+// storedChunks returns the names of the chunks in the location.
+func (a *Archive) storedChunks(ctx context.Context) (map[string]bool, error) {
+	names, err := a.place.List(ctx, chunksDir)
+	if err != nil {
+		return nil, fmt.Errorf("list the chunks: %w", err)
+	}
+	stored := make(map[string]bool, len(names))
+	for _, name := range names {
+		stored[name] = true
+	}
+	return stored, nil
+}
 
 func (a *Archive) chunkOf(data []byte) Chunk {
 	h := hmac.New(sha256.New, a.naming)

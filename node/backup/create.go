@@ -46,41 +46,100 @@ type creation struct {
 
 // Create makes a backup. It reads everything, and stores what the archive does not have yet.
 func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
-	c := &creation{Archive: a, m: Manifest{ID: a.opts.Wall().UTC().Format(idLayout)}, have: map[string]bool{}, said: time.Now()}
-	leave, err := a.enter(ctx, writing, deleting)
+	c := &creation{Archive: a, m: Manifest{ID: a.opts.Wall().UTC().Format(idLayout), KeepFor: a.opts.KeepFor}, said: time.Now()}
+	lease, err := a.acquire(ctx, writing, deleting)
 	if err != nil {
 		return nil, err
 	}
-	defer leave()
-	names, err := a.place.List(ctx, chunksDir)
-	if err != nil {
-		return nil, fmt.Errorf("list the chunks: %w", err)
-	}
-	for _, name := range names {
-		c.have[name] = true
-	}
-	before, err := a.Manifest(ctx, "")
-	if err != nil {
-		before = new(Manifest) // one that cannot be read is all the more reason for a new one
-	}
-	if err := c.shards(ctx, from, before); err != nil {
+	defer lease.release()
+	if c.have, err = a.storedChunks(ctx); err != nil {
 		return nil, err
 	}
-	if err := c.checkRebuilt(ctx, before); err != nil {
+	inventory, err := a.Inventory(ctx)
+	if err != nil {
+		return nil, err
+	}
+	before, err := c.shards(ctx, from, inventory)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.checkRebuilt(ctx, inventory); err != nil {
 		return nil, err
 	}
 	if err := c.files(ctx, from, before); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(&c.m)
-	if err == nil {
-		_, err = a.write(ctx, manifestsDir+"/"+c.m.ID, text)
+	for _, earlier := range inventory.Of(&c.m.Catalog).Backups {
+		if earlier.ID > c.m.ID {
+			c.m.After = append(c.m.After, earlier.ID)
+		}
 	}
 	a.warnIfIncomplete(&c.m)
-	return &c.m, err
+	return &c.m, c.commit(ctx, lease)
 }
 
-func (c *creation) shards(ctx context.Context, from Source, before *Manifest) error {
+// commit writes the manifest. It checks the lease afterwards, because any later prune sees the manifest.
+func (c *creation) commit(ctx context.Context, lease *lease) error {
+	name := manifestsDir + "/" + c.m.ID
+	text, err := json.Marshal(&c.m)
+	if err == nil {
+		_, err = c.write(ctx, name, text)
+	}
+	if err != nil {
+		return err
+	}
+	if err = lease.check(ctx); errors.Is(err, errLeaseLost) {
+		return errors.Join(err, c.place.Delete(ctx, name))
+	}
+	return err
+}
+
+// lastOf reads the last backup of a series. If there is none, or it cannot be read, the result is empty:
+// that is all the more reason for a new one.
+func (c *creation) lastOf(ctx context.Context, s *Series) *Manifest {
+	if len(s.Backups) > 0 {
+		if m, err := c.readManifest(ctx, s.last().ID); err == nil {
+			return m
+		}
+	}
+	return new(Manifest)
+}
+
+// shards stores all shards, and returns the cluster's previous backup. Only the response says which
+// cluster the source is, so a wrong guess of that backup costs a second request.
+func (c *creation) shards(ctx context.Context, from Source, v *Inventory) (*Manifest, error) {
+	guess := new(Series)
+	if len(v.ids) > 0 {
+		guess = v.Containing(v.ids[len(v.ids)-1])
+	}
+	before := c.lastOf(ctx, guess)
+	r, err := c.openCopy(ctx, from, before)
+	if own := v.Of(&c.m.Catalog); err == nil && own.Name != guess.Name {
+		_ = r.Close()
+		if len(own.Backups) == 0 {
+			c.opts.Say("this location also holds the backups of another cluster, %s, so a restore from it will need --cluster", guess.Name)
+		}
+		before = c.lastOf(ctx, own)
+		r, err = c.openCopy(ctx, from, before)
+	}
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = r.Close() }()
+	if err := c.checkMissing(before); err != nil {
+		return nil, err
+	}
+	c.m.Base = before.ID
+	for i := range c.m.Shards {
+		if err := c.shard(ctx, r, &c.m.Shards[i]); err != nil {
+			return nil, fmt.Errorf("shard %d: %w", c.m.Shards[i].Shard, err)
+		}
+	}
+	return before, nil
+}
+
+// openCopy requests a snapshot with the log entries since a backup, and reads its catalog.
+func (c *creation) openCopy(ctx context.Context, from Source, before *Manifest) (io.ReadCloser, error) {
 	var after []Shard
 	for _, s := range before.Shards {
 		after = append(after, Shard{Life: s.Life, Index: s.Index})
@@ -90,29 +149,17 @@ func (c *creation) shards(ctx context.Context, from Source, before *Manifest) er
 	}
 	r, err := from.Copy(ctx, after)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	defer func() { _ = r.Close() }()
 	_, catalog, err := readFrame(r)
-	if err == nil {
+	if c.m.Catalog = (Catalog{}); err == nil {
 		err = json.Unmarshal(catalog, &c.m.Catalog)
 	}
 	if err != nil {
-		return err
+		_ = r.Close()
+		return nil, err
 	}
-	if before.Cluster != "" && before.Cluster != c.m.Cluster {
-		return fmt.Errorf("this location holds the backups of cluster %s: use another location for those of %s", before.Cluster, c.m.Cluster)
-	}
-	if err := c.checkMissing(before); err != nil {
-		return err
-	}
-	c.m.Base = before.ID
-	for i := range c.m.Shards {
-		if err := c.shard(ctx, r, &c.m.Shards[i]); err != nil {
-			return fmt.Errorf("shard %d: %w", c.m.Shards[i].Shard, err)
-		}
-	}
-	return nil
+	return r, nil
 }
 
 func (c *creation) shard(ctx context.Context, r io.Reader, s *Shard) error {

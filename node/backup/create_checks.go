@@ -25,9 +25,18 @@ func (c *creation) checkMissing(before *Manifest) error {
 }
 
 // checkRebuilt refuses the backup of a cluster that was set up again and is not restored yet. Its
-// old configuration may have a schedule, which would hide the backups with the data, and then prune them.
-func (c *creation) checkRebuilt(ctx context.Context, before *Manifest) error {
-	if c.hasData || !before.Offline && !c.m.isBehind(&before.Catalog) {
+// old configuration may have a schedule, whose empty backups would have the old cluster's name.
+func (c *creation) checkRebuilt(ctx context.Context, v *Inventory) error {
+	if c.hasData {
+		return nil
+	}
+	s := v.Of(&c.m.Catalog)
+	rebuilt := len(s.Backups) == 0
+	if rebuilt {
+		s = v.Of(&Catalog{Cluster: c.m.Cluster})
+	}
+	before := c.lastOf(ctx, s)
+	if !rebuilt && !before.Offline && !c.m.isBehind(&before.Catalog) {
 		return nil
 	}
 	refusal := fmt.Errorf("this cluster is new and empty, and would hide backup %s: restore that first, or use another location", before.ID)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/raftlog"
 )
 
@@ -61,7 +62,7 @@ func (d Directory) Put(_ context.Context, name string, data []byte) error {
 		return err
 	}
 	_, err = f.Write(data)
-	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
+	if err = errors.Join(err, d.inherit(next), f.Sync(), f.Close()); err == nil {
 		err = d.FS.Rename(next, target)
 	}
 	if err != nil {
@@ -74,7 +75,15 @@ func (d Directory) makeDir(dir string) error {
 	if _, err := d.FS.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), raftlog.SyncDir(d.FS, d.FS.PathDir(dir)))
+	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), d.inherit(dir), raftlog.SyncDir(d.FS, d.FS.PathDir(dir)))
+}
+
+// inherit keeps a location usable by its owner when root writes to it.
+func (d Directory) inherit(path string) error {
+	if d.FS != vfs.Default {
+		return nil
+	}
+	return fileowner.Inherit(path, path)
 }
 
 // Get implements Place.

@@ -27,6 +27,11 @@ type Manifest struct {
 	Base  string `json:"base,omitempty"` // the backup at which the shards' Entries begin; empty: some lack them
 	Bytes int64  `json:"bytes"`          // of rows, entries and files
 	Added int64  `json:"added"`          // bytes that the place did not have yet
+
+	// After names the cluster's backups that were in the location already, but have later dates.
+	After []string `json:"after,omitempty"`
+	// KeepFor is how long the schedule that made the backup meant to keep it, or 0.
+	KeepFor time.Duration `json:"keep_for,omitempty"`
 }
 
 // Catalog is what a cluster says of itself before its rows.
@@ -42,6 +47,11 @@ type Catalog struct {
 	// Changes are all those of apps and settings after the index ChangesAfter. If that is 0, they are unknown.
 	Changes      []cluster.AppChange `json:"changes,omitempty"`
 	ChangesAfter uint64              `json:"changes_after,omitempty"`
+
+	// Disks are hashes of the names of the nodes' disks, which tell clusters of the same name apart.
+	// Backups of earlier versions have neither these nor Admin.
+	Disks []string `json:"disks,omitempty"`
+	Admin *Admin   `json:"admin,omitempty"`
 
 	// Offline marks a backup from the directories of stopped nodes. Its shards may be from different moments.
 	Offline bool `json:"offline,omitempty"`
@@ -104,13 +114,29 @@ func (m *Manifest) chunks(yield func(Chunk, string) bool) {
 	}
 }
 
+// checkChunks fails if a chunk with rows or files is not among the stored ones.
+func (m *Manifest) checkChunks(stored map[string]bool) error {
+	logs := map[Chunk]bool{} // only a point-in-time restore needs these
+	for _, s := range m.Shards {
+		for _, c := range s.Entries {
+			logs[c] = true
+		}
+	}
+	for c, of := range m.chunks {
+		if !stored[c.name()] && !logs[c] {
+			return fmt.Errorf("backup %s lacks %s, a part of %s: copy the whole location, or choose another backup", m.ID, c.name(), of)
+		}
+	}
+	return nil
+}
+
 // TimeOf returns when a backup began; the zero time for what is no id.
 func TimeOf(id string) time.Time {
 	t, _ := time.Parse(idLayout, id)
 	return t
 }
 
-// IDs returns the ids of all backups, the oldest first.
+// IDs returns the ids of all backups, sorted by their dates.
 func (a *Archive) IDs(ctx context.Context) (ids []string, _ error) {
 	names, err := a.place.List(ctx, manifestsDir)
 	if err != nil {
@@ -125,22 +151,33 @@ func (a *Archive) IDs(ctx context.Context) (ids []string, _ error) {
 	return ids, nil
 }
 
-// Manifest reads a backup's; without an id that of the newest one.
+// Manifest reads a backup's; without an id that of the newest one, as [Archive.Choose] finds it.
 func (a *Archive) Manifest(ctx context.Context, id string) (*Manifest, error) {
+	if id == "" {
+		return a.Choose(ctx, "", "")
+	}
 	ids, err := a.IDs(ctx)
 	switch {
 	case err != nil:
 		return nil, err
 	case len(ids) == 0:
 		return nil, ErrNone
-	case id != "" && !slices.Contains(ids, id):
+	case !slices.Contains(ids, id):
 		return nil, fmt.Errorf("%w %s: \"quorate backup list\" shows them", ErrNone, id)
 	}
-	text, err := a.read(ctx, manifestsDir+"/"+cmp.Or(id, ids[len(ids)-1]))
+	return a.readManifest(ctx, id)
+}
+
+func (a *Archive) readManifest(ctx context.Context, id string) (*Manifest, error) {
+	text, err := a.read(ctx, manifestsDir+"/"+id)
 	if err != nil {
 		return nil, err
 	}
-	return decodeManifest(text)
+	m, err := decodeManifest(text)
+	if err == nil {
+		m.ID = id // the file may have been renamed
+	}
+	return m, err
 }
 
 func decodeManifest(text []byte) (*Manifest, error) {

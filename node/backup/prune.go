@@ -2,118 +2,154 @@ package backup
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
-	"io/fs"
-	"strings"
-	"sync"
+	"maps"
+	"slices"
 	"time"
 
-	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/mutant"
 )
 
-// Who writes a backup counts on chunks that no manifest names yet, so nobody may delete meanwhile. Each
-// leaves a note first and then looks for the other's: two that begin at once both stop.
-const (
-	writing  = "running/create"
-	deleting = "running/prune"
-	// noteEvery is how often a note is written anew. After five times that, it is of a process that has died.
-	noteEvery = time.Minute
-)
-
-// ErrBusy is the cause when somebody else is at work in the archive.
-var ErrBusy = errors.New("another process is writing or deleting backups there, or was in the last five minutes")
-
-// enter leaves a note until leave is called, unless there is one of the other kind.
-func (a *Archive) enter(ctx context.Context, own, other string) (leave func(), _ error) {
-	name := own + "/" + rand.Text()
-	note := func() error { return a.place.Put(ctx, name, []byte(a.opts.Wall().UTC().Format(idLayout))) }
-	if err := note(); err != nil {
-		return nil, fmt.Errorf("write %s: %w", name, err)
-	}
-	working, stop := context.WithCancel(ctx)
-	var renewing sync.WaitGroup
-	renewing.Go(func() {
-		for clock.Sleep(working, noteEvery) == nil {
-			_ = note() // the work itself fails then
-		}
-	})
-	leave = func() {
-		stop()
-		renewing.Wait()
-		_ = a.place.Delete(context.WithoutCancel(ctx), name) // it ends by itself
-	}
-	if err := a.idle(ctx, other); err != nil {
-		leave()
-		return nil, err
-	}
-	return leave, nil
+// Retention says which backups of one cluster a prune keeps.
+type Retention struct {
+	// Cluster is the name of a [Series]. It may be empty if the location has only one.
+	Cluster string
+	// Keep is the number of good backups to keep. A backup is good if it has all its shards and chunks, and
+	// is not dated after Now. With 0 all are deleted, which needs a good backup of another cluster.
+	Keep int
+	Now  time.Time
+	// Spare, if not nil, reports backups to keep in addition.
+	Spare func(*Manifest) bool
+	// Orphans, if not nil, gets the chunks that no manifest names, and returns those to delete.
+	Orphans func(names []string) []string
 }
 
-// Writes tells whether somebody is making a backup.
-func (a *Archive) Writes(ctx context.Context) bool { return errors.Is(a.idle(ctx, writing), ErrBusy) }
+// Prune is [Archive.PruneCluster] for a location with one cluster. It keeps at least one backup.
+func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
+	return a.PruneCluster(ctx, Retention{Keep: max(keep, 1), Now: a.opts.Wall()})
+}
 
-func (a *Archive) idle(ctx context.Context, kind string) error {
-	names, err := a.place.List(ctx, kind)
-	for _, name := range names {
-		text, err := a.place.Get(ctx, name)
-		switch {
-		case errors.Is(err, fs.ErrNotExist), strings.HasSuffix(name, unfinished):
-		case err != nil:
-			return err
-		case a.opts.Wall().Sub(TimeOf(string(text))) < 5*noteEvery:
-			return ErrBusy
-		default:
-			_ = a.place.Delete(ctx, name) // the next one tries again
+// PruneCluster deletes the older backups of one cluster, and the chunks that no other backup needs. It
+// returns their ids. It deletes nothing unless it can read every manifest in the location.
+func (a *Archive) PruneCluster(ctx context.Context, r Retention) ([]string, error) {
+	lease, err := a.acquire(ctx, deleting, writing)
+	if err != nil {
+		return nil, err
+	}
+	defer lease.release()
+	p := &pruning{Archive: a, Retention: r, needed: map[string]bool{}}
+	if err := p.plan(ctx); err != nil {
+		return nil, fmt.Errorf("nothing was pruned: %w", err)
+	}
+	const checkEvery = 100
+	for i, name := range p.garbage() {
+		if i%checkEvery == 0 {
+			if err := lease.check(ctx); err != nil {
+				return nil, err
+			}
 		}
+		if err := a.place.Delete(ctx, name); err != nil {
+			return nil, err
+		}
+	}
+	return p.old, nil
+}
+
+// pruning is the plan of one prune.
+type pruning struct {
+	*Archive
+	Retention
+	stored map[string]bool // the chunks in the location
+	needed map[string]bool // true for the chunks of kept backups, false for those that only old ones have
+	old    []string        // the backups to delete, oldest first
+	good   int             // how many of the kept backups are good, in all clusters
+}
+
+func (p *pruning) plan(ctx context.Context) error {
+	v, err := p.Inventory(ctx)
+	if err != nil || len(v.ids) == 0 { // the manifests may be yet to be copied here
+		return err
+	}
+	if ids := v.unreadableIDs(); len(ids) > 0 && !mutant.On(mutant.PruneSkipsUnreadable) {
+		return unknownChunks(ids[0], v.Unreadable[ids[0]])
+	}
+	own, err := v.Named(p.Cluster)
+	if err != nil {
+		return err
+	}
+	if p.stored, err = p.storedChunks(ctx); err != nil {
+		return err
+	}
+	for _, s := range v.Clusters {
+		if err := p.mark(ctx, s, s == own); err != nil {
+			return err
+		}
+	}
+	if len(p.old) > 0 && p.good == 0 {
+		return errors.New("no good backup would be left in this location")
+	}
+	again, err := p.IDs(ctx)
+	if err == nil && !slices.Equal(again, v.ids) {
+		return fmt.Errorf("the list of backups has changed: %w", ErrBusy)
 	}
 	return err
 }
 
-// Prune deletes all but the newest backups, and the chunks that only they had. It returns their ids.
-// A backup that lacks shards does not count towards keep.
-func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
-	leave, err := a.enter(ctx, deleting, writing)
-	if err != nil {
-		return nil, err
-	}
-	defer leave()
-	ids, err := a.IDs(ctx)
-	if err != nil {
-		return nil, err
-	}
-	old, needed := ids, map[string]bool{}
-	for keep = max(keep, 1); keep > 0 && len(old) > 0; old = old[:len(old)-1] {
-		m, err := a.Manifest(ctx, old[len(old)-1])
-		if err != nil {
-			return nil, err
-		}
-		if len(m.Missing) == 0 {
-			keep--
-		}
-		for c := range m.chunks {
-			needed[c.name()] = true
-		}
-	}
-	var names []string
-	for _, id := range old {
-		names = append(names, manifestsDir+"/"+id)
-	}
-	chunks, err := a.place.List(ctx, chunksDir)
-	for _, name := range append(names, chunks...) {
-		if err == nil && !needed[name] {
-			err = a.place.Delete(ctx, name)
-		}
-	}
-	return old, err
+func unknownChunks(id string, cause error) error {
+	return fmt.Errorf("the chunks that backup %s needs are unknown (%w): if it is beyond repair, delete the file %s/%[1]s", id, cause, manifestsDir)
 }
 
-// CheckWritable writes a small file to the location, and deletes it.
-func (a *Archive) CheckWritable(ctx context.Context) error {
-	name := "running/check/" + rand.Text()
-	if err := a.place.Put(ctx, name, []byte(name)); err != nil {
-		return err
+// mark notes the chunks of a cluster's backups, and, if the cluster is to be pruned, its old backups.
+func (p *pruning) mark(ctx context.Context, s *Series, prune bool) error {
+	var kept []*Manifest // the good ones, newest first
+	for _, summary := range slices.Backward(s.Backups) {
+		m, err := p.readManifest(ctx, summary.ID)
+		if err != nil {
+			return unknownChunks(summary.ID, err)
+		}
+		keep := !prune || p.keeps(summary, kept)
+		for c := range m.chunks {
+			name := c.name()
+			p.needed[name] = p.needed[name] || keep
+		}
+		if !keep {
+			p.old = slices.Insert(p.old, 0, m.ID)
+		} else if len(m.Missing) == 0 && !InFuture(m.ID, p.Now) && m.checkChunks(p.stored) == nil {
+			kept = append(kept, summary)
+		}
 	}
-	return a.place.Delete(ctx, name)
+	p.good += len(kept)
+	return nil
+}
+
+// keeps decides on a backup, given the good ones after it.
+func (p *pruning) keeps(m *Manifest, later []*Manifest) bool {
+	if len(later) < p.Keep || p.Spare != nil && p.Spare(m) {
+		return true
+	}
+	if len(later) > 0 && !slices.ContainsFunc(later, func(l *Manifest) bool { return !m.isAhead(l) }) {
+		p.opts.Say("backup %s is kept, because it has later writes than those after it", m.ID)
+		return true
+	}
+	return false
+}
+
+// garbage returns the files to delete. The manifests come first, so that an interruption leaves no backup without its chunks.
+func (p *pruning) garbage() (names []string) {
+	for _, id := range p.old {
+		names = append(names, manifestsDir+"/"+id)
+	}
+	var orphans []string
+	for _, name := range slices.Sorted(maps.Keys(p.stored)) {
+		if needed, known := p.needed[name]; !known {
+			orphans = append(orphans, name)
+		} else if !needed {
+			names = append(names, name)
+		}
+	}
+	if p.Orphans != nil {
+		orphans = p.Orphans(orphans)
+	}
+	return append(names, orphans...)
 }

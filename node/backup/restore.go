@@ -31,6 +31,9 @@ type Step struct {
 	App          cluster.App         `json:"app"`
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
 	Settings     map[string]string   `json:"settings,omitempty"` // of the cluster, for StepSettings
+
+	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"` // for StepOperatorKeys
+	Audit        []byte                `json:"audit,omitempty"`         // encoded entries, for StepAudit
 }
 
 // The steps.
@@ -40,10 +43,15 @@ const (
 	StepMembers  = "members"  // rebuilds the users' lists of conversations
 	StepSettings = "settings" // names no app
 	StepEnd      = "end"
+
+	// Only a new cluster takes these two, between StepBegin and StepEnd. They name no app.
+	StepOperatorKeys = "operator_keys"
+	StepAudit        = "audit"
 )
 
 // Wanted says what is to be restored. Its zero value is all of the newest backup.
 type Wanted struct {
+	Cluster      string // needed if the location has several, unless Backup is given
 	Backup       string
 	Until        time.Time // instead: as it was then
 	App          wire.AppID
@@ -62,6 +70,10 @@ type Restored struct {
 	Files  int          `json:"files"`
 
 	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // that the backup lacks
+
+	OperatorApp  wire.AppID `json:"operator_app,omitempty"` // of the backup's cluster
+	OperatorKeys int        `json:"operator_keys,omitempty"`
+	AuditEntries int        `json:"audit_entries,omitempty"`
 }
 
 // restoration is a restore that is under way.
@@ -78,29 +90,42 @@ type restoration struct {
 func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored, err error) {
 	r := &restoration{Archive: a, Wanted: w, to: to}
 	if w.Until.IsZero() {
-		r.m, err = a.Manifest(ctx, w.Backup)
+		r.m, err = a.Choose(ctx, w.Cluster, w.Backup)
 		r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, r.m, f) }
 	} else {
-		then := &moment{Archive: a, until: w.Until, app: w.App}
+		then := &moment{Archive: a, cluster: w.Cluster, until: w.Until, app: w.App}
 		defer then.close()
 		r.m, err = then.open(ctx)
 		r.rows = then.rows
 	}
-	for _, step := range []func(context.Context) error{
-		r.checkMissing, r.choose, r.step(StepCheck), r.warnOfRevokedKeys, r.step(StepBegin), r.files, r.passes, r.members, r.settings, r.step(StepEnd),
-	} {
-		if err == nil {
-			err = step(ctx)
-		}
+	if err == nil {
+		err = r.load(ctx, r.step(StepEnd))
 	}
 	return r.done, err
 }
 
-// checkMissing refuses a backup that lacks shards, unless that is allowed.
+// load fills the apps, and then takes some last steps.
+func (r *restoration) load(ctx context.Context, last ...func(context.Context) error) error {
+	for _, step := range append([]func(context.Context) error{
+		r.checkMissing, r.choose, r.step(StepCheck), r.warnOfRevokedKeys, r.step(StepBegin), r.files, r.passes, r.members, r.settings,
+	}, last...) {
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (r *restoration) checkMissing(context.Context) error {
 	r.warnIfIncomplete(r.m)
-	if r.done.MissingShards = r.m.MissingIDs(); len(r.m.Missing) > 0 && !r.opts.AllowMissingShards {
-		return fmt.Errorf("backup %s lacks shards %v: restore another, or accept that with --allow-missing-shards", r.m.ID, r.done.MissingShards)
+	r.done.MissingShards = r.m.MissingIDs()
+	return r.refuseMissingShards(r.m)
+}
+
+// refuseMissingShards refuses a backup that lacks shards, unless that is allowed.
+func (a *Archive) refuseMissingShards(m *Manifest) error {
+	if len(m.Missing) > 0 && !a.opts.AllowMissingShards {
+		return fmt.Errorf("backup %s lacks shards %v: restore another, or accept that with --allow-missing-shards", m.ID, m.MissingIDs())
 	}
 	return nil
 }
@@ -110,7 +135,8 @@ func (r *restoration) choose(context.Context) error {
 	if community := r.Conversation.Community(); community != "" {
 		return fmt.Errorf("a topic is restored with its community: name %s instead", community)
 	}
-	r.done.Backup = r.m.ID
+	operator, _ := r.m.OperatorApp()
+	r.done.Backup, r.done.OperatorApp = r.m.ID, operator.ID
 	has := map[wire.AppID]bool{}
 	if err := r.rows(func(key, _ []byte) error {
 		if o, _ := state.OwnerOf(key); o.Conversation == r.Conversation {

@@ -113,20 +113,40 @@ func (l *laterApps) continuesAs(i int, app *cluster.App) bool {
 // followApps passes later the apps of a backup, and every state of them that newer backups know.
 func (a *Archive) followApps(ctx context.Context, previous *Manifest, later *laterApps) error {
 	later.see(previous.Apps)
-	ids, err := a.IDs(ctx)
-	for _, id := range ids[slices.Index(ids, previous.ID)+1:] {
-		next, err := a.Manifest(ctx, id)
-		if err == nil && next.hasChangesSince(previous) {
-			err = previous.Meta.Replay(previous.Apps, next.Changes, func(_ time.Time, t *cluster.Table) { later.see(t.Apps()) })
-		}
-		if err != nil {
-			a.opts.Say("warning: backup %s was not searched for revoked keys: %v", id, err)
-			continue
+	return a.eachLater(ctx, previous.ID, func(next *Manifest) error {
+		if next.hasChangesSince(previous) {
+			if err := previous.Meta.Replay(previous.Apps, next.Changes, func(_ time.Time, t *cluster.Table) { later.see(t.Apps()) }); err != nil {
+				return err
+			}
 		}
 		later.see(next.Apps)
 		previous = next
+		return nil
+	})
+}
+
+// eachLater searches the backups that were made after one for revoked keys. It warns of those that fail.
+func (a *Archive) eachLater(ctx context.Context, id string, search func(*Manifest) error) error {
+	const warning = "warning: backup %s was not searched for revoked keys: %v"
+	v, err := a.Inventory(ctx)
+	if err != nil {
+		return err
 	}
-	return err
+	for _, other := range v.unreadableIDs() {
+		if other > id {
+			a.opts.Say(warning, other, v.Unreadable[other])
+		}
+	}
+	for _, summary := range v.after(id) {
+		m, err := a.readManifest(ctx, summary.ID)
+		if err == nil {
+			err = search(m)
+		}
+		if err != nil {
+			a.opts.Say(warning, summary.ID, err)
+		}
+	}
+	return nil
 }
 
 // warnOfRevokedKeys names the keys that an older backup makes valid again.

@@ -22,10 +22,11 @@ import (
 // entries of the second applied up to a time.
 type moment struct {
 	*Archive
-	until time.Time
-	app   wire.AppID // the only one that is wanted, if any
-	dir   string
-	db    *pebble.DB
+	cluster string
+	until   time.Time
+	app     wire.AppID // the only one that is wanted, if any
+	dir     string
+	db      *pebble.DB
 }
 
 // open makes the rows, and returns the apps and files that go with them.
@@ -58,21 +59,44 @@ func (m *moment) open(ctx context.Context) (*Manifest, error) {
 
 // around returns the backups before and after the time.
 func (m *moment) around(ctx context.Context) (base, next *Manifest, _ error) {
-	ids, err := m.IDs(ctx)
-	for i := 0; err == nil && i < len(ids); i++ {
-		switch next, err = m.Manifest(ctx, ids[i]); {
-		case err != nil:
-		case !next.Time.After(m.until):
-			base = next
-		case base == nil:
-			err = fmt.Errorf("the oldest backup is from %s", next.Time.Format(time.RFC3339))
-		case next.Base != base.ID:
-			err = fmt.Errorf("the saved logs do not reach from backup %s to the next one, or shards were split or merged in between: restore that backup instead", base.ID)
-		default:
-			return base, next, nil
-		}
+	v, err := m.Inventory(ctx)
+	if err != nil {
+		return nil, nil, err
 	}
-	return nil, nil, cmp.Or(err, errors.New("no backup was made after that time: make one now, which also saves the logs"))
+	s, err := v.Named(m.cluster)
+	if err != nil {
+		return nil, nil, err
+	}
+	i := len(s.Backups) // from the end, to pass over older backups that are dated in the future
+	for i > 0 && s.Backups[i-1].Time.After(m.until) {
+		i--
+	}
+	switch {
+	case i == len(s.Backups):
+		err = errors.New("no backup was made after that time: make one now, which also saves the logs")
+	case i == 0:
+		err = fmt.Errorf("the oldest backup is from %s", s.Backups[0].Time.Format(time.RFC3339))
+	case s.Backups[i].Base != s.Backups[i-1].ID:
+		err = fmt.Errorf("the saved logs do not reach from backup %s to the next one, or shards were split or merged in between: restore that backup instead", s.Backups[i-1].ID)
+	case s.misdatedAround(i):
+		err = &ChoiceError{fmt.Sprintf("a wrong clock has dated a backup near %s, so the logs of that time cannot be found", s.Backups[i].ID)}
+	default:
+		if base, err = m.readManifest(ctx, s.Backups[i-1].ID); err == nil {
+			next, err = m.readManifest(ctx, s.Backups[i].ID)
+		}
+		return base, next, err
+	}
+	for _, id := range v.unreadableIDs() {
+		err = errors.Join(err, v.Unreadable[id])
+	}
+	return nil, nil, err
+}
+
+// misdatedAround reports whether backup i may be dated too late, or the one before it too early.
+func (s *Series) misdatedAround(i int) bool {
+	tooLate := slices.ContainsFunc(s.Backups[i+1:], func(m *Manifest) bool { return m.ID < s.Backups[i].ID && m.ID > s.Backups[i-1].ID })
+	tooEarly := slices.ContainsFunc(s.Backups[:i-1], func(m *Manifest) bool { return m.ID > s.Backups[i-1].ID && m.ID < s.Backups[i].ID })
+	return tooLate || tooEarly
 }
 
 func (m *moment) replay(ctx context.Context, s *Shard) error {

@@ -98,9 +98,8 @@ func (r replica) compare(other replica) int {
 // Copy implements [backup.Source]. It refuses directories that are older than the previous backup.
 // The shards get no index, so no later backup continues from entries that may never be committed.
 func (b *BackupSource) Copy(ctx context.Context, after []backup.Shard) (io.ReadCloser, error) {
-	catalog := backup.Catalog{
-		Cluster: b.table.ClusterID(), Level: cluster.FormatLevel, Time: b.wall().UTC(), Apps: b.table.Apps(), Meta: cluster.AppStateOf(b.table), Offline: true,
-	}
+	catalog := backup.CatalogOf(b.table)
+	catalog.Time, catalog.Offline = b.wall().UTC(), true
 	reached := map[cluster.Life]uint64{{Shard: wire.MetaShard}: b.table.Index()}
 	var chosen []replica
 	for _, sh := range b.table.Shards() {

@@ -106,6 +106,14 @@ var proofs = []proof{
 	{mutant: mutant.AuditTrimsByStamp, pkg: "shard/state", test: "TestAuditLogExpiresByTrustedTime"},
 	{mutant: mutant.CollectInDoubt, pkg: "node/files", test: "TestCollectionWaitsForTrustedTime"},
 	{mutant: mutant.CollectInRestore, pkg: "node/internal/filestore", test: "TestCollectionWaitsForRestore"},
+	{mutant: mutant.ClustersShareBackups, pkg: "node/backup", test: "TestClustersShareALocation"},
+	{mutant: mutant.FutureBackupCounts, pkg: "node/backup", test: "TestFutureBackup"},
+	{mutant: mutant.PruneSkipsUnreadable, pkg: "node/backup", test: "TestPruneWithWrongInput"},
+	{mutant: mutant.BackupOutlivesLease, pkg: "node/backup", test: "TestPruneByAWrongClockFailsTheWriter"},
+	{mutant: mutant.PruneByDoubtfulClock, pkg: "node/internal/backups", test: "TestScheduleWithAWrongClock"},
+	{mutant: mutant.ShortScheduleAtOnce, pkg: "node/internal/backups", test: "TestShorterScheduleWaits"},
+	{mutant: mutant.OrphanChunksAtOnce, pkg: "node/internal/backups", test: "TestScheduleSparesACopyInProgress"},
+	{mutant: mutant.AuditRestoredInUse, pkg: "node", test: "TestRecoverCluster"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

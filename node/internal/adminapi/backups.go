@@ -32,7 +32,7 @@ type BackupJob struct {
 	Keep         int    `json:"keep"`
 	Running      bool   `json:"running,omitempty"`
 	Error        string `json:"error,omitempty"` // of the last attempt
-	// Backups are the newest 100 in the location as of that attempt, newest first.
+	// Backups are the cluster's newest 100 in the location as of that attempt, newest first.
 	Backups []BackupInfo `json:"backups,omitempty"`
 }
 

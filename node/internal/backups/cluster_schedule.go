@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/wire"
 )
 
-// SettingSchedule is the cluster setting that holds an [adminapi.BackupSchedule] as JSON. Backups
-// do not contain it: a restored cluster must not prune the location that it came from.
-const SettingSchedule = "backup.schedule"
+// SettingSchedule is the cluster setting that holds an [adminapi.BackupSchedule] as JSON.
+const SettingSchedule = backup.SettingSchedule
 
 // defaultWriters is how many nodes follow a schedule that names none. Each reads all data if the
 // location is on its own disk, so the number does not grow with the cluster.

@@ -43,14 +43,15 @@ type Poller interface {
 
 // Source implements [backup.Source] for the running cluster.
 type Source struct {
-	// Cluster is the cluster's name.
-	Cluster string
-	Meta    *cluster.Meta
-	Nodes   Poller
-	Mux     *mux.Mux
-	Files   *files.Cluster
-	Wall    clock.Wall
+	Meta  *cluster.Meta
+	Nodes Poller
+	Mux   *mux.Mux
+	Files *files.Cluster
+	Wall  clock.Wall
 }
+
+// Catalog implements [Cluster].
+func (s *Source) Catalog() backup.Catalog { return backup.CatalogOf(s.Meta.Table()) }
 
 // Copy implements [backup.Source].
 func (s *Source) Copy(ctx context.Context, after []backup.Shard) (io.ReadCloser, error) {
@@ -70,7 +71,7 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 		return err
 	}
 	world := s.Nodes.World(ctx)
-	catalog := backup.Catalog{Cluster: s.Cluster, Level: cluster.FormatLevel, Apps: world.Table.Apps(), Meta: cluster.AppStateOf(world.Table)}
+	catalog := backup.CatalogOf(world.Table)
 	for _, sh := range world.Table.Shards() {
 		request := backup.Shard{Life: sh.Life(), First: sh.First, Last: sh.Last}
 		if i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Life == request.Life }); i >= 0 {
@@ -88,6 +89,10 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 			return err
 		}
 	}
+	if err := s.Meta.Refresh(ctx); err != nil { // the level may have risen before the views were opened
+		return err
+	}
+	catalog.Level = max(catalog.Level, cluster.ReachedLevel(s.Meta.Table()))
 	catalog.Time = s.Wall().UTC()
 	if err := s.addChanges(&catalog, after); err != nil {
 		return err

@@ -3,7 +3,6 @@ package backups
 import (
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -32,9 +31,8 @@ type Response struct {
 
 // Jobs holds the schedulers of a node: that of its configuration, and that of the cluster's schedule.
 type Jobs struct {
-	Self    wire.NodeID
-	Cluster string
-	Meta    *cluster.Meta
+	Self wire.NodeID
+	Meta *cluster.Meta
 	// Configured is nil if the node's configuration has no schedule. The node runs it.
 	Configured *Scheduler
 	// New returns a scheduler that does not run yet.
@@ -119,9 +117,6 @@ func (j *Jobs) check(ctx context.Context, s *Scheduler) error {
 	archive, err := s.open(ctx)
 	if err != nil {
 		return err
-	}
-	if m, err := archive.Manifest(ctx, ""); err == nil && m.Cluster != j.Cluster {
-		return fmt.Errorf("it holds the backups of cluster %s", m.Cluster)
 	}
 	return archive.CheckWritable(ctx)
 }

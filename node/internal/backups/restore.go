@@ -54,12 +54,21 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 		return err
 	}
 	table := r.meta.Table()
-	_, appExists := table.App(s.App.ID)
-	switch inProgress := table.Setting(cluster.RestoreSetting(s.App.ID)); {
+	switch {
 	case !cluster.Knows(table, s.Level):
 		return adminapi.Conflict("the backup is from a newer version than one of the nodes: upgrade the cluster first")
 	case s.Do == backup.StepSettings:
 		return r.restoreSettings(ctx, s.Settings)
+	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
+		return r.restoreAdmin(ctx, table, s)
+	default:
+		return r.appStep(ctx, table, s)
+	}
+}
+
+func (r *Restorer) appStep(ctx context.Context, table *cluster.Table, s *backup.Step) error {
+	_, appExists := table.App(s.App.ID)
+	switch inProgress := table.Setting(cluster.RestoreSetting(s.App.ID)); {
 	case table.Deleting(s.App.ID):
 		return adminapi.Conflict(`app %s is being deleted: restore it when "quorate app list" no longer shows it`, s.App.ID)
 	case inProgress == "" && (s.Do == backup.StepCheck || s.Do == backup.StepBegin):

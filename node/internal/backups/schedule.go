@@ -2,9 +2,9 @@ package backups
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"sync/atomic"
@@ -25,13 +25,24 @@ type Schedule struct {
 	Keep int
 }
 
-// Scheduler makes backups at intervals. The newest backup in the archive determines when the next
+// Cluster is what a scheduler backs up.
+type Cluster interface {
+	backup.Source
+	// Catalog identifies the cluster among those in a location.
+	Catalog() backup.Catalog
+}
+
+// Scheduler makes backups at intervals. The cluster's newest backup in the archive determines when the next
 // is due, so several nodes may share an archive.
 type Scheduler struct {
 	schedule Schedule
-	source   backup.Source
-	wall     clock.Wall
+	source   Cluster
+	clock    clock.Trusted
 	logger   *slog.Logger
+
+	started time.Time
+	cache   backup.Cache
+	orphans map[string]time.Time // since when each chunk has had no manifest
 
 	status    atomic.Pointer[adminapi.BackupStatus]
 	listed    atomic.Pointer[[]adminapi.BackupInfo]
@@ -40,8 +51,14 @@ type Scheduler struct {
 }
 
 // NewScheduler returns a scheduler that backs up source.
-func NewScheduler(schedule Schedule, source backup.Source, wall clock.Wall, logger *slog.Logger) *Scheduler {
-	return &Scheduler{schedule: schedule, source: source, wall: wall, logger: logger, requested: make(chan struct{}, 1)}
+func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logger *slog.Logger) *Scheduler {
+	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
+}
+
+// wall returns the cluster's time. Backups continue while it is in doubt.
+func (s *Scheduler) wall() time.Time {
+	now, _ := s.clock()
+	return now
 }
 
 // Status returns the outcome of the last attempt, or nil before the first.
@@ -80,12 +97,13 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 		return err
 	}
 	defer s.list(ctx, archive)
-	ids, err := archive.IDs(ctx)
-	if len(ids) > 0 {
-		status.Last = backup.TimeOf(ids[len(ids)-1])
-	}
-	if err != nil || s.wall().Sub(status.Last) < minAge || archive.Writes(ctx) {
+	inventory, err := archive.Inventory(ctx)
+	if err != nil {
 		return err
+	}
+	status.Last = s.lastBackup(inventory)
+	if s.wall().Sub(status.Last).Abs() < minAge || archive.Writes(ctx) {
+		return nil
 	}
 	s.running.Store(true)
 	defer s.running.Store(false)
@@ -95,14 +113,21 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 	}
 	status.Last = backup.TimeOf(m.ID)
 	s.logger.Info("backup created", "id", m.ID, "bytes", m.Bytes, "added", m.Added)
-	if _, err := archive.Prune(ctx, s.schedule.Keep); !errors.Is(err, backup.ErrBusy) {
-		return err
+	return s.prune(ctx, archive, m.ID)
+}
+
+// lastBackup returns the time of the cluster's last backup that is not dated in the future, or zero.
+func (s *Scheduler) lastBackup(inventory *backup.Inventory) time.Time {
+	for _, m := range slices.Backward(inventory.Of(new(s.source.Catalog())).Backups) {
+		if !backup.InFuture(m.ID, s.wall()) {
+			return backup.TimeOf(m.ID)
+		}
 	}
-	return nil
+	return time.Time{}
 }
 
 func (s *Scheduler) open(ctx context.Context) (*backup.Archive, error) {
-	return s.schedule.Open(ctx, backup.Options{Wall: s.wall, Make: true, Say: func(format string, args ...any) {
+	return s.schedule.Open(ctx, backup.Options{Wall: s.wall, Make: true, KeepFor: s.schedule.span(), Cache: &s.cache, Say: func(format string, args ...any) {
 		s.logger.Info("backup progress", "text", fmt.Sprintf(format, args...))
 	}})
 }
@@ -118,39 +143,30 @@ func (s *Scheduler) startNow() {
 // maxListed is how many backups a scheduler describes.
 const maxListed = 100
 
-// list records the newest backups. Manifests are large, so it reads each only once.
+// list records the cluster's newest backups, followed by those whose place in the order is in doubt.
 func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
-	ids, err := archive.IDs(ctx)
+	inventory, err := archive.Inventory(ctx)
 	if err != nil {
 		return // the last list stays
 	}
-	known := s.describe().Backups
-	var all []adminapi.BackupInfo
-	for _, id := range slices.Backward(ids[max(0, len(ids)-maxListed):]) {
-		if ctx.Err() != nil {
-			return
+	var all, doubtful []adminapi.BackupInfo
+	for _, m := range slices.Backward(inventory.Of(new(s.source.Catalog())).Backups) {
+		info := adminapi.BackupInfo{ID: m.ID, Time: backup.TimeOf(m.ID), Bytes: m.Bytes, Added: m.Added}
+		if len(m.Missing) > 0 {
+			info.Error = fmt.Sprint("it lacks shards ", m.MissingIDs())
 		}
-		if i := slices.IndexFunc(known, func(b adminapi.BackupInfo) bool { return b.ID == id && b.Error == "" }); i >= 0 {
-			all = append(all, known[i])
+		if backup.InFuture(m.ID, s.wall()) {
+			info.Error = "it is dated in the future"
+			doubtful = append(doubtful, info)
 		} else {
-			all = append(all, describeBackup(ctx, archive, id))
+			all = append(all, info)
 		}
 	}
-	s.listed.Store(&all)
-}
-
-func describeBackup(ctx context.Context, archive *backup.Archive, id string) adminapi.BackupInfo {
-	info := adminapi.BackupInfo{ID: id, Time: backup.TimeOf(id)}
-	m, err := archive.Manifest(ctx, id)
-	if err != nil {
-		info.Error = err.Error()
-		return info
+	for _, id := range slices.Sorted(maps.Keys(inventory.Unreadable)) {
+		doubtful = append(doubtful, adminapi.BackupInfo{ID: id, Time: backup.TimeOf(id), Error: inventory.Unreadable[id].Error()})
 	}
-	info.Bytes, info.Added = m.Bytes, m.Added
-	if len(m.Missing) > 0 {
-		info.Error = fmt.Sprint("it lacks shards ", m.MissingIDs())
-	}
-	return info
+	all = append(all, doubtful...)
+	s.listed.Store(new(all[:min(len(all), maxListed)]))
 }
 
 func (s *Scheduler) describe() adminapi.BackupJob {

@@ -182,7 +182,7 @@ func (e *examination) checkBackups() {
 		}
 		scheduled = true
 		if v.Backup.Error != "" {
-			e.problem("backups", e.status.Nodes[i].ID, "its last backup failed: "+v.Backup.Error, "it retries every minute")
+			e.problem("backups", e.status.Nodes[i].ID, "its last backup failed: "+v.Backup.Error, backupAdvice(v.Backup.Error))
 		}
 	}
 	if !scheduled {

@@ -1,0 +1,32 @@
+package backup
+
+import (
+	"crypto/sha256"
+	"fmt"
+
+	"github.com/quorate/quorate/cluster"
+)
+
+// SettingSchedule is the cluster setting that holds the backup schedule as JSON.
+const SettingSchedule = "backup.schedule"
+
+// Admin is the part of a backup that only [Archive.Recover] and its caller restore.
+type Admin struct {
+	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"`
+	Schedule     string                `json:"schedule,omitempty"` // the value of [SettingSchedule]
+}
+
+// CatalogOf returns what a backup saves of the meta group's table. The caller adds the shards and the time.
+// The level is the cluster's, so the previous version reads the backups of an upgrade that is held.
+func CatalogOf(t *cluster.Table) Catalog {
+	c := Catalog{
+		Cluster: t.ClusterID(), Level: cluster.ReachedLevel(t), Apps: t.Apps(), Meta: cluster.AppStateOf(t),
+		Admin: &Admin{OperatorKeys: t.OperatorKeys(), Schedule: t.Setting(SettingSchedule)},
+	}
+	for _, n := range t.Nodes() {
+		if store, _ := t.Store(n.ID); store.ID != "" {
+			c.Disks = append(c.Disks, fmt.Sprintf("%.6x", sha256.Sum256([]byte(store.ID))))
+		}
+	}
+	return c
+}

@@ -1,0 +1,122 @@
+package backup
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// These limits keep a step within the 64 KiB of a request.
+const (
+	auditStepBytes = 32 << 10
+	keysPerStep    = 100
+)
+
+// OperatorApp returns the operator app of the backup's cluster. If the backup names none, that is its only app.
+func (c *Catalog) OperatorApp() (cluster.App, bool) {
+	if c.Meta != nil && c.Meta.Settings[cluster.SettingOperator] != "" {
+		if i, ok := findApp(c.Apps, wire.AppID(c.Meta.Settings[cluster.SettingOperator])); ok {
+			return c.Apps[i], true
+		}
+	} else if len(c.Apps) == 1 {
+		return c.Apps[0], true
+	}
+	return cluster.App{}, false
+}
+
+// CheckComplete fails if the location lacks a chunk of a backup, or the backup lacks shards and that is not allowed.
+func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
+	if err := a.refuseMissingShards(m); err != nil {
+		return err
+	}
+	stored, err := a.storedChunks(ctx)
+	if err != nil {
+		return err
+	}
+	return m.checkChunks(stored)
+}
+
+// Recover puts a whole backup into a new cluster, with its operator keys and its audit log. The apps stay
+// closed, and it may be repeated until the first call of [Archive.FinishRecovery].
+func (a *Archive) Recover(ctx context.Context, to Target, m *Manifest) (Restored, error) {
+	r := &restoration{Archive: a, to: to, m: m}
+	r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, m, f) }
+	err := r.load(ctx, r.operatorKeys, r.auditLog)
+	return r.done, err
+}
+
+// FinishRecovery opens the apps that [Archive.Recover] has filled. It may be repeated. For caller, see [Wanted].
+func (a *Archive) FinishRecovery(ctx context.Context, to Target, m *Manifest, caller wire.AppID) error {
+	r := &restoration{Archive: a, Wanted: Wanted{Caller: caller}, to: to, m: m}
+	for _, app := range m.Apps {
+		r.done.Apps = append(r.done.Apps, app.ID)
+	}
+	return r.step(StepEnd)(ctx)
+}
+
+// operatorKeys restores the keys that no later backup shows to be revoked.
+func (r *restoration) operatorKeys(ctx context.Context) error {
+	if r.m.Admin == nil {
+		r.opts.Say(`warning: this backup is from a version that saved neither operator keys nor the backup schedule: see "quorate operator key create" and "quorate backup schedule"`)
+		return nil
+	}
+	keys := slices.Clone(r.m.Admin.OperatorKeys)
+	if len(keys) == 0 {
+		return nil
+	}
+	v, err := r.Inventory(ctx)
+	if err != nil {
+		return err
+	}
+	own := v.Containing(r.m.ID)
+	if err := r.eachLater(ctx, r.m.ID, func(later *Manifest) error {
+		keys = slices.DeleteFunc(keys, func(key cluster.OperatorKey) bool {
+			revoked := later.Admin != nil && own.includes(&later.Catalog) && !slices.Contains(later.Admin.OperatorKeys, key)
+			if revoked {
+				r.opts.Say("operator key %s was revoked or expired after this backup, and is not restored", key.Name)
+			}
+			return revoked
+		})
+		return nil
+	}); err != nil {
+		return err
+	}
+	r.done.OperatorKeys = len(keys)
+	for batch := range slices.Chunk(keys, keysPerStep) {
+		if err := r.to.Step(ctx, Step{Do: StepOperatorKeys, Level: r.m.Level, OperatorKeys: batch}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *restoration) auditLog(ctx context.Context) error {
+	i := slices.IndexFunc(r.m.Shards, func(s Shard) bool { return s.First == state.AuditSlot })
+	if i < 0 {
+		r.opts.Say("warning: the audit log was in a shard that this backup lacks")
+		return nil
+	}
+	var entries []byte
+	send := func() error {
+		step := Step{Do: StepAudit, Level: r.m.Level, Audit: entries}
+		entries = nil
+		return r.to.Step(ctx, step)
+	}
+	err := r.rowsIn(ctx, r.m.Shards[i].Rows, func(key, value []byte) error {
+		if !state.IsAuditEntry(key) {
+			return nil
+		}
+		r.done.AuditEntries++
+		if entries = append(entries, value...); len(entries) < auditStepBytes {
+			return nil
+		}
+		return send()
+	})
+	if err != nil || len(entries) == 0 {
+		return err
+	}
+	return send()
+}

@@ -1,0 +1,83 @@
+package node
+
+import (
+	"errors"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// TestRecoverCluster interrupts both halves of a recovery at each of their requests.
+func TestRecoverCluster(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		archive, n := memoryArchive(t), c.nodes[0].node
+		c.teaAndCake()
+		c.say("tom", "a", "tea")
+		c.operate(http.MethodPost, "/v1/apps", NewApp{Name: "second"}, nil)
+		entries := make([]state.AuditEntry, 300) // for several steps
+		for i := range entries {
+			entries[i].ID = state.AuditID{Time: time.Now().UnixMilli(), Serial: uint64(i)}
+			entries[i].App, entries[i].Action = "old", strings.Repeat("x", 200)
+		}
+		err := errors.Join(n.proposeAudit(t.Context(), "", &state.AppendAudit{Entries: entries}),
+			propose.Meta(t.Context(), n.meta, cluster.AddOperatorKey{Key: cluster.OperatorKey{Name: "ann", Hash: "a"}}),
+			propose.Meta(t.Context(), n.meta, cluster.AddOperatorKey{Key: cluster.OperatorKey{Name: "leaked", Hash: "b"}}))
+		m := sure(archive.Create(t.Context(), c.remote(testApp)))
+		if err := errors.Join(err, propose.Meta(t.Context(), n.meta, cluster.RevokeOperatorKey{Hash: "b"})); err != nil {
+			t.Fatal(err)
+		}
+		c.say("tom", "later", "tea")
+		sure(archive.Create(t.Context(), c.remote(testApp)))
+		c.close()
+
+		c = newTestCluster(t, 1)
+		defer c.close()
+		c.startAll()
+		c.interruptEachRequest(func(to backup.Target) error {
+			_, err := archive.Recover(t.Context(), to, m)
+			return err
+		})
+		c.interruptEachRequest(func(to backup.Target) error { return archive.FinishRecovery(t.Context(), to, m, testApp) })
+		n = c.nodes[0].node
+		expect(t, "messages", c.texts("tea"), "1:a")
+		page := sure(n.auditLog().Read(t.Context(), &audit.Query{AuditRange: state.AuditRange{Before: audit.Newest(), Limit: 1000}, App: "old"}))
+		if keys := n.table().OperatorKeys(); len(keys) != 1 || keys[0].Name != "ann" || len(page.Entries) != len(entries) || len(n.table().Apps()) != 2 {
+			t.Errorf("keys %v, %d audit entries, %d apps", keys, len(page.Entries), len(n.table().Apps()))
+		}
+
+		to := c.remote(testApp)
+		if err := to.Step(t.Context(), backup.Step{Do: backup.StepBegin, Name: "another", App: cluster.App{ID: "third"}}); err != nil {
+			t.Fatal(err)
+		}
+		if err := to.Step(t.Context(), backup.Step{Do: backup.StepAudit, Audit: entries[0].Append(nil)}); err == nil || !strings.Contains(err.Error(), "new cluster") {
+			t.Errorf("audit entries for a cluster in use: %v", err)
+		}
+	})
+}
+
+// interruptEachRequest repeats a call, and lets it make one more request each time.
+func (c *testCluster) interruptEachRequest(call func(backup.Target) error) {
+	for allowed := 1; ; allowed++ {
+		left := allowed
+		err := call(c.beforeRequests(func(string) error {
+			if left--; left < 0 {
+				return io.ErrClosedPipe
+			}
+			return nil
+		}))
+		if err == nil {
+			return
+		}
+		if !errors.Is(err, io.ErrClosedPipe) {
+			c.t.Fatal(err)
+		}
+	}
+}
