@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -23,7 +24,7 @@ type backupCmd struct {
 	Verify   backupVerifyCmd   `cmd:"" help:"Read all backups in a location and report any damage."`
 	Restore  backupRestoreCmd  `cmd:"" help:"Restore a backup into a cluster in which its apps are absent or empty."`
 	Find     backupFindCmd     `cmd:"" help:"Find the backups that contain data of a user or a conversation."`
-	Prune    backupPruneCmd    `cmd:"" help:"Delete all but the newest backups."`
+	Prune    backupPruneCmd    `cmd:"" help:"Delete all but a cluster's newest backups."`
 }
 
 // archived is the flags that name a place with backups.
@@ -38,18 +39,38 @@ func (a *archived) open(ctx context.Context, e *env, opts backup.Options) (*back
 	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, opts)
 }
 
-// each calls f with all backups, the oldest first.
+// each calls f with all backups that can be read, by cluster and the oldest first. It then reports the others.
 func (a *archived) each(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
 	archive, err := a.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
 	}
-	ids, err := archive.IDs(ctx)
-	for i := 0; err == nil && i < len(ids); i++ {
-		var m *backup.Manifest
-		if m, err = archive.Manifest(ctx, ids[i]); err == nil {
-			err = f(archive, m)
+	inventory, err := archive.Inventory(ctx)
+	if err != nil {
+		return err
+	}
+	for _, s := range inventory.Clusters {
+		for _, summary := range s.Backups {
+			m, err := archive.Manifest(ctx, summary.ID)
+			if err != nil {
+				return err
+			}
+			m.Cluster = s.Name
+			if err := f(archive, m); err != nil {
+				return err
+			}
 		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(inventory.Unreadable)) {
+		err = errors.Join(err, inventory.Unreadable[id])
+	}
+	return err
+}
+
+// adviseChoice adds the flag that names a backup to an error that asks for one.
+func adviseChoice(err error, flag string) error {
+	if errors.As(err, new(*backup.ChoiceError)) {
+		return fmt.Errorf("%w.\nTo continue, name a backup with %s ID. \"quorate backup list\" shows them", err, flag)
 	}
 	return err
 }
@@ -131,13 +152,16 @@ func (backupListCmd) Help() string {
 // Run lists.
 func (c *backupListCmd) Run(ctx context.Context, e *env) error {
 	var all []listedBackup
-	if err := c.each(ctx, e, func(_ *backup.Archive, m *backup.Manifest) error {
-		all = append(all, listedOf(m))
+	err := c.each(ctx, e, func(_ *backup.Archive, m *backup.Manifest) error {
+		if all = append(all, listedOf(m)); backup.InFuture(m.ID, clock.System()) {
+			e.say("warning: backup %s is dated in the future, by this machine's clock", m.ID)
+		}
 		return nil
-	}); err != nil {
+	})
+	if err != nil && len(all) == 0 {
 		return err
 	}
-	return c.print(e, all...)
+	return errors.Join(c.print(e, all...), err)
 }
 
 type backupVerifyCmd struct {
@@ -182,6 +206,7 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 type backupRestoreCmd struct {
 	archived
 	asking
+	Cluster          string              `placeholder:"NAME" help:"The cluster to restore, if the location has the backups of several."`
 	Backup           string              `xor:"when" placeholder:"ID" help:"The backup to restore. Default: the newest."`
 	Until            time.Time           `xor:"when" placeholder:"TIME" help:"Restore the state at this time between two backups, such as 2027-01-05T14:30:00Z."`
 	OnlyApp          wire.AppID          `placeholder:"ID" help:"Restore only this app."`
@@ -192,7 +217,7 @@ type backupRestoreCmd struct {
 
 // Help is what --help adds.
 func (backupRestoreCmd) Help() string {
-	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again.\n\nExample: quorate backup restore /mnt/backups"
+	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\".\n\nExample: quorate backup restore /mnt/backups"
 }
 
 // Run restores.
@@ -209,12 +234,27 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	r, err := archive.Restore(ctx, to, backup.Wanted{Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation, Caller: wire.AppID(p.App)})
+	r, err := archive.Restore(ctx, to, backup.Wanted{Cluster: c.Cluster, Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation, Caller: wire.AppID(p.App)})
 	if err != nil {
-		return err
+		return adviseChoice(err, "--backup")
 	}
 	e.say("The restored apps have their original ids and keys. To use one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY. \"quorate store keys\" reads lost keys from a node's directory.")
+	if c.OnlyConversation == "" && slices.Contains(r.Apps, r.OperatorApp) {
+		adviseOperatorApp(e, p, r.OperatorApp)
+	}
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
+}
+
+// adviseOperatorApp says how to make the profile name the restored operator app.
+func adviseOperatorApp(e *env, p profile, restored wire.AppID) {
+	if p.App == string(restored) {
+		return
+	}
+	update := `Then set those variables, and run "quorate profile save".`
+	if p.PublicURL != "" {
+		update = `Then repeat "quorate up" on each server, which updates its profile.`
+	}
+	e.say("The profile does not name the old cluster's operator app. To make that the operator app again, run:\n\n  quorate app operator %s --yes\n\n%s", quoted(string(restored)), update)
 }
 
 type backupFindCmd struct {
@@ -264,20 +304,26 @@ func (c *backupFindCmd) Run(ctx context.Context, e *env) error {
 
 type backupPruneCmd struct {
 	archived
-	Keep int  `required:"" placeholder:"N" help:"Number of backups to keep."`
-	Yes  bool `help:"Confirm the deletion."`
+	Keep    int    `required:"" placeholder:"N" help:"Number of backups to keep."`
+	Cluster string `placeholder:"NAME" help:"The cluster whose backups to delete, if the location has several. It allows --keep 0."`
+	Yes     bool   `help:"Confirm the deletion."`
+}
+
+// Help is what --help adds.
+func (backupPruneCmd) Help() string {
+	return "Backups that are incomplete or dated in the future do not count towards --keep. The last good backup in a location is never deleted.\n\nExample, for a cluster that has been replaced: quorate backup prune /mnt/backups --cluster q-ljpqyfech4 --keep 0 --yes"
 }
 
 // Run deletes.
 func (c *backupPruneCmd) Run(ctx context.Context, e *env) error {
-	if c.Keep < 1 || !c.Yes {
+	if c.Keep < 0 || c.Keep == 0 && c.Cluster == "" || !c.Yes {
 		return misused("this deletes all but the newest backups: set --keep to 1 or more, and add --yes")
 	}
 	archive, err := c.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
 	}
-	ids, err := archive.Prune(ctx, c.Keep)
+	ids, err := archive.PruneCluster(ctx, backup.Retention{Cluster: c.Cluster, Keep: c.Keep, Now: clock.System()})
 	if err != nil {
 		return err
 	}

@@ -9,11 +9,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+const (
+	schedulePath          = "/v1/cluster/backups/schedule"
+	defaultBackupInterval = "24h"
+	defaultBackupCount    = 7
+)
+
 type backupScheduleCmd struct {
 	asking
 	Location       string        `arg:"" optional:"" help:"An absolute directory on the nodes, or s3://bucket/prefix. Without it, the schedule is shown."`
 	Every          *string       `placeholder:"DURATION" help:"The interval between backups. Default: 24h."`
-	Keep           *int          `placeholder:"N" help:"How many backups to keep. Older ones in the location are deleted. Default: 7."`
+	Keep           *int          `placeholder:"N" help:"How many backups to keep. The cluster's older ones in the location are deleted. Default: 7."`
 	PassphraseFile string        `placeholder:"FILE" help:"A file on the nodes with the passphrase that encrypts the backups."`
 	Nodes          []wire.NodeID `placeholder:"NODE" help:"The nodes that write backups. Default: the first three by name."`
 	Off            bool          `help:"Remove the schedule. The backups stay."`
@@ -22,22 +28,21 @@ type backupScheduleCmd struct {
 
 // Help is what --help adds.
 func (backupScheduleCmd) Help() string {
-	return "A new schedule replaces the old one.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
+	return "A new schedule replaces the old one. If it keeps backups for a shorter time, those of the old one stay for another 24 hours.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
 }
 
 func (c *backupScheduleCmd) request() (question, error) {
-	const path = "/v1/cluster/backups/schedule"
 	switch {
 	case c.Location != "" && c.Off:
 		return question{}, misused("give a location or --off, not both")
 	case c.Location != "":
-		return question{method: http.MethodPut, path: path, body: node.BackupSchedule{
-			To: c.Location, Every: *cmp.Or(c.Every, new("24h")), Keep: *cmp.Or(c.Keep, new(7)), PassphraseFile: c.PassphraseFile, Nodes: c.Nodes,
+		return question{method: http.MethodPut, path: schedulePath, body: node.BackupSchedule{
+			To: c.Location, Every: *cmp.Or(c.Every, new(defaultBackupInterval)), Keep: *cmp.Or(c.Keep, new(defaultBackupCount)), PassphraseFile: c.PassphraseFile, Nodes: c.Nodes,
 		}}, nil
 	case c.Every != nil || c.Keep != nil || c.PassphraseFile != "" || len(c.Nodes) > 0:
 		return question{}, misused("give the location too: a new schedule replaces the old one")
 	case c.Off:
-		return question{method: http.MethodDelete, path: path}, nil
+		return question{method: http.MethodDelete, path: schedulePath}, nil
 	default:
 		return question{method: http.MethodGet, path: "/v1/cluster/backups"}, nil
 	}

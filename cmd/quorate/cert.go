@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -136,7 +137,7 @@ func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transpor
 			}
 		}
 	}
-	if err := os.MkdirAll(c.Out, 0o700); err != nil {
+	if err := fileowner.MkdirAll(c.Out); err != nil {
 		return fmt.Errorf("create the node's directory: %w", err)
 	}
 	cert := filepath.Join(c.Out, authorityCert)
@@ -146,7 +147,11 @@ func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transpor
 		}
 	}
 	for path, pair := range files {
-		if err := pair.Store(path); err != nil {
+		text, err := pair.MarshalPEM()
+		if err == nil {
+			err = writeSecret(path, text)
+		}
+		if err != nil {
 			return err
 		}
 		e.say("wrote %s, valid until %s", path, pair.Leaf.NotAfter.Format(time.DateOnly))

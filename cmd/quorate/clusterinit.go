@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
 
 // initPrefix begins the name of every cluster that "cluster init" creates.
@@ -39,7 +40,7 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return err
 	}
-	cfg, ca, err := c.createCluster(c.Dir, node.TLS{PlainClients: c.PlainClients}, nil)
+	cfg, ca, err := c.createCluster(c.Dir, node.TLS{PlainClients: c.PlainClients}, "", nil)
 	if err != nil {
 		return err
 	}
@@ -62,7 +63,8 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 }
 
 // createCluster writes the directory of a cluster's first node, with a new CA and an operator app.
-func (w whereabouts) createCluster(dir string, tls node.TLS, appSettings map[string]string) (node.Config, *transport.CA, error) {
+// Without appID, the app gets a random one.
+func (w whereabouts) createCluster(dir string, tls node.TLS, appID wire.AppID, appSettings map[string]string) (node.Config, *transport.CA, error) {
 	name := initPrefix + strings.ToLower(rand.Text()[:10])
 	ca, err := transport.NewCA(name, clock.System)
 	if err != nil {
@@ -73,7 +75,7 @@ func (w whereabouts) createCluster(dir string, tls node.TLS, appSettings map[str
 		return node.Config{}, nil, err
 	}
 	w.Name = cmp.Or(w.Name, "n1")
-	first := node.BootstrapApp{ID: app.ID, Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey), Settings: appSettings}
+	first := node.BootstrapApp{ID: cmp.Or(appID, app.ID), Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey), Settings: appSettings}
 	cfg := node.Config{
 		Cluster: name, Node: w.Name, TLS: tls, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
 		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{w.reached()}, Apps: []node.BootstrapApp{first}},

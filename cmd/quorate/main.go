@@ -7,6 +7,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -124,7 +125,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 		return exitDone
 	default:
 		e.say("quorate: %s", plain(err))
-		if text := hint(err); text != "" {
+		if text := cmp.Or(staleProfileHint(err), hint(err)); text != "" {
 			e.say("%s", text)
 		}
 		return exitFailed

@@ -7,13 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
 
 	"github.com/BurntSushi/toml"
 
+	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -128,5 +128,5 @@ func makeNodeDir(dir string) error {
 			return fmt.Errorf("%s already holds a node (%s exists): start that node, or choose another --dir", dir, name)
 		}
 	}
-	return os.MkdirAll(dir, 0o700)
+	return fileowner.MkdirAll(dir)
 }

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
@@ -106,7 +107,7 @@ func (p profile) storeIn(path string) error {
 	if err != nil {
 		return fmt.Errorf("encode the profile: %w", err)
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+	if err := fileowner.MkdirAll(filepath.Dir(path)); err != nil {
 		return fmt.Errorf("make the profile's directory: %w", err)
 	}
 	return writeSecret(path, append(text, '\n'))
@@ -119,7 +120,7 @@ func writeSecret(path string, text []byte) error {
 	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err == nil {
 		_, err = f.Write(text)
-		err = errors.Join(err, f.Sync(), f.Close())
+		err = errors.Join(err, fileowner.Inherit(next, path), f.Sync(), f.Close())
 	}
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)

@@ -117,6 +117,7 @@ const maxAnswer = 64 << 20
 // refusedError is a node's "no", which the others would say too.
 type refusedError struct {
 	text        string
+	wrongKey    bool
 	notOperator bool // the master key is valid, but not that of the operator app
 }
 
@@ -193,7 +194,7 @@ func (p profile) read(resp *http.Response, base string, q question) ([]byte, err
 	case operatorkey.Is(p.MasterKey) && (resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden):
 		return nil, &refusedError{text: reason(answer)}
 	case resp.StatusCode == http.StatusUnauthorized:
-		return nil, &refusedError{text: fmt.Sprintf("the cluster has no app %s with this master key: check QUORATE_APP, QUORATE_MASTER_KEY and \"quorate profile show\"", p.App)}
+		return nil, &refusedError{text: fmt.Sprintf("the cluster has no app %s with this master key: check QUORATE_APP, QUORATE_MASTER_KEY and \"quorate profile show\"", p.App), wrongKey: true}
 	case slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusConflict}, resp.StatusCode):
 		return nil, &refusedError{text: reason(answer), notOperator: resp.StatusCode == http.StatusForbidden && q.isAdmin()}
 	case resp.StatusCode != http.StatusOK:

@@ -19,6 +19,10 @@ func (a *asking) remote(e *env) (backup.Remote, error) {
 	if err != nil {
 		return nil, err
 	}
+	return p.remote(e, a.Timeout)
+}
+
+func (p profile) remote(e *env, timeout time.Duration) (backup.Remote, error) {
 	hc, err := p.client()
 	at := 0 // the server that has answered last
 	return func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error) {
@@ -30,9 +34,9 @@ func (a *asking) remote(e *env) (backup.Remote, error) {
 			}
 			if failing.IsZero() {
 				failing = time.Now()
-				e.say("retrying for %v (--timeout): %s", a.Timeout, plain(err))
+				e.say("retrying for %v (--timeout): %s", timeout, plain(err))
 			}
-			if time.Since(failing) > a.Timeout {
+			if time.Since(failing) > timeout {
 				return nil, err
 			}
 		}

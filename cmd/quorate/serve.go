@@ -58,7 +58,8 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	cfg.Start = node.Start{DiskLost: c.DiskLost, Found: c.Found, AcceptLoss: c.AcceptLoss, UpgradeHold: c.UpgradeHold == "on"}
+	defer restoreNodeOwners(e, cfg.Dir)
+	cfg.Start = node.Start{DiskLost: c.DiskLost || isDiskLost(cfg.Dir), Found: c.Found, AcceptLoss: c.AcceptLoss, UpgradeHold: c.UpgradeHold == "on"}
 	logger, err := c.logger(e)
 	if err != nil {
 		return err
@@ -92,7 +93,11 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	defer limitHeap(env.Memory, storesOnHeap)()
 	go reload(ctx, hangup, env.Certificates.Reload)
 	env.Waiting = func(reason string) { notifyStarted(ctx, e, "Waiting: "+reason) }
-	if err := node.Run(ctx, cfg, env, func(*node.Node) { notifyStarted(ctx, e, "Running") }); err != nil {
+	ready := func(*node.Node) {
+		clearDiskLost(e, cfg.Dir)
+		notifyStarted(ctx, e, "Running")
+	}
+	if err := node.Run(ctx, cfg, env, ready); err != nil {
 		if errors.Is(err, node.ErrDamaged) {
 			fatal(err)
 		}
@@ -154,7 +159,7 @@ func (c *serveCmd) configFile(ctx context.Context, e *env) (string, error) {
 	case hasVariable(variableOf("cluster")):
 		return "", nil
 	case c.DiskLost:
-		return "", misused(`the certificates were in %s too: add --join TOKEN, from "quorate cluster join-token", and the node's --name and --host`, c.Dir)
+		return "", misused(`the certificates were in %s too: add --join TOKEN, from "quorate cluster join-token", and the node's --name and --host. On a server of "quorate up", use "quorate up --disk-lost"`, c.Dir)
 	default:
 		return "", misused(`%s has no node: mount its disk, choose another with --dir or --config, or create one with "quorate cluster init" or "quorate serve --join TOKEN"`, c.Dir)
 	}

@@ -145,6 +145,7 @@ func (storeTrustCmd) Help() string {
 
 // Run trusts the replica.
 func (c *storeTrustCmd) Run(e *env) error {
+	defer restoreNodeOwners(e, c.Dir)
 	if err := offline.Trust(c.Dir, c.Shard); err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/transport"
@@ -23,14 +25,16 @@ import (
 const httpsPort = 443
 
 type upCmd struct {
-	Domain     []string      `required:"" placeholder:"NAME" help:"The DNS name at which clients reach this machine. Further names, such as one for all nodes, get certificates too."`
-	Join       string        `env:"QUORATE_JOIN" placeholder:"TOKEN" help:"Join the cluster that issued this join token, instead of creating one."`
-	Backup     string        `placeholder:"LOCATION" help:"Back up the whole cluster daily to this directory or s3://bucket/prefix."`
-	Dir        string        `type:"path" default:"/var/lib/quorate" help:"The node's directory. With another one, the node runs in the foreground."`
-	Foreground bool          `help:"Run the node in the foreground, even if systemd could run it."`
-	Timeout    time.Duration `default:"3m" help:"How long to wait for the node, and for its certificates."`
-	acmeFlags  `group:"Certificates"`
-	upNetwork  `group:"A new node"`
+	Domain         []string      `required:"" placeholder:"NAME" help:"The DNS name at which clients reach this machine. Further names, such as one for all nodes, get certificates too."`
+	Join           string        `env:"QUORATE_JOIN" placeholder:"TOKEN" help:"Join the cluster that issued this join token, instead of creating one."`
+	Backup         string        `placeholder:"LOCATION" help:"Back up the whole cluster daily to this directory or s3://bucket/prefix."`
+	PassphraseFile string        `type:"existingfile" placeholder:"FILE" help:"File with the passphrase of the backups, for --backup and --restore. A schedule needs it on each server, readable by the node."`
+	Dir            string        `type:"path" default:"/var/lib/quorate" help:"The node's directory. With another one, the node runs in the foreground."`
+	Foreground     bool          `help:"Run the node in the foreground, even if systemd could run it."`
+	Timeout        time.Duration `default:"3m" help:"How long to wait for the node, and for its certificates."`
+	acmeFlags      `group:"Certificates"`
+	upNetwork      `group:"A new node"`
+	upRecovery     `group:"Recovery"`
 }
 
 // upNetwork are the flags that apply only when the node is created.
@@ -52,7 +56,9 @@ It is safe to repeat: it finishes what is missing, and prints new links.
 Examples:
 
     sudo quorate up --domain chat.example.org --backup /var/backups/quorate
-    sudo quorate up --domain n2.chat.example.org --join TOKEN`
+    sudo quorate up --domain n2.chat.example.org --join TOKEN
+    sudo quorate up --domain chat.example.org --restore /mnt/backups
+    sudo quorate up --domain n2.chat.example.org --join TOKEN --disk-lost --name n2`
 }
 
 // Run creates the node if there is none, starts it if it is not running, and completes the setup.
@@ -64,40 +70,59 @@ func (c *upCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	c.repairOwners(e, local)
 	if running, _ := local.probe(ctx); running {
 		e.say("Node %s is already running.", local.cfg.Node)
 		return c.finish(ctx, e, local)
 	}
-	if c.Dir != usualDir {
+	if c.DiskLost && local.cfg.Role != node.RoleEdge {
+		if err := markDiskLost(local.cfg.Dir); err != nil {
+			return err
+		}
+	}
+	if c.Dir != usualDir || c.Foreground || !hasService(ctx) {
 		return c.serve(ctx, e, local)
 	}
-	if c.Foreground || !hasService(ctx) {
-		defer restoreOwners(e, usualDir, usualBackups)
-		return c.serve(ctx, e, local)
-	}
-	restoreOwners(e, usualBackups) // a node in the foreground may have been killed
 	if err := startService(ctx, c.Dir); err != nil {
 		return err
 	}
+	c.repairOwners(e, local) // the directory may have belonged to root until now
 	e.say("Started node %s as %s. Its log: journalctl -u quorate", local.cfg.Node, serviceUnit)
 	local.exited = serviceExited
 	return c.finish(ctx, e, local)
 }
 
-// prepare returns the node in the directory, which it creates if necessary.
-func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
+// repairOwners gives the node's user what root has written or copied into its directories.
+func (c *upCmd) repairOwners(e *env, local *localNode) {
+	restoreOwners(e, c.Dir)
+	restoreBackupOwners(e, local.cfg.Backup.To)
+	if owner, ok := fileowner.Of(c.Dir); ok && c.Dir == usualDir && exists(usualBackups) {
+		giveTo(e, owner, usualBackups) // "cp -a" also changes the owner of the directory itself
+	}
+}
+
+func (c *upCmd) checkFlags() (err error) {
 	if c.Domain, err = node.DomainNames(c.Domain); err != nil {
-		return nil, misused("--domain: %v", err)
+		return misused("--domain: %v", err)
 	}
 	switch {
 	case len(c.Domain) == 0:
-		return nil, misused("--domain is empty")
+		return misused("--domain is empty")
 	case c.HTTPSPort == 0:
-		return nil, misused("--https-port must not be 0")
+		return misused("--https-port must not be 0")
 	case c.Backup != "" && !filepath.IsAbs(c.Backup) && !strings.HasPrefix(c.Backup, "s3://"):
-		return nil, misused("--backup must be an absolute path or s3://bucket/prefix")
+		return misused("--backup must be an absolute path or s3://bucket/prefix")
 	case c.Dir == usualDir && exists(usualConfig):
-		return nil, misused(`this machine's node is configured in %s: start it with "quorate serve", and get certificates with "quorate cert acme add"`, usualConfig)
+		return misused(`this machine's node is configured in %s: start it with "quorate serve", and get certificates with "quorate cert acme add"`, usualConfig)
+	default:
+		return c.checkRecoveryFlags()
+	}
+}
+
+// prepare returns the node in the directory, which it creates if necessary.
+func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
+	if err := c.checkFlags(); err != nil {
+		return nil, err
 	}
 	path := filepath.Join(c.Dir, nodeConfig)
 	if _, err = os.Stat(path); errors.Is(err, fs.ErrNotExist) {
@@ -115,7 +140,7 @@ func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 	if warning := c.challengeWarning(local.cfg.Listen.HTTP); warning != "" {
 		e.say("%s", warning)
 	}
-	return local, c.checkSameNode(local)
+	return local, cmp.Or(c.checkSameNode(local), c.checkSameRestore())
 }
 
 // challengeWarning is not empty if http-01 is chosen for a node that was created without port 80.
@@ -130,6 +155,9 @@ func (c *upCmd) challengeWarning(listenHTTP string) string {
 
 // create writes the directory of a new node. It first checks all that it can.
 func (c *upCmd) create(ctx context.Context, e *env) error {
+	if c.DiskLost && (c.Join == "" || c.Name == "") {
+		return misused(`--disk-lost needs the node's --name, from "quorate node list", and --join with a token from "quorate cluster join-token". Run those on another server. If none is left, use --restore instead`)
+	}
 	host, err := c.peerHost(ctx, e, net.DefaultResolver.LookupNetIP)
 	if err != nil {
 		return err
@@ -143,7 +171,16 @@ func (c *upCmd) create(ctx context.Context, e *env) error {
 		return err
 	}
 	if c.Join != "" {
-		return (&serveCmd{Dir: c.Dir, Join: c.Join, whereabouts: w}).join(ctx, e)
+		return (&serveCmd{Dir: c.Dir, Join: c.Join, DiskLost: c.DiskLost, whereabouts: w}).join(ctx, e)
+	}
+	return c.createFirst(ctx, e, w)
+}
+
+// createFirst writes the directory of a new cluster's first node.
+func (c *upCmd) createFirst(ctx context.Context, e *env, w whereabouts) error {
+	chosen, err := c.chooseBackup(ctx, e)
+	if err != nil {
+		return err
 	}
 	if _, err := c.account(ctx, e, node.ACMEAccount{}); err != nil {
 		return err
@@ -151,11 +188,15 @@ func (c *upCmd) create(ctx context.Context, e *env) error {
 	if err := makeNodeDir(c.Dir); err != nil {
 		return err
 	}
+	app, err := c.beginRestore(e, chosen)
+	if err != nil {
+		return err
+	}
 	settings := map[string]string{"messages.retention": "forever"}
 	for _, change := range door.Harden(nil) {
 		settings[change.Setting] = change.To
 	}
-	_, _, err = w.createCluster(c.Dir, node.TLS{}, settings)
+	_, _, err = w.createCluster(c.Dir, node.TLS{}, app, settings)
 	return err
 }
 

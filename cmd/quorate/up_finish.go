@@ -25,8 +25,11 @@ func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
 		_, err := fmt.Fprintf(e.stdout, "\nEdge %s is up. For its certificate, run this on a storage node:\n\n  sudo quorate cert acme add %s\n", local.cfg.Node, strings.Join(c.Domain, " "))
 		return err
 	}
+	if err := c.restore(ctx, e, local); err != nil {
+		return err
+	}
 	p := local.profile
-	backups, err := c.scheduleBackups(ctx, p)
+	backups, err := c.scheduleBackups(ctx, e, p)
 	if err = errors.Join(err, c.addNames(ctx, e, p, c.Domain, c.Timeout)); err != nil {
 		return err
 	}
@@ -68,26 +71,6 @@ func commandFor(path string) string {
 		return "sudo " + command
 	}
 	return command
-}
-
-// scheduleBackups applies --backup, and describes the cluster's schedule. It never replaces one.
-func (c *upCmd) scheduleBackups(ctx context.Context, p profile) (string, error) {
-	var now node.Backups
-	err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now)
-	if err == nil && now.Schedule == nil && c.Backup != "" {
-		q, _ := (&backupScheduleCmd{Location: c.Backup}).request() // a location alone is valid
-		err = p.askPatiently(ctx, q, &now)
-	}
-	switch s := now.Schedule; {
-	case err != nil:
-		return "", fmt.Errorf("schedule backups: %w", err)
-	case s == nil:
-		return "no schedule: repeat this command with --backup /var/backups/quorate", nil
-	case c.Backup != "" && c.Backup != s.To:
-		return "", misused(`the cluster is already backed up to %s: omit --backup, or change that with "quorate backup schedule"`, s.To)
-	default:
-		return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), nil
-	}
 }
 
 // nextNodes returns the commands that complete a cluster of three, or else add one node. A node that

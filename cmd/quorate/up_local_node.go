@@ -23,11 +23,12 @@ import (
 // localNode is the node on this machine. It is reached on loopback with the cluster's own CA, which
 // works whatever is wrong with DNS or the public certificate.
 type localNode struct {
-	cfg     node.Config
-	public  *url.URL
-	peer    string
-	profile profile                     // it has keys after [localNode.saveProfile]
-	exited  func(context.Context) error // reports a crash; may be nil
+	cfg      node.Config
+	public   *url.URL
+	peer     string
+	profile  profile                     // it has keys after [localNode.saveProfile]
+	exited   func(context.Context) error // reports a crash; may be nil
+	restored bool                        // a restore has just replaced the keys of the closed operator app
 }
 
 func openLocalNode(config string) (*localNode, error) {
@@ -82,7 +83,7 @@ func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) er
 	for said := began; ; {
 		running, notReady := n.probe(ctx)
 		if notReady == nil && n.cfg.Role != node.RoleEdge {
-			notReady = n.saveProfile() // the keys reach a snapshot a moment after the first start
+			notReady = n.saveProfile(ctx) // new keys reach a snapshot after a moment
 		}
 		switch {
 		case notReady == nil:
@@ -107,17 +108,26 @@ func (n *localNode) profilePath() string { return filepath.Join(n.cfg.Dir, nodeP
 
 // saveProfile reads the operator app's current keys from the node's disk, and stores them for the
 // other commands. A profile that another command has written stays.
-func (n *localNode) saveProfile() error {
+func (n *localNode) saveProfile(ctx context.Context) error {
 	// Not offline.Keys: its test of the directory's lock would release the lock of a node in this process.
 	meta, err := cluster.ReadSnapshotTable(filepath.Join(n.cfg.Dir, "meta"))
 	if err != nil {
 		return fmt.Errorf("read the app's keys: %w", err)
 	}
-	app, ok := meta.App(wire.AppID(meta.Setting(cluster.SettingOperator)))
+	id := wire.AppID(meta.Setting(cluster.SettingOperator))
+	app, ok := meta.App(id)
+	if closed, restoring := meta.ClosedApp(id); restoring && !n.restored {
+		app, ok = closed.App, true
+	}
 	if !ok {
 		return errors.New("it knows no operator app")
 	}
 	n.profile.App, n.profile.Key, n.profile.MasterKey = string(app.ID), string(app.Key), string(app.MasterKey)
+	// Only the current operator app may ask this, so it fails while the snapshot is outdated.
+	err = n.profile.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
+	if err != nil {
+		return fmt.Errorf("try the keys on its disk: %w", err)
+	}
 	if old, err := readProfile(n.profilePath()); err != nil || !old.isEmpty() && old.PublicURL == "" {
 		return err
 	}

@@ -5,13 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"os/exec"
 	"os/user"
 	"strconv"
 	"strings"
-	"syscall"
+
+	"github.com/quorate/quorate/internal/fileowner"
 )
 
 const (
@@ -55,37 +54,11 @@ func startService(ctx context.Context, dir string) error {
 	if err := errors.Join(badUser, badGroup); err != nil {
 		return err
 	}
-	if err := chownAll(dir, uid, gid); err != nil {
+	if err := (fileowner.Owner{UID: uid, GID: gid}).Give(dir); err != nil {
 		return fmt.Errorf("give %s to the user %s: %w", dir, owner.Username, err)
 	}
 	_, err = systemctl(ctx, "enable", "--now")
 	return err
-}
-
-// restoreOwners gives the contents of each directory to its owner, who could not open what a node
-// has written as root. It skips directories that are missing or belong to root.
-func restoreOwners(e *env, dirs ...string) {
-	for _, dir := range dirs {
-		var stat syscall.Stat_t
-		if os.Geteuid() != 0 || syscall.Stat(dir, &stat) != nil || stat.Uid == 0 {
-			continue
-		}
-		if err := chownAll(dir, int(stat.Uid), int(stat.Gid)); err != nil {
-			e.say("Files in %s may still belong to root (%v). Run: chown -R %d:%d %[1]s", dir, err, stat.Uid, stat.Gid)
-		}
-	}
-}
-
-// chownAll changes the owner of a tree. It follows no link out of it, since that user can create links there.
-func chownAll(dir string, uid, gid int) error {
-	root, err := os.OpenRoot(dir)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = root.Close() }()
-	return fs.WalkDir(root.FS(), ".", func(path string, _ fs.DirEntry, err error) error {
-		return cmp.Or(err, root.Lchown(path, uid, gid))
-	})
 }
 
 // serviceExited returns an error if the unit's process has ended.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -127,7 +128,7 @@ func TestRestoreOwners(t *testing.T) {
 		t.Skip("only root can give files away")
 	}
 	path := filepath.Join(dir, "below", nodeProfile)
-	if err := (profile{}).storeIn(path); err != nil {
+	if err := errors.Join(os.Mkdir(filepath.Dir(path), 0o700), os.WriteFile(path, nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	var said strings.Builder

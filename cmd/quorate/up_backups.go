@@ -1,0 +1,66 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"path/filepath"
+
+	"github.com/quorate/quorate/node"
+)
+
+// scheduleBackups applies --backup or the restored schedule, and describes the cluster's. It never replaces one.
+func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string, error) {
+	progress, err := readRestoreProgress(c.Dir)
+	if err != nil {
+		return "", err
+	}
+	var now node.Backups
+	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
+		return "", fmt.Errorf("read the backup schedule: %w", err)
+	}
+	s := now.Schedule
+	if s == nil {
+		s = c.newSchedule(e, progress.Schedule)
+	}
+	switch {
+	case s.To == "":
+		return "no schedule: repeat this command with --backup /var/backups/quorate", nil
+	case c.Backup != "" && c.Backup != s.To:
+		return "", misused(`the cluster is already backed up to %s: omit --backup, or change that with "quorate backup schedule"`, s.To)
+	}
+	restoreBackupOwners(e, s.To)
+	if now.Schedule == nil {
+		if err := p.askPatiently(ctx, question{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
+			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
+		}
+	} else if c.PassphraseFile != "" && s.PassphraseFile == "" {
+		e.say(`The cluster's schedule does not encrypt, and --passphrase-file does not change it: use "quorate backup schedule".`)
+	}
+	if progress.Schedule != nil { // so that it does not return after "backup schedule --off"
+		progress.Schedule = nil
+		err = progress.store(c.Dir)
+	}
+	return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), err
+}
+
+// newSchedule applies the flags to the restored schedule, or to the default one.
+func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupSchedule {
+	s := *cmp.Or(restored, &node.BackupSchedule{Every: defaultBackupInterval, Keep: defaultBackupCount})
+	if len(s.Nodes) > 0 {
+		e.say(`The old schedule named the nodes %s. Now the first three follow it: "quorate backup schedule --nodes" changes that.`, joined(s.Nodes))
+	}
+	s.To, s.Nodes = cmp.Or(c.Backup, s.To), nil
+	if c.Backup != "" && s.PassphraseFile == "" || s.PassphraseFile != "" && !exists(s.PassphraseFile) {
+		s.PassphraseFile = cmp.Or(c.PassphraseFile, s.PassphraseFile)
+	}
+	return &s
+}
+
+// restoreBackupOwners is [restoreOwners] for a location, if it is a directory with backups.
+func restoreBackupOwners(e *env, location string) {
+	if filepath.IsAbs(location) && exists(filepath.Join(location, "key")) {
+		restoreOwners(e, location)
+	}
+}

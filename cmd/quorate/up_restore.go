@@ -1,0 +1,211 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/wire"
+)
+
+// upRecovery are the flags for a server or a cluster that was lost.
+type upRecovery struct {
+	Restore            string `placeholder:"LOCATION" help:"Create the cluster from the newest backup in this directory or s3://bucket/prefix."`
+	Cluster            string `placeholder:"NAME" help:"The cluster to restore, if the location has the backups of several."`
+	BackupID           string `name:"backup-id" placeholder:"ID" help:"The backup to restore, instead of the newest."`
+	AllowMissingShards bool   `help:"Restore the backup even if it lacks shards."`
+	DiskLost           bool   `help:"This node's data is lost: copy everything from the other nodes. If its directory is empty, add --name and --join."`
+}
+
+// maxBackupAge is the age from which the newest backup suggests a stale copy, or a clock that is ahead.
+const maxBackupAge = 30 * 24 * time.Hour
+
+// restoreFile holds a node's [restoreProgress].
+const restoreFile = "restore.json"
+
+// restoreProgress lets a repeated command continue with the same backup. It is written before the
+// node's configuration, so a node without it was not created by --restore.
+type restoreProgress struct {
+	Backup string `json:"backup"`
+	Loaded bool   `json:"loaded,omitempty"` // all data is in the cluster
+	Opened bool   `json:"opened,omitempty"` // the apps serve
+	// Schedule is the backup's, until the cluster has one.
+	Schedule *node.BackupSchedule `json:"schedule,omitempty"`
+}
+
+// readRestoreProgress returns the zero value for a node that was not restored.
+func readRestoreProgress(dir string) (p restoreProgress, _ error) {
+	path := filepath.Join(dir, restoreFile)
+	text, err := os.ReadFile(path)
+	if err == nil {
+		err = json.Unmarshal(text, &p)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return p, fmt.Errorf("read %s: %w", path, err)
+	}
+	return p, nil
+}
+
+func (p restoreProgress) store(dir string) error {
+	text, _ := json.Marshal(p) // never fails
+	return writeSecret(filepath.Join(dir, restoreFile), text)
+}
+
+func (c *upCmd) checkRecoveryFlags() error {
+	switch {
+	case c.Restore != "" && (c.Join != "" || c.DiskLost):
+		return misused("--restore creates a new cluster, so it cannot be used with --join or --disk-lost: a server that joins gets its data from the others")
+	case c.Restore == "" && (c.Cluster+c.BackupID != "" || c.AllowMissingShards):
+		return misused("--cluster, --backup-id and --allow-missing-shards need --restore")
+	case c.PassphraseFile != "" && c.Restore+c.Backup == "":
+		return misused("--passphrase-file needs --backup or --restore")
+	default:
+		return nil
+	}
+}
+
+func (c *upCmd) openArchive(ctx context.Context, e *env, location string) (*backup.Archive, error) {
+	a := archived{Dir: location, PassphraseFile: cmp.Or(c.PassphraseFile, os.Getenv("QUORATE_PASSPHRASE_FILE"))}
+	return a.open(ctx, e, backup.Options{AllowMissingShards: c.AllowMissingShards})
+}
+
+// chooseBackup returns the backup for a new cluster, or nil without --restore.
+func (c *upCmd) chooseBackup(ctx context.Context, e *env) (*backup.Manifest, error) {
+	if c.Restore == "" {
+		return nil, c.refuseUsedLocation(ctx, e)
+	}
+	archive, err := c.openArchive(ctx, e, c.Restore)
+	if err != nil {
+		return nil, err
+	}
+	m, err := archive.Choose(ctx, c.Cluster, c.BackupID)
+	if err == nil && c.BackupID == "" {
+		err = checkBackupAge(m.ID, clock.System())
+	}
+	if err != nil {
+		return nil, adviseChoice(err, "--backup-id")
+	}
+	return m, archive.CheckComplete(ctx, m)
+}
+
+// checkBackupAge compares the clock with the only other time that a fresh server has.
+func checkBackupAge(id string, now time.Time) error {
+	switch age := now.Sub(backup.TimeOf(id)); {
+	case backup.InFuture(id, now):
+		return &backup.ChoiceError{Reason: fmt.Sprintf("backup %s is dated in the future: check this machine's clock", id)}
+	case age > maxBackupAge:
+		return &backup.ChoiceError{Reason: fmt.Sprintf("the newest backup, %s, is %.0f days old by this machine's clock: look for a newer copy, and check the clock, because restored messages expire by it", id, age.Hours()/24)}
+	default:
+		return nil
+	}
+}
+
+// refuseUsedLocation stops an operator who repeats the first setup after a loss.
+func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
+	if c.Backup == "" {
+		return nil
+	}
+	archive, err := c.openArchive(ctx, e, c.Backup)
+	used := errors.Is(err, backup.ErrEncrypted)
+	if err == nil { // the node reports other errors, and may have credentials that this process lacks
+		ids, _ := archive.IDs(ctx)
+		used = len(ids) > 0
+	}
+	if !used {
+		return nil
+	}
+	return misused(`%s holds the backups of another cluster, and this command would create an empty one.
+  To bring that cluster back, add --restore %s
+  If its other servers still run, add --disk-lost --name NODE --join TOKEN
+  For an empty cluster, choose another location`, c.Backup, quoted(c.Backup))
+}
+
+// beginRestore records the chosen backup, and returns the id for the cluster's first app. That app
+// gets new keys, so no client can write to it before the restore has filled it.
+func (c *upCmd) beginRestore(e *env, m *backup.Manifest) (wire.AppID, error) {
+	if m == nil {
+		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // of an attempt that created no node
+	}
+	progress := restoreProgress{Backup: m.ID}
+	if m.Admin != nil && m.Admin.Schedule != "" {
+		if err := json.Unmarshal([]byte(m.Admin.Schedule), &progress.Schedule); err != nil {
+			return "", fmt.Errorf("read the schedule in backup %s: %w", m.ID, err)
+		}
+	}
+	app, ok := m.OperatorApp()
+	if !ok {
+		e.say(`The backup names no operator app, so the cluster gets a new one. "quorate app operator" chooses another.`)
+	}
+	return app.ID, progress.store(c.Dir)
+}
+
+// checkSameRestore refuses flags that do not fit how the node was created.
+func (c *upCmd) checkSameRestore() error {
+	const startOver = `stop the node ("systemctl stop quorate"), move the contents of that directory away, and repeat this command`
+	switch p, err := readRestoreProgress(c.Dir); {
+	case err != nil:
+		return err
+	case c.Restore == "" && p.Backup != "" && !p.Opened:
+		return misused("the restore of backup %s is not finished: repeat this command with --restore LOCATION", p.Backup)
+	case c.Restore != "" && p.Backup == "":
+		return misused(`%s already holds a node, and --restore overwrites nothing. To add the backup's apps to its cluster, use "quorate backup restore". To start over, %s`, c.Dir, startOver)
+	case c.BackupID != "" && c.BackupID != p.Backup:
+		return misused("%s holds a node that was created from backup %s. For another backup, %s", c.Dir, p.Backup, startOver)
+	default:
+		return nil
+	}
+}
+
+// restore does what is left of --restore. The profile then has the restored keys.
+func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
+	progress, err := readRestoreProgress(c.Dir)
+	if err != nil || c.Restore == "" {
+		return err
+	}
+	if progress.Opened {
+		e.say("This cluster was already restored from backup %s, so %s is not read.", progress.Backup, c.Restore)
+		return nil
+	}
+	archive, err := c.openArchive(ctx, e, c.Restore)
+	if err != nil {
+		return err
+	}
+	m, err := archive.Choose(ctx, c.Cluster, progress.Backup)
+	if err != nil {
+		return err
+	}
+	to, err := local.profile.remote(e, c.Timeout)
+	if err == nil && !progress.Loaded {
+		progress.Loaded = true
+		if err = loadBackup(ctx, e, archive, to, m); err == nil {
+			err = progress.store(c.Dir)
+		}
+	}
+	if err == nil {
+		err = archive.FinishRecovery(ctx, to, m, wire.AppID(local.profile.App))
+	}
+	if err != nil {
+		return fmt.Errorf("restore backup %s: %w", m.ID, err)
+	}
+	progress.Opened, local.restored = true, true
+	return cmp.Or(progress.store(c.Dir), local.await(ctx, e, c.Timeout))
+}
+
+func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) error {
+	e.say("Restoring backup %s of cluster %s. If this is interrupted, repeat the command.", m.ID, m.Cluster)
+	r, err := archive.Recover(ctx, to, m)
+	if err == nil {
+		e.say("Restored apps: %d, rows: %d, files: %d, operator keys: %d, audit entries: %d.", len(r.Apps), r.Rows, r.Files, r.OperatorKeys, r.AuditEntries)
+		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
+	}
+	return err
+}

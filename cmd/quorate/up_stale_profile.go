@@ -1,0 +1,24 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// staleProfileHint explains a refused key if it is from a profile that "up" wrote, and is otherwise empty.
+func staleProfileHint(err error) string {
+	refused, ok := errors.AsType[*refusedError](err)
+	badKey := ok && (refused.wrongKey || refused.notOperator) || wire.CodeOf(err) == wire.CodeUnauthenticated
+	if !badKey || hasVariable("QUORATE_MASTER_KEY") || hasVariable("QUORATE_OPERATOR_KEY") {
+		return ""
+	}
+	p, _ := loadProfile() // without one, there is no hint
+	public, err := url.Parse(p.PublicURL)
+	if err != nil || public.Host == "" {
+		return ""
+	}
+	return fmt.Sprintf(`If a key was revoked or the operator app has changed, this server's profile is stale. Repeat "sudo quorate up --domain %s" to update it.`, public.Hostname())
+}
