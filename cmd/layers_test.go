@@ -140,6 +140,7 @@ var layers = map[string]int{
 	"node/internal/setup":             1,
 	"node/internal/shardclient":       11,
 	"node/internal/sinks":             18,
+	"node/internal/smallfile":         3,
 	"node/internal/startup":           3,
 	"node/internal/storecheck":        9,
 	"node/internal/tasks":             1,
@@ -202,7 +203,7 @@ var layers = map[string]int{
 var importers = map[string][]string{
 	"github.com/hashicorp/raft":         {"raftlog", "raftnet", "shard", "cluster", "node/offline"},
 	"github.com/hashicorp/raft-boltdb":  {"cluster"},
-	"github.com/cockroachdb/pebble":     {"raftlog", "cluster", "shard", "shard/kernel", "shard/state", "shard/state/statetest", "node", "node/internal/audit", "node/internal/disk", "node/internal/doctor", "node/files", "node/identity", "node/internal/membership", "node/internal/recovery", "node/internal/storecheck", "node/offline", "node/holding", "node/backup"},
+	"github.com/cockroachdb/pebble":     {"raftlog", "cluster", "shard", "shard/kernel", "shard/state", "shard/state/statetest", "node", "node/internal/audit", "node/internal/clustertime", "node/internal/smallfile", "node/internal/disk", "node/internal/doctor", "node/files", "node/identity", "node/internal/membership", "node/internal/recovery", "node/internal/storecheck", "node/offline", "node/holding", "node/backup"},
 	"github.com/hashicorp/memberlist":   {"cluster"},
 	"github.com/quic-go/quic-go":        {"transport", "node/internal/webtransport"},
 	"github.com/quic-go/webtransport":   {"node/internal/webtransport"},

@@ -12,6 +12,16 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot reach most of the cluster, and sends its clients away. Check the network and the other nodes."}
+      - alert: QuorateClockWrong
+        expr: abs(quorate_clock_skew_seconds) > 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The clock of {{ $labels.instance }} is {{ $value }} s from the cluster's time. Check NTP."}
+      - alert: QuorateTimeUnconfirmed
+        expr: min(quorate_clock_confirmed) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Retention waits because the clocks have jumped or disagree. Run quorate doctor."}
       - alert: QuoratePeerUnreachable
         expr: count by (peer) (quorate_peer_reachable == 0)
         for: 1m

@@ -81,6 +81,12 @@ const (
 	DeadEdgesListed       Mutant = 71 // clients are sent to edges although none is running
 	EdgeMayAdminister     Mutant = 72 // an edge may make every peer RPC
 	RemovedEdgeServed     Mutant = 73 // a removed edge is still served
+	OwnClock              Mutant = 74 // a node uses its own clock, whatever the others say
+	ClockWithoutMajority  Mutant = 75 // a jump of the clock is followed without a majority
+	UncomparedClock       Mutant = 76 // a node stamps entries before it has compared its clock
+	JumpTrusted           Mutant = 77 // a jump of all clocks needs no confirmation
+	CertificateByOwnClock Mutant = 78 // a starting node renews its certificates by its own clock
+	FutureCertificateKept Mutant = 79 // a certificate that is dated in the future is not replaced
 
 	NodeHoldIgnored    Mutant = 120 // a node that is told to hold an upgrade does not
 	HeldLevelRises     Mutant = 121 // a late announcement raises a held format level
@@ -185,6 +191,12 @@ var catalog = []struct {
 	{DeadEdgesListed, "DeadEdgesListed", "clients are sent to edges although none is running"},
 	{EdgeMayAdminister, "EdgeMayAdminister", "an edge may make every peer RPC"},
 	{RemovedEdgeServed, "RemovedEdgeServed", "a removed edge is still served"},
+	{OwnClock, "OwnClock", "a node uses its own clock, whatever the others say"},
+	{ClockWithoutMajority, "ClockWithoutMajority", "a jump of the clock is followed without a majority"},
+	{UncomparedClock, "UncomparedClock", "a node stamps entries before it has compared its clock"},
+	{JumpTrusted, "JumpTrusted", "a jump of all clocks needs no confirmation"},
+	{CertificateByOwnClock, "CertificateByOwnClock", "a starting node renews its certificates by its own clock"},
+	{FutureCertificateKept, "FutureCertificateKept", "a certificate that is dated in the future is not replaced"},
 	{NodeHoldIgnored, "NodeHoldIgnored", "a node that is told to hold an upgrade does not"},
 	{HeldLevelRises, "HeldLevelRises", "a late announcement raises a held format level"},
 	{LevelGoesBack, "LevelGoesBack", "a late announcement lowers the format level"},

@@ -272,10 +272,14 @@ func TestFilesGoWithTheirMessages(t *testing.T) {
 		s.same(len(s.storedContents()), 8)
 		c.shut(ann.Client)
 
-		hours.Add(25)
+		skipDay := func() {
+			hours.Add(25)
+			s.ok(c.nodes[0].node.confirmTime(s.ctx, c.nodes[0].node.clock.Now()))
+		}
+		skipDay()
 		s.after(11 * time.Minute)
 		s.ok(FilesOf(c.nodes[0].node).Walk(s.ctx))
-		hours.Add(25)
+		skipDay()
 		s.ok(FilesOf(c.nodes[0].node).Walk(s.ctx))
 		left := strings.Join(s.storedContents(), "")
 		s.says("0 2", strings.Count(left, "ORPHAN"), strings.Count(left, "KEPT"))

@@ -77,8 +77,8 @@ func TestEdgeServesClients(t *testing.T) {
 		if now := c.nodes[0].node.table().Shards(); !reflect.DeepEqual(now, shards) || len(sure(c.nodes[0].node.meta.Members())) != 3 {
 			t.Errorf("the edges have changed the Raft groups: %+v", now)
 		}
-		if names := sure(e1.fs.List("data")); len(names) != 1 {
-			t.Errorf("want only the peer list on the edge's disk, have %v", names)
+		if names := slices.Sorted(slices.Values(sure(e1.fs.List("data")))); !slices.Equal(names, []string{"clock.json", "nodes.json"}) {
+			t.Errorf("want only the time and the peer list on the edge's disk, have %v", names)
 		}
 	})
 }

@@ -56,10 +56,12 @@ type Node struct {
 	cfg         Config
 	env         Env
 	plainLogger *slog.Logger // for packages that add the node's id themselves
-	clock       *clustertime.Clock
-	started     time.Time
+	started     time.Time    // only its monotonic reading is used
 	serving     atomic.Bool
 	parts       *stack
+
+	clock        *clustertime.Clock
+	clockMonitor *clustertime.Monitor
 
 	stores *raftlog.Stores
 	syncs  histogram.Histogram // of the stores' logs
@@ -147,11 +149,10 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	if err := cfg.Validate(); err != nil {
 		return fmt.Errorf("configuration: %w", err)
 	}
-	n := &Node{cfg: cfg, env: env, started: env.Wall(), parts: newStack(env.Logger.With("node", cfg.Node))}
+	n := &Node{cfg: cfg, env: env, started: time.Now(), parts: newStack(env.Logger.With("node", cfg.Node))}
 	n.env.Logger = env.Logger.With("node", cfg.Node)
 	n.plainLogger = env.Logger
-	n.clock = clustertime.New(env.Wall)
-	n.env.Wall = n.clock.Now
+	n.useClusterTime()
 	if cfg.isEdge() {
 		n.mirror = cluster.NewMirror()
 	}
@@ -185,7 +186,7 @@ func (n *Node) open(ctx context.Context) error {
 	steps := []func(context.Context) error{
 		n.checkFormatLevel, n.takePorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
 		n.admitStore, n.recovery.Finish, n.openStores, n.openMeta, n.awaitCluster,
-		n.openShards, n.openEdge, n.openFiles, n.openHealth, n.startJobs,
+		n.compareClocks, n.openShards, n.clockMonitor.Await, n.openEdge, n.openFiles, n.openHealth, n.startJobs,
 		n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins,
 	}
 	if n.cfg.isEdge() {

@@ -34,6 +34,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck),
 		Status:      admin.NewStatus(n.status.Cluster, n.serving.Load, wasRemoved),
 		Doctor:      admin.NewDoctor(n.examine),
+		ConfirmTime: n.confirmTime,
 		ACME:        admin.NewACME(n.meta),
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
 		Usage:       admin.NewUsage(n.process()),

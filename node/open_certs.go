@@ -18,7 +18,7 @@ func (t TLS) files() certs.Files {
 func (c Config) certOptions(logger *slog.Logger) certs.Options {
 	return certs.Options{
 		Cluster: c.Cluster, Node: c.Node, Edge: c.isEdge(), Files: c.TLS.files(), HasPeers: len(c.Bootstrap.Nodes) > 1, Hosts: c.hosts(),
-		Wall: clock.System, Logger: logger.With("node", c.Node),
+		Wall: clock.System, AwaitClock: true, Logger: logger.With("node", c.Node),
 	}
 }
 

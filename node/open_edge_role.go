@@ -18,7 +18,8 @@ import (
 // edgeRoleSteps is the startup order of an edge node. It opens no store and runs no Raft.
 func (n *Node) edgeRoleSteps() []func(context.Context) error {
 	return []func(context.Context) error{
-		n.takePorts, n.loadPeerList, n.openMux, n.followCluster, n.openEdge, n.openHealth, n.startEdgeJobs, n.serveClients, n.openMetrics,
+		n.takePorts, n.loadPeerList, n.openMux, n.followCluster, n.compareClocks, n.clockMonitor.Await,
+		n.openEdge, n.openHealth, n.startEdgeJobs, n.serveClients, n.openMetrics,
 	}
 }
 

@@ -35,5 +35,5 @@ func (n *Node) runScrubs() {
 		Explain: n.recovery.Explain,
 	})
 	n.scrubber = scrub.NewScrubber(n.scrubServer, n.meta, n.router, n.mux, n.env.Logger)
-	n.parts.run("scrubs", func(ctx context.Context) error { return n.scrubber.RunSchedule(ctx, n.env.Wall, n.started) })
+	n.parts.run("scrubs", func(ctx context.Context) error { return n.scrubber.RunSchedule(ctx, n.env.Wall, n.startTime()) })
 }

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"path/filepath"
+	"time"
 
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/doctor"
@@ -36,7 +37,7 @@ func (n *Node) openHealth(context.Context) error {
 // vitalsProbe returns what answers one request of a doctor.
 func (n *Node) vitalsProbe() *doctor.Probe {
 	p := &doctor.Probe{
-		Version: n.env.Version, Wall: n.env.Wall, FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs,
+		Version: n.env.Version, Wall: n.env.Wall, Clock: n.clock.Read(), FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs,
 		Alone: len(n.cfg.Bootstrap.Nodes) == 1 && len(peer.Members(n.table())) > 1 && filepath.Dir(n.cfg.TLS.CA) != n.cfg.Dir,
 	}
 	if !n.cfg.isEdge() {
@@ -70,7 +71,8 @@ func (n *Node) openMetrics(ctx context.Context) error {
 }
 
 func (n *Node) collectMetrics(v *metrics.Values) {
-	monitor.CollectProcess(v, n.env.Version, n.started, n.env.Certificates.Own())
+	monitor.CollectProcess(v, n.env.Version, n.startTime().Round(time.Second), n.env.Certificates.Own())
+	monitor.CollectClock(v, n.clock.Read())
 	monitor.CollectACME(v, n.table().Domains())
 	monitor.CollectPeers(v, n.mux.Metrics())
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())

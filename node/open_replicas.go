@@ -12,6 +12,7 @@ import (
 // openShards opens the replicas that the table places on this node.
 func (n *Node) openShards(ctx context.Context) error {
 	n.newSinks()
+	n.env.Replicas.ClockReady = n.clock.Known
 	n.shards = replicas.NewSet(replicas.Options{
 		Self:   raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
 		Stores: n.stores, Network: n.raftNetwork(), Meta: n.meta, Tracer: n.env.Tracer,

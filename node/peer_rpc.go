@@ -30,6 +30,7 @@ func (n *Node) peerServer() *peer.Server {
 		maps.DeleteFunc(methods, func(method uint8, _ peer.Method) bool { return !slices.Contains(served, method) })
 	}
 	maps.Copy(methods, n.reportCalls())
+	maps.Copy(methods, n.clockCalls())
 	guard := edges.Guard{Table: n.table, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) }}
 	return &peer.Server{
 		Authorize: guard.Authorize,

@@ -95,6 +95,7 @@ func TestUniqueValuesAfterAClockRanAhead(t *testing.T) {
 		}
 		c.startAll()
 		ahead.Store(int64(time.Hour))
+		time.Sleep(10 * time.Second) // the nodes compare their clocks
 		value := document.Value{Class: "_User", Path: "username", Text: "tom"}
 		if r := c.do("", &document.Claim{Value: value.Root(), ID: "never saved", Number: 1}); r.Refusal != kernel.None {
 			t.Fatal(r.Refusal)

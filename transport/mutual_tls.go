@@ -110,7 +110,12 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 		return fmt.Errorf("%w: it does not speak %s", ErrIdentity, nodeProtocol)
 	}
 	cert := state.PeerCertificates[0]
-	if err := c.signed(state.PeerCertificates, c.wall()); err != nil {
+	// A certificate that is not valid yet means that a clock is or was wrong. Nodes must connect to find out whose.
+	at := c.wall()
+	if at.Before(cert.NotBefore) {
+		at = cert.NotBefore
+	}
+	if err := c.signed(state.PeerCertificates, at); err != nil {
 		return c.explain(state.PeerCertificates, err)
 	}
 	id, err := identityOf(cert)

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// edgeFile is the only file of an edge. It lists the storage nodes.
-const edgeFile = "nodes.json"
+// An edge has only two files: the list of the storage nodes, and the last known time.
+const edgeNodesFile, edgeClockFile = "nodes.json", "clock.json"
 
 func (m *machine) isEdge() bool { return m.index >= len(m.w.nodes) }
 
@@ -56,7 +56,7 @@ func (w *world) checkEdgeDisks() {
 					w.problem("A27: edge %s has %q in %s", e.id, secret, name)
 				}
 			}
-			if !strings.HasPrefix(path.Base(name), edgeFile) { // a crash can leave its temporary copy
+			if file := strings.TrimSuffix(path.Base(name), ".new"); file != edgeNodesFile && file != edgeClockFile { // a crash can leave its temporary copy
 				w.problem("A27: edge %s has stored %s", e.id, name)
 			}
 		})

@@ -392,16 +392,6 @@ func (n *nemesis) fillsDisk(ctx context.Context) {
 	<-ctx.Done()
 }
 
-func (n *nemesis) movesClock(ctx context.Context) {
-	far := pick(n.dice, time.Second, 5*time.Second, time.Minute)
-	n.again(ctx, 200*time.Millisecond, 4*time.Second, func() {
-		m := n.victim()
-		off := n.dice.duration(-far, far)
-		n.w.rec.Note(m.id, "its clock is %v off", off)
-		m.wall.Store(int64(off))
-	})
-}
-
 func (n *nemesis) transfers(ctx context.Context) {
 	n.again(ctx, 50*time.Millisecond, 3*time.Second, func() {
 		id := wire.ShardID(n.dice.between(1, n.w.plan.shards))

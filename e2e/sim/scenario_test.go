@@ -59,6 +59,8 @@ var scenarios = map[string]scenario{
 	"full quorum":    {play: fullQuorum},
 	"filling disks":  {plan: func(p *plan) { p.nodes = 4 }, play: fillingDisks},
 	"readiness":      {plan: func(p *plan) { p.nodes, p.shards = 5, 5 }, play: readiness},
+	"wrong clock":    {plan: withEdges, play: wrongClock},
+	"all clocks":     {plan: withEdges, play: allClocks},
 	"edge links":     {plan: withEdges, play: edgeLinks},
 	"edge table":     {plan: withEdges, play: edgeTable},
 	"edge leaves":    {plan: withEdges, play: edgeLeaves},

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -161,6 +162,10 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	if !p.lasting { // last, since the planner may begin to move replicas off an isolated node
 		(&nemesis{w: w, dice: newDice(seed, 6)}).holdOneFault(ctx)
 	}
+	if n := (&nemesis{w: w, dice: newDice(seed, 44)}); n.dice.chance(20) { // after the clients, whose timers it may fire early
+		n.movesAllClocks(ctx, clockError(n.dice))
+		w.awaitAgreement()
+	}
 	cancel()
 	around.Wait()
 	w.shutDown()
@@ -206,6 +211,9 @@ func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew 
 		_ = clock.Sleep(ctx, calm)
 		rest()
 	})
+	if slices.Contains(w.plan.kinds, clockJump) {
+		around.Go(func() { w.keepTime(ctx, working) })
+	}
 	around.Go(func() { w.countUp(working, seed) })
 	around.Go(func() { w.reimport(working, seed) })
 	crew, err := load.Run(working, w, w.plan.load, w.rec)

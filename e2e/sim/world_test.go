@@ -48,6 +48,8 @@ type world struct {
 	fine    bool         // every message is logged
 	over    atomic.Bool  // the run ends: nobody restarts
 
+	clientWall atomic.Int64 // how far the clock that signs access tokens is off, in nanoseconds
+
 	jolts    atomic.Int64  // counts the faults that sampling could miss: cuts, broken connections and transfers
 	progress progressCount // written by one prober at a time
 

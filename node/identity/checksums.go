@@ -10,6 +10,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/node/internal/smallfile"
 	"github.com/quorate/quorate/raftlog"
 )
 
@@ -29,7 +30,7 @@ func WriteSums(fs vfs.FS, dir string, paths []string) (err error) {
 			}
 		}
 		if text != nil {
-			err = errors.Join(err, replaceFile(fs, fs.PathJoin(dir, part), sumsName, text))
+			err = errors.Join(err, smallfile.Replace(fs, fs.PathJoin(dir, part), sumsName, text))
 		}
 	}
 	return err

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/node/internal/smallfile"
 	"github.com/quorate/quorate/raftlog"
 )
 
@@ -14,7 +15,7 @@ const DamageName = "damaged.txt"
 
 // NoteDamage writes that file.
 func NoteDamage(fs vfs.FS, dir, what string) error {
-	return replaceFile(fs, dir, DamageName, []byte(what+"\n"))
+	return smallfile.Replace(fs, dir, DamageName, []byte(what+"\n"))
 }
 
 // Damage returns what it says; empty: there is none.

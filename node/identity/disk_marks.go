@@ -10,6 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/node/internal/smallfile"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
@@ -133,5 +134,5 @@ func (m *Marks) Save(fs vfs.FS, dir string) error {
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", marksName, err)
 	}
-	return replaceFile(fs, fs.PathJoin(dir, secondDir), marksName, append(data, '\n'))
+	return smallfile.Replace(fs, fs.PathJoin(dir, secondDir), marksName, append(data, '\n'))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/smallfile"
 )
 
 const (
@@ -45,5 +46,5 @@ func (c Company) Save(fs vfs.FS, dir string) error {
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", companyName, err)
 	}
-	return replaceFile(fs, dir, companyName, append(data, '\n'))
+	return smallfile.Replace(fs, dir, companyName, append(data, '\n'))
 }

@@ -7,13 +7,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/node/internal/smallfile"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
@@ -123,14 +123,7 @@ func read(fs vfs.FS, dir string) (id Identity, err error) {
 	return id, nil
 }
 
-func readFile(fs vfs.FS, path string) (data []byte, err error) {
-	f, err := fs.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	return io.ReadAll(io.LimitReader(f, maxFileBytes+1))
-}
+func readFile(fs vfs.FS, path string) ([]byte, error) { return smallfile.Read(fs, path, maxFileBytes) }
 
 func decode(data []byte) (Identity, error) {
 	var id Identity
@@ -166,7 +159,7 @@ func (i Identity) Save(fs vfs.FS, dir string) error {
 		return fmt.Errorf("encode %s: %w", fileName, err)
 	}
 	data = append(data, '\n')
-	if err := replaceFile(fs, dir, fileName, data); err != nil || !i.InUse {
+	if err := smallfile.Replace(fs, dir, fileName, data); err != nil || !i.InUse {
 		return err
 	}
 	second := fs.PathJoin(dir, secondDir)
@@ -176,34 +169,7 @@ func (i Identity) Save(fs vfs.FS, dir string) error {
 	if err := raftlog.SyncDir(fs, dir); err != nil { // who opens meta takes it for one that is there to stay
 		return err
 	}
-	return replaceFile(fs, second, fileName, data)
-}
-
-// replaceFile writes a file into a directory, whole or not at all, unless it is there.
-func replaceFile(fs vfs.FS, dir, name string, data []byte) error {
-	path := fs.PathJoin(dir, name)
-	if there, err := readFile(fs, path); err == nil && bytes.Equal(there, data) {
-		return raftlog.SyncDir(fs, dir) // who wrote it may have been killed before that
-	}
-	if err := writeFile(fs, path+".new", data); err != nil {
-		return fmt.Errorf("write %s: %w", path, err)
-	}
-	if err := fs.Rename(path+".new", path); err != nil {
-		return fmt.Errorf("write %s: %w", path, err)
-	}
-	return raftlog.SyncDir(fs, dir)
-}
-
-func writeFile(fs vfs.FS, path string, data []byte) error {
-	f, err := fs.Create(path, vfs.WriteCategoryUnspecified)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(bytes.Clone(data)) // with -race, Pebble's file system in memory spoils what it is given
-	if err == nil {
-		err = f.Sync()
-	}
-	return errors.Join(err, f.Close())
+	return smallfile.Replace(fs, second, fileName, data)
 }
 
 // PutAside moves all that a node wrote into a directory beside it, whose name it

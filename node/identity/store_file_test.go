@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/node/internal/smallfile"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
 )
@@ -60,7 +61,7 @@ func TestSaveSurvivesPowerCut(t *testing.T) {
 	if err := fs.MkdirAll("data/log", 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(writeFile(fs, "data/log/1", []byte("x")), raftlog.SyncDir(fs, "data/log"), raftlog.SyncDir(fs, "")); err != nil {
+	if err := errors.Join(smallfile.Write(fs, "data/log/1", []byte("x")), raftlog.SyncDir(fs, "data/log"), raftlog.SyncDir(fs, "")); err != nil {
 		t.Fatal(err)
 	}
 	if err := testIdentity().Save(fs, "data"); err != nil {

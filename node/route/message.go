@@ -41,6 +41,8 @@ const (
 	MethodEdgeTable   uint8 = 25 // an edge wants a newer table
 	MethodEdgeCerts   uint8 = 26 // an edge wants new certificates
 	MethodEdgeLoad    uint8 = 27 // an edge reports how many clients it has
+	MethodClock       uint8 = 35 // what a node knows of the time
+	MethodConfirmTime uint8 = 36 // an operator has confirmed the time
 )
 
 // The methods with which the admin API collects reports, from format level 14.

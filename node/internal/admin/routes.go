@@ -47,6 +47,7 @@ type Handlers struct {
 	Probes      *Probes
 	Status      *Status
 	Doctor      *Doctor
+	ConfirmTime ConfirmTime
 	ACME        *ACME
 	Scrub       *Scrub
 	Usage       *Usage
@@ -86,6 +87,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /v1/cluster/status", Access: MasterKey, Effect: audit.Reads, Handle: h.Status.get},
 		{Pattern: "POST /v1/cluster/scrub", Access: MasterKey, Handle: h.Scrub.run},
 		{Pattern: "POST /v1/cluster/doctor", Access: Operator, Describe: describeDoctor, Handle: h.Doctor.run},
+		{Pattern: "POST /v1/cluster/confirm-time", Access: Operator, Describe: fields("now"), Handle: h.ConfirmTime.run},
 		{Pattern: "POST /v1/cluster/tokens", Access: Operator, Describe: fields("role", "seconds"), Handle: h.JoinTokens.create, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/work", Access: Operator, Describe: describeOperation, Repeated: true, Handle: h.Operations.step, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/gossip-key", Access: Operator, Handle: h.Operations.rotateGossipKey, AfterUpgrade: true},

@@ -36,6 +36,12 @@ func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificate
 // RenewEdge replaces an edge's certificates with those from fetch whenever they are due, until ctx is
 // done. [Manager.Run] then loads them. It leaves the same files alone as a node with the CA's key does.
 func (m *Manager) RenewEdge(ctx context.Context, fetch func(context.Context) (EdgeCertificates, error)) error {
+	if m.clock != nil {
+		select {
+		case <-m.clock.Learned():
+		case <-ctx.Done():
+		}
+	}
 	for ; ctx.Err() == nil; _ = clock.Sleep(ctx, edgeRenewInterval) {
 		if err := m.renewEdge(ctx, fetch); err != nil && ctx.Err() == nil {
 			m.logger.Error("a certificate was not renewed", "error", err)

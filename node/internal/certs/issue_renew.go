@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/setup"
 	"github.com/quorate/quorate/transport"
 )
@@ -61,8 +62,11 @@ func (m *Manager) issue() error {
 // hosts, and for the hosts of the old one.
 func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []string) (*transport.KeyPair, error), hosts []string) error {
 	if old, err := transport.LoadKeyPair(path); !errors.Is(err, fs.ErrNotExist) {
-		if err != nil || old.Leaf.CheckSignatureFrom(root) != nil || m.isFresh(old.Leaf, hosts) {
+		if err != nil || !signedBy(old.Leaf, root) || m.isFresh(old.Leaf, hosts) {
 			return nil //nolint:nilerr // load reports what is wrong with the file
+		}
+		if m.now().Before(root.NotBefore) {
+			return nil // peers accept the old certificate, but none that is older than its CA
 		}
 		hosts = append(hosts, old.Leaf.DNSNames...)
 		for _, ip := range old.Leaf.IPAddresses {
@@ -81,8 +85,14 @@ func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []
 }
 
 // isFresh reports whether a certificate covers all hosts and needs no renewal yet.
-// Renewal is due one day before the first expiry warning would be.
+// Renewal is due one day before the first expiry warning would be, and for a
+// certificate that a wrong clock has dated in the future.
 func (m *Manager) isFresh(leaf *x509.Certificate, hosts []string) bool {
-	return leaf.NotAfter.Sub(m.opts.Wall()) > leaf.NotAfter.Sub(leaf.NotBefore)/3+day &&
-		!slices.ContainsFunc(hosts, func(host string) bool { return leaf.VerifyHostname(host) != nil })
+	known := m.knowsTime() || mutant.On(mutant.CertificateByOwnClock)
+	now, trusted := m.trusted()
+	old := known && leaf.NotAfter.Sub(now) <= leaf.NotAfter.Sub(leaf.NotBefore)/3+day
+	future := trusted && now.Before(leaf.NotBefore) && !mutant.On(mutant.FutureCertificateKept)
+	return !old && !future && !slices.ContainsFunc(hosts, func(host string) bool { return leaf.VerifyHostname(host) != nil })
 }
+
+func signedBy(leaf, root *x509.Certificate) bool { return leaf.CheckSignatureFrom(root) == nil }

@@ -32,12 +32,17 @@ type Options struct {
 	Hosts  []string
 	Wall   clock.Wall
 	Logger *slog.Logger
+	// AwaitClock renews nothing for its age until the clock of [Manager.UseClock] knows the time.
+	AwaitClock bool
 }
 
 // Manager holds a node's current certificates.
 type Manager struct {
 	opts     Options
 	logger   *slog.Logger
+	system   clock.Wall
+	clock    Clock         // nil before UseClock
+	bridged  bool          // nodes has the certificate of [Manager.bridge]; owned by Run
 	ca       *transport.CA // nil if the node does not have the CA's key
 	nodes    *transport.Credentials
 	clients  atomic.Pointer[transport.KeyPair]
@@ -50,6 +55,7 @@ type Manager struct {
 // Open loads the certificates. It reports whatever other nodes would refuse.
 func Open(opts Options) (*Manager, error) {
 	m := &Manager{opts: opts, logger: opts.Logger, reloads: make(chan struct{}, 1), expiries: expiryLog{logger: opts.Logger}}
+	m.system, m.opts.Wall = opts.Wall, m.now
 	if err := m.openCA(); err != nil {
 		return nil, err
 	}
@@ -60,7 +66,7 @@ func Open(opts Options) (*Manager, error) {
 	m.nodes = credentials
 	m.use(b)
 	m.checksum = opts.Files.checksum()
-	return m, nil
+	return m, m.bridge(b.node)
 }
 
 // NodeCredentials returns the credentials for connections between nodes. They are
@@ -104,18 +110,22 @@ func (m *Manager) Reload() {
 func (m *Manager) Run(ctx context.Context) error {
 	ticks := time.NewTicker(pollInterval)
 	defer ticks.Stop()
+	var learned <-chan struct{}
+	if m.clock != nil {
+		learned = m.clock.Learned()
+	}
 	for {
 		for _, own := range *m.own.Load() {
-			m.expiries.check(m.opts.Node, own, m.opts.Wall())
+			if learned == nil || m.ca == nil { // otherwise it may be about to be renewed
+				m.expiries.check(m.opts.Node, own, m.opts.Wall())
+			}
 		}
 		select {
 		case <-ticks.C:
-			if err := m.issue(); err != nil {
-				m.logger.Error("a certificate was not renewed", "error", err)
-			}
-			if sum := m.opts.Files.checksum(); sum != m.checksum {
-				m.reload(sum)
-			}
+			m.refresh()
+		case <-learned:
+			learned = nil
+			m.refresh()
 		case <-m.reloads:
 			m.reload(m.opts.Files.checksum())
 		case <-ctx.Done():
@@ -124,15 +134,25 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 }
 
+// refresh renews what is due, and loads what has changed.
+func (m *Manager) refresh() {
+	if err := m.issue(); err != nil {
+		m.logger.Error("a certificate was not renewed", "error", err)
+	}
+	if sum := m.opts.Files.checksum(); sum != m.checksum || m.bridged && m.knowsTime() {
+		m.reload(sum)
+	}
+}
+
 // reload reads the files and uses them, or logs why it cannot.
 func (m *Manager) reload(sum [sha256.Size]byte) {
-	m.checksum = sum
+	m.checksum, m.bridged = sum, false
 	b, _, err := load(&m.opts)
 	if err == nil {
 		err = m.refuseExpired(b)
 	}
 	if err == nil {
-		err = m.nodes.Renew(b.node)
+		err = errors.Join(m.nodes.Renew(b.node), m.bridge(b.node))
 	}
 	if err != nil {
 		m.logger.Error("the new certificates cannot be used: keeping the previous ones", "error", err)

@@ -1,23 +1,168 @@
-// Package clustertime gives a node the time that the majority of its cluster agrees on.
 package clustertime
 
 import (
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/mutant"
 )
 
-// Clock is a node's view of the cluster's time.
-type Clock struct{ system clock.Wall }
+const (
+	// tolerance is how far two clocks may differ and still agree.
+	tolerance = time.Second
+	// MaxSkew is how far a system clock may be off before its node gives up its leaderships.
+	MaxSkew = 10 * time.Second
+)
 
-// New returns a Clock that reads the machine's clock.
-func New(system clock.Wall) *Clock { return &Clock{system: system} }
+// Reading is what a node knows of the time at one moment.
+type Reading struct {
+	System time.Time `json:"system"`
+	// Now is the cluster's time. Until that is Known, it is the last saved time plus the uptime, or zero.
+	Now   time.Time `json:"now,omitzero"`
+	Known bool      `json:"known,omitempty"`
+	// Disputed says that the nodes started with clocks far apart, and no majority has agreed since.
+	Disputed bool `json:"disputed,omitempty"`
+	// Jump is the sum of the unconfirmed jumps. It counts as confirmed after Wait.
+	Jump time.Duration `json:"jump,omitempty"`
+	Wait time.Duration `json:"wait,omitempty"`
+}
 
-// Now returns the cluster's time.
-func (c *Clock) Now() time.Time { return c.system() }
+// Skew returns how far the system clock is ahead of the cluster's time.
+func (r *Reading) Skew() time.Duration {
+	if !r.Known {
+		return 0
+	}
+	return r.System.Sub(r.Now)
+}
 
-// Trusted returns the cluster's time, and whether data may be deleted by it.
-func (c *Clock) Trusted() (time.Time, bool) { return c.Now(), true }
+// Confirmed reports whether the cluster's time is beyond doubt.
+func (r *Reading) Confirmed() bool { return r.Known && !r.Disputed && r.Jump == 0 }
 
-// Skewed reports whether the machine's clock is far from the cluster's time.
-func (*Clock) Skewed() bool { return false }
+// after returns the reading as it will be after d, if no clock jumps.
+func (r Reading) after(d time.Duration) Reading {
+	r.System = r.System.Add(d)
+	if !r.Now.IsZero() {
+		r.Now = r.Now.Add(d)
+	}
+	if r.Wait -= d; r.Wait <= 0 {
+		r.Jump, r.Wait = 0, 0
+	}
+	return r
+}
+
+// anchor ties a reading to the monotonic clock. The times in the reading are wall times only.
+type anchor struct {
+	Reading
+	at    time.Time
+	alone bool // there is no other storage node to compare with
+}
+
+// Clock is a node's view of the cluster's time. A [Monitor] keeps it up to date.
+type Clock struct {
+	system clock.Wall
+	anchor atomic.Pointer[anchor]
+	update sync.Mutex    // orders the writers of anchor
+	jumped chan struct{} // holds a request to compare now
+	known  chan struct{}
+}
+
+// New returns a Clock whose time is not known yet. last is from [Load].
+func New(system clock.Wall, last Reading) *Clock {
+	c := &Clock{system: system, jumped: make(chan struct{}, 1), known: make(chan struct{})}
+	last.System = system().Round(0)
+	c.anchor.Store(&anchor{Reading: last, at: time.Now()})
+	return c
+}
+
+// Now returns the cluster's time. Until that is known, it returns the system's time if that is
+// plausible, and otherwise continues from the last saved time.
+func (c *Clock) Now() time.Time {
+	now, _ := c.Trusted()
+	return now
+}
+
+// Trusted returns [Clock.Now], and whether data may be deleted by it.
+func (c *Clock) Trusted() (time.Time, bool) {
+	r := c.Read()
+	switch ahead := r.System.Sub(r.Now); {
+	case mutant.On(mutant.OwnClock):
+		return r.System, true
+	case !r.Known && (r.Now.IsZero() || plausible(ahead, false)):
+		return r.System, false
+	case ahead.Abs() <= tolerance:
+		return r.System, r.Confirmed()
+	default:
+		return r.Now, r.Confirmed() && ahead.Abs() <= MaxSkew
+	}
+}
+
+// Skewed reports whether the system clock is more than [MaxSkew] from the cluster's time.
+func (c *Clock) Skewed() bool {
+	r := c.Read()
+	return r.Skew().Abs() > MaxSkew
+}
+
+// Known reports whether the node has learned the cluster's time since it started.
+func (c *Clock) Known() bool { return c.anchor.Load().Known || mutant.On(mutant.UncomparedClock) }
+
+// Learned returns a channel that is closed once the time is known.
+func (c *Clock) Learned() <-chan struct{} { return c.known }
+
+// Read returns the current reading.
+func (c *Clock) Read() Reading {
+	a := c.anchor.Load()
+	r, system := a.after(time.Since(a.at)), c.system()
+	if system.Sub(r.System).Abs() > tolerance {
+		select {
+		case c.jumped <- struct{}{}:
+		default:
+		}
+		if a.alone { // so that the first request after a sleep already sees the new time
+			return c.apply(&round{voters: 1, votes: true})
+		}
+	}
+	r.System = system
+	return r
+}
+
+// Confirm declares the cluster's time right, if it is within a minute of the caller's.
+func (c *Clock) Confirm(callers time.Time) bool {
+	c.update.Lock()
+	defer c.update.Unlock()
+	a := *c.anchor.Load()
+	if !a.Known || a.after(time.Since(a.at)).Now.Sub(callers).Abs() > time.Minute {
+		return false
+	}
+	a.Disputed, a.Jump, a.Wait = false, 0, 0
+	c.anchor.Store(&a)
+	return true
+}
+
+// apply sets the time by a round of readings.
+func (c *Clock) apply(r *round) Reading {
+	c.update.Lock()
+	defer c.update.Unlock()
+	own := c.measure()
+	next := &anchor{Reading: r.decide(own.Reading, own.at), at: own.at, alone: r.votes && r.voters == 1}
+	c.anchor.Store(next)
+	if next.Known && !own.Known {
+		close(c.known)
+	}
+	return next.Reading
+}
+
+// measure reads the system clock and the monotonic clock at the same moment. It tries again if the
+// goroutine was descheduled between the two.
+func (c *Clock) measure() anchor {
+	a := *c.anchor.Load()
+	for tries := 5; ; tries-- {
+		at, system := time.Now(), c.system().Round(0)
+		if time.Since(at) < time.Millisecond || tries == 0 {
+			a.Reading, a.at = a.after(at.Sub(a.at)), at
+			a.System = system
+			return a
+		}
+	}
+}

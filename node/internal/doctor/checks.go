@@ -14,8 +14,6 @@ import (
 )
 
 const (
-	// maxSkew is how far clocks may differ before users notice it in the timestamps of messages.
-	maxSkew = 500 * time.Millisecond
 	// maxSyncP99 is the highest acceptable 99th percentile of the sync latency.
 	maxSyncP99 = 100 * time.Millisecond
 )
@@ -46,6 +44,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 			e.warn("nodes", nodes[i].ID, "this edge is not serving: "+nodes[i].Error, fmt.Sprintf(`start it, or run "quorate node remove %s"`, nodes[i].ID))
 		}
 		if v := e.vitals[i]; v != nil {
+			e.checkClock(nodes[i].ID, v)
 			e.checkMachine(nodes[i].ID, v)
 			e.checkDirectory(nodes[i].ID, v)
 			e.checkAddresses(nodes[i].ID, v)
@@ -54,6 +53,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 	for _, text := range append(adminapi.CutLinks(e.status.Nodes), e.status.CutEdgeLinks()...) {
 		e.problem("nodes", "", text, "check the network and the firewalls between their peer ports, and their certificates; stop no node meanwhile")
 	}
+	e.checkConfirmed()
 	e.checkShards()
 	e.checkVersions()
 	e.checkUpgradeHold()
@@ -108,10 +108,6 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 }
 
 func (e *examination) checkMachine(node wire.NodeID, v *Vitals) {
-	if v.skew > maxSkew {
-		e.warn("clocks", node, fmt.Sprintf("its clock differs by %v from that of node %s: messages keep their order, but get wrong timestamps",
-			v.skew.Round(time.Millisecond), e.self), "run NTP on all nodes")
-	}
 	if v.SyncP99 > maxSyncP99 {
 		e.warn("disks", node, fmt.Sprintf("its p99 sync latency is %v, and every send waits for a sync", v.SyncP99.Round(time.Millisecond)),
 			"give the node a local SSD of its own")

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/clustertime"
 	"github.com/quorate/quorate/node/internal/oslimit"
 	"github.com/quorate/quorate/wire"
 )
@@ -35,6 +36,8 @@ type Vitals struct {
 	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
 	Fixed     []string               `json:"fixed,omitempty"`
 
+	Clock clustertime.Reading `json:"clock,omitzero"`
+
 	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
 
 	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps in which an id downloads one of its files
@@ -47,6 +50,7 @@ type Vitals struct {
 type Probe struct {
 	Version string
 	Wall    clock.Wall
+	Clock   clustertime.Reading
 	FS      vfs.FS
 	Dir     string
 	// Syncs are the sync latencies of the Raft logs.
@@ -66,7 +70,7 @@ type Probe struct {
 
 // Measure returns the vitals. With fix, it first closes the data directory to other users.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
-	v := Vitals{Now: p.Wall(), Version: p.Version, Backup: p.Backup}
+	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
 		v.SyncP99 = syncs.At(0.99)
 	}

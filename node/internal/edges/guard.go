@@ -58,7 +58,7 @@ func checkAppOpen(table *cluster.Table, app wire.AppID) error {
 func allowed(method uint8) bool {
 	switch method {
 	case route.MethodQuery, route.MethodTail, route.MethodSignal, route.MethodFile, route.MethodLost, route.MethodReady,
-		route.MethodIsThere, route.MethodConnections, route.MethodLimits,
+		route.MethodIsThere, route.MethodConnections, route.MethodLimits, route.MethodClock,
 		route.MethodEdgeHello, route.MethodEdgeTable, route.MethodEdgeCerts, route.MethodEdgeLoad:
 		return true
 	default:

@@ -52,7 +52,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 	own, _ := l.Table().NodeOrEdge(l.ID)
 	s := adminapi.ProcessStatus{
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
-		UptimeMS: l.Wall().Sub(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(),
+		UptimeMS: time.Since(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(),
 	}
 	if l.Meta == nil {
 		return s

@@ -1,0 +1,31 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/httpjson"
+)
+
+// ConfirmTime serves "quorate cluster confirm-time". It refuses if the caller's time is not the cluster's.
+type ConfirmTime func(ctx context.Context, callers time.Time) error
+
+func (confirm ConfirmTime) run(rw http.ResponseWriter, r *http.Request) {
+	var request struct {
+		Now time.Time `json:"now"`
+	}
+	if !httpjson.Read(rw, r, &request) {
+		return
+	}
+	if request.Now.IsZero() {
+		httpjson.Error(rw, http.StatusBadRequest, errors.New(`"now" is required: the caller's time, in RFC 3339`))
+		return
+	}
+	if err := confirm(r.Context(), request.Now); err != nil {
+		httpjson.Error(rw, http.StatusConflict, err)
+		return
+	}
+	httpjson.Write(rw, http.StatusOK, request)
+}

@@ -1,0 +1,144 @@
+package clustertime
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/mutant"
+)
+
+const (
+	// maxStep is the largest jump that needs no confirmation.
+	maxStep = time.Hour
+	// maxDowntime is how long all nodes may have been off before the time needs confirmation.
+	maxDowntime = 24 * time.Hour
+)
+
+// plausible reports whether the time may move by step without a confirmation, on a running node or over a restart.
+func plausible(step time.Duration, running bool) bool {
+	return step.Abs() < maxStep || !running && step > 0 && step <= maxDowntime
+}
+
+// sample is another node's reading.
+type sample struct {
+	Reading
+	at     time.Time     // the middle of the request
+	margin time.Duration // half of its round trip
+}
+
+// round is one comparison with the other storage nodes.
+type round struct {
+	samples []sample
+	voters  int  // the storage nodes, whether they have responded or not
+	votes   bool // this node is one of them
+	// guess allows a node that does not know the time to choose one without a majority.
+	guess bool
+}
+
+// align returns this node's reading and then the samples, all as of one moment.
+func (r *round) align(own Reading, at time.Time) []sample {
+	all := []sample{{Reading: own}}
+	for _, s := range r.samples {
+		all = append(all, sample{Reading: s.after(at.Sub(s.at)), margin: s.margin})
+	}
+	return all
+}
+
+// majority returns the first clock that a majority agrees with. This node's comes first, and the
+// others are in the order of their round trips.
+func (r *round) majority(all []sample) (sample, bool) {
+	voting := all
+	if !r.votes && r.voters > 0 {
+		voting = all[1:]
+	}
+	for _, candidate := range all {
+		agree := 0
+		for _, s := range voting {
+			if s.System.Sub(candidate.System).Abs() <= tolerance+s.margin+candidate.margin {
+				agree++
+			}
+		}
+		if agree > r.voters/2 || mutant.On(mutant.ClockWithoutMajority) {
+			return candidate, true
+		}
+	}
+	return sample{}, false
+}
+
+// decide returns this node's next reading.
+func (r *round) decide(own Reading, at time.Time) Reading {
+	all, next := r.align(own, at), own
+	known := slices.DeleteFunc(slices.Clone(all), func(s sample) bool { return !s.Known })
+	agreed, ok := r.majority(all)
+	switch {
+	case ok:
+		next.Disputed = false
+		if !own.Known || agreed.System.Sub(own.Now).Abs() > agreed.margin { // less is the network's jitter
+			next.Now = agreed.System
+		}
+	case own.Known && !own.Disputed:
+	case len(known) > 0:
+		earliest := slices.MinFunc(known, compareKnown)
+		if !own.Known || earliest.Now.Sub(own.Now).Abs() > tolerance+earliest.margin {
+			next.Now = earliest.Now
+		}
+		next.Disputed = earliest.Disputed
+	case r.guess:
+		next.Now, next.Disputed = guess(all)
+	default:
+		return own
+	}
+	if len(known) > 0 { // they have seen the time pass, and the others only know when they stopped
+		all = known
+	}
+	next.Known = true
+	next.Jump, next.Wait = unconfirmed(next.Now, all)
+	return next
+}
+
+// compareKnown orders undisputed times first, and then earlier ones, by which less expires.
+func compareKnown(a, b sample) int {
+	switch {
+	case a.Disputed == b.Disputed:
+		return a.Now.Compare(b.Now)
+	case a.Disputed:
+		return 1
+	default:
+		return -1
+	}
+}
+
+// guess chooses among clocks without a majority. It takes the median, or the earlier of two, of those
+// that are not behind a time that some node has saved.
+func guess(all []sample) (now time.Time, disputed bool) {
+	saved := slices.MaxFunc(all, func(a, b sample) int { return a.Now.Compare(b.Now) }).Now
+	sorted := slices.SortedFunc(slices.Values(all), func(a, b sample) int { return a.System.Compare(b.System) })
+	disputed = sorted[len(sorted)-1].System.Sub(sorted[0].System) > MaxSkew
+	if i := slices.IndexFunc(sorted, func(s sample) bool { return saved.Sub(s.System) <= 2*tolerance }); i > 0 {
+		sorted = sorted[i:]
+	}
+	return sorted[(len(sorted)-1)/2].System, disputed
+}
+
+// unconfirmed returns the smallest jump that now is for any of the nodes. So one node that has seen the
+// time pass, or has had it confirmed, convinces the others. A new node has no say.
+func unconfirmed(now time.Time, all []sample) (jump, wait time.Duration) {
+	var views []Reading
+	for _, s := range all {
+		switch step := now.Sub(s.Now); {
+		case s.Now.IsZero():
+		case plausible(s.Jump+step, s.Known || s.Jump > 0) && (s.Jump == 0 || step.Abs() > MaxSkew), mutant.On(mutant.JumpTrusted):
+			return 0, 0
+		case plausible(step, s.Known):
+			views = append(views, s.Reading)
+		default:
+			views = append(views, Reading{Jump: s.Jump + step, Wait: (s.Jump + step).Abs()})
+		}
+	}
+	if len(views) == 0 {
+		return 0, 0
+	}
+	least := slices.MinFunc(views, func(a, b Reading) int { return cmp.Compare(a.Wait, b.Wait) })
+	return least.Jump, least.Wait
+}

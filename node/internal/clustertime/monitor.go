@@ -1,0 +1,191 @@
+package clustertime
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// The pause between two comparisons: until the time is known, while it is in doubt, and otherwise.
+	startInterval, doubtInterval, interval = 100 * time.Millisecond, time.Second, 5 * time.Second
+	// roundTimeout bounds a comparison, and so the error of a reading.
+	roundTimeout = 2 * time.Second
+	// guessAfter is how long starting nodes that disagree wait for a further one.
+	guessAfter = 2 * time.Second
+	// saveInterval is how old the saved time may get.
+	saveInterval = time.Minute
+)
+
+// ErrOldNode is the error of a node whose version does not compare clocks. It has no vote.
+var ErrOldNode = errors.New("the node does not compare clocks")
+
+// Options connect a [Monitor] to its node.
+type Options struct {
+	// Edge says that this node has no vote.
+	Edge bool
+	// Peers returns the other storage nodes.
+	Peers func() []wire.NodeID
+	// Read returns the [Clock.Read] of one of them.
+	Read   func(context.Context, wire.NodeID) (Reading, error)
+	Save   func(Reading) error
+	Logger *slog.Logger
+}
+
+// Monitor compares a node's clock with those of the storage nodes.
+type Monitor struct {
+	clock *Clock
+	opts  Options
+
+	unreached     chan struct{} // closed after a round without a response
+	markUnreached func()
+	firstResponse time.Time // of the rounds since the last one without any
+	logged        Reading
+
+	saving sync.Mutex // orders the writes of the file
+}
+
+// NewMonitor returns a Monitor that sets c.
+func NewMonitor(c *Clock, opts Options) *Monitor {
+	m := &Monitor{clock: c, opts: opts, unreached: make(chan struct{})}
+	m.markUnreached = sync.OnceFunc(func() { close(m.unreached) })
+	return m
+}
+
+// Await waits until the time is known, or no other node responds.
+func (m *Monitor) Await(ctx context.Context) error {
+	select {
+	case <-m.clock.known:
+	case <-m.unreached:
+	case <-ctx.Done():
+	}
+	return ctx.Err()
+}
+
+// Run compares the clocks until ctx is done.
+func (m *Monitor) Run(ctx context.Context) error {
+	var savedAt time.Time
+	var saveErr error
+	for {
+		now, pause := m.compare(ctx), interval
+		switch {
+		case !now.Known:
+			pause = startInterval
+		case !now.Confirmed() || now.Skew().Abs() > tolerance:
+			pause = doubtInterval
+		}
+		if changed := m.log(now); now.Known && (changed || time.Since(savedAt) >= saveInterval) {
+			err := m.save()
+			if err != nil && saveErr == nil {
+				m.opts.Logger.Warn("the time was not saved, so it may need confirmation after a restart", "error", err)
+			}
+			savedAt, saveErr = time.Now(), err
+		}
+		select {
+		case <-time.After(pause):
+		case <-m.clock.jumped:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// Confirm calls [Clock.Confirm], and saves the result.
+func (m *Monitor) Confirm(callers time.Time) error {
+	if !m.clock.Confirm(callers) {
+		return fmt.Errorf("the cluster's time is %s, but the caller's is %s: correct the wrong clock first",
+			m.clock.Now().UTC().Format(time.RFC3339), callers.UTC().Format(time.RFC3339))
+	}
+	if err := m.save(); err != nil { // retention must be able to free a full disk
+		m.opts.Logger.Warn("the confirmation of the time was not saved, and may be needed again after a restart", "error", err)
+	}
+	return nil
+}
+
+func (m *Monitor) save() error {
+	m.saving.Lock()
+	defer m.saving.Unlock()
+	return m.opts.Save(m.clock.Read())
+}
+
+// compare runs one round.
+func (m *Monitor) compare(ctx context.Context) Reading {
+	peers := m.opts.Peers()
+	r := &round{voters: len(peers), votes: !m.opts.Edge}
+	if r.votes {
+		r.voters++
+	}
+	responses := m.collect(ctx, r, peers)
+	if responses == 0 {
+		m.firstResponse = time.Time{}
+		defer m.markUnreached()
+	} else if m.firstResponse.IsZero() {
+		m.firstResponse = time.Now()
+	}
+	r.guess = responses == len(peers) || responses > 0 && time.Since(m.firstResponse) >= guessAfter
+	return m.clock.apply(r)
+}
+
+// collect adds the peers' readings to r, until a majority agrees on a time that needs no confirmation.
+func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (responses int) {
+	type response struct {
+		sample
+		err error
+	}
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	ctx, cancel := context.WithTimeout(ctx, roundTimeout)
+	defer cancel()
+	results := make(chan response, len(peers))
+	for _, id := range peers {
+		calls.Go(func() {
+			began := time.Now()
+			reading, err := m.opts.Read(ctx, id)
+			half := time.Since(began) / 2
+			results <- response{sample{Reading: reading, at: began.Add(half), margin: half}, err}
+		})
+	}
+	for range peers {
+		switch got := <-results; {
+		case errors.Is(got.err, ErrOldNode):
+			r.voters--
+		case got.err != nil, got.margin > roundTimeout/2: // this process may have been paused
+			continue
+		default:
+			r.samples = append(r.samples, got.sample)
+		}
+		responses++
+		own := m.clock.measure()
+		if _, ok := r.majority(r.align(own.Reading, own.at)); ok && own.Jump == 0 {
+			break
+		}
+	}
+	return responses
+}
+
+// log reports what has changed since its last call, and whether the unconfirmed jump has.
+func (m *Monitor) log(now Reading) (changed bool) {
+	was, logger := m.logged, m.opts.Logger
+	m.logged = now
+	switch before, skewed := was.Skew().Abs() > MaxSkew, now.Skew().Abs() > MaxSkew; {
+	case skewed && !before:
+		logger.Warn("the system clock is wrong: the node uses the cluster's time and gives up its leaderships", "ahead", now.Skew().Round(time.Second))
+	case before && !skewed:
+		logger.Info("the system clock agrees with the cluster again")
+	}
+	changed = (now.Jump - was.Jump).Abs() > MaxSkew
+	switch {
+	case now.Disputed && !was.Disputed:
+		logger.Warn("no majority of the clocks agrees: retention waits", "now", now.Now)
+	case changed && now.Jump != 0:
+		logger.Warn(`the time has jumped: retention waits for "quorate cluster confirm-time"`, "by", now.Jump.Round(time.Second), "now", now.Now)
+	case now.Confirmed() && was.Known && !was.Confirmed():
+		logger.Info("the time is confirmed: retention continues", "now", now.Now)
+	}
+	return changed
+}
