@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/node/internal/smallfile"
 )
 
 // levelFile holds the cluster's format level as a decimal number. Every version must be able to
@@ -33,5 +35,5 @@ func ReadFormatLevel(fs vfs.FS, dir string) (uint32, error) {
 
 // SaveFormatLevel records that a node's directory may hold data of a format level.
 func SaveFormatLevel(fs vfs.FS, dir string, level uint32) error {
-	return replaceFile(fs, dir, levelFile, fmt.Appendln(nil, level))
+	return smallfile.Replace(fs, dir, levelFile, fmt.Appendln(nil, level))
 }
