@@ -23,7 +23,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -57,6 +57,9 @@ vet:
 
 lint: $(TOOLS)/golangci-lint
 	GOGC=200 $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
+
+shellcheck:
+	shellcheck e2e/drill/*.sh
 
 # Fails if the exported Go API of a release is broken. It needs the git history.
 RELEASES ?= b89b61ff 917f1b5 88eceed
@@ -196,6 +199,26 @@ containers: build
 # Installs, upgrades and purges the Debian package in a private root. It needs root.
 deb: build
 	GO="$(GO)" deploy/dist.sh --binary $(BIN)/quorate --out $(BIN)/deb && deploy/deb/check.sh $(BIN)/deb/*.deb
+
+# The README's production steps under real systemd, then an upgrade from the last release, a rollback
+# and a restore. It needs root. "make lab" opens a shell in the same lab.
+PACKAGES := $(BIN)/packages
+PREVIOUS := $(firstword $(RELEASES))
+native    = linux/$(shell $(GO) env GOARCH)
+drill: lab-packages
+	e2e/drill/lab.sh $(PACKAGES) e2e/drill/drill.sh
+
+lab: lab-packages
+	e2e/drill/lab.sh $(PACKAGES)
+
+lab-packages: $(PACKAGES)/$(PREVIOUS).deb
+	ln -f $< $(PACKAGES)/old.deb
+	GO="$(GO)" deploy/dist.sh --out $(PACKAGES) $(native) && mv $(PACKAGES)/quorate_*.deb $(PACKAGES)/new.deb
+
+# The package of an earlier commit, made by that commit's own script.
+$(PACKAGES)/%.deb:
+	src=$$(mktemp -d) && trap 'rm -rf $$src' EXIT && git archive $* | tar -x -C $$src && \
+	  GO="$(GO)" $$src/deploy/dist.sh $(native) && install -D -m 644 $$src/dist/*.deb $@
 
 # Simulates whole clusters with injected faults in virtual time, one process per seed.
 sim:
