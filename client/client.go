@@ -60,7 +60,7 @@ func Dial(ctx context.Context, opts Options) (*Client, error) {
 	if dialer == nil {
 		dialer = c.network.dial
 	}
-	conn := &connector{link: l, credentials: c.credentials, directory: servers, handshakes: newHandshakes(dialer, opts, overlap)}
+	conn := &connector{link: l, credentials: c.credentials, directory: servers, handshakes: newHandshakes(dialer, opts, overlap), user: newUserCheck(&opts)}
 	first, err := conn.connect(ctx)
 	if err != nil {
 		return nil, errors.Join(err, c.network.close())

@@ -26,6 +26,7 @@ type connector struct {
 	credentials *credentials
 	directory   *directory
 	handshakes  *handshakes
+	user        userCheck
 	login       int64 // of the last welcome
 	again       bool  // a session was open before
 	failed      int   // attempts since a session lasted, and sessions that did not
@@ -174,6 +175,9 @@ func (c *connector) signIn(ctx context.Context, server Server) (*session, error)
 	defer cancel()
 	conn.SetReadLimit(wire.MaxPageBytes)
 	welcome, err := greet(ctx, conn, hello)
+	if err == nil {
+		err = c.user.session(wire.UserID(welcome.GetUser()))
+	}
 	if err != nil {
 		_ = conn.Close(transport.CodeFor(err), "")
 		return nil, fmt.Errorf("sign in at %s: %w", server, err)
@@ -187,6 +191,9 @@ func (c *connector) signIn(ctx context.Context, server Server) (*session, error)
 func (c *connector) hello(ctx context.Context) (*pb.ClientFrame, error) {
 	token, err := c.credentials.next(ctx)
 	if err != nil {
+		return nil, err
+	}
+	if err := c.user.token(token); err != nil {
 		return nil, err
 	}
 	o := c.link.opts

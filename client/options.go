@@ -26,7 +26,8 @@ type Options struct {
 	// App is the app's id.
 	App wire.AppID
 
-	// User is who signs in. It is needed with Key; a token says it itself.
+	// User is who signs in. It is needed with Key. Another user's token ends the
+	// client with wire.CodeUnauthenticated. Default: the user of the first session.
 	User wire.UserID
 
 	// Key is the app's key or master key. The client signs its own tokens with

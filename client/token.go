@@ -1,6 +1,10 @@
 package client
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
 
 // Token names a command for ever, so that it can be asked again and is done
 // once. A program that keeps the tokens of messages without an answer, and its
@@ -19,6 +23,10 @@ type Token struct {
 type Identity struct {
 	Instance [16]byte
 	Last     uint64 // no command has a higher number
+
+	// App and User are the owner, and nobody else can resume it. Without App, anybody can.
+	App  wire.AppID
+	User wire.UserID
 }
 
 // Identity returns what another client needs to resume this one when it has
@@ -28,7 +36,7 @@ func (c *Client) Identity() Identity {
 	l := c.link
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	id := Identity{Instance: l.instance, Last: l.mu.floor}
+	id := Identity{Instance: l.instance, Last: l.mu.floor, App: l.opts.App, User: c.user}
 	for _, ln := range l.mu.lanes {
 		id.Last = max(id.Last, ln.next-1)
 	}
