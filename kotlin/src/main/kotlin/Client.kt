@@ -58,8 +58,9 @@ public class Client(private val options: Options) {
         .followSslRedirects(false)
         .build()
     internal val link = Link(loop.scope, options.maxPending, ::keepForNextSession) { loop.emit(Event.Refused(it)) }
-    internal val records = Records(options.store, loop)
-    private val connector = Connector(options, http, loop.scope) { publish(ConnectionState.Disconnected(it)) }
+    private val identity = Identity(options, ::end)
+    internal val records = Records(options.store, identity, loop)
+    private val connector = Connector(options, identity, http, loop.scope) { publish(ConnectionState.Disconnected(it)) }
     private val subscriptions = Subscriptions(link)
     private val watches = Watches()
     private val connection = MutableStateFlow<ConnectionState>(ConnectionState.Disconnected(null))
@@ -212,7 +213,7 @@ public class Client(private val options: Options) {
     /** Goes from session to session, and throws the reason why there is no next one. */
     private suspend fun keepConnected() {
         var session = connector.connect()
-        records.claim(options.app, session.welcome.user)
+        records.claim()
         while (true) {
             begin(session)
             session.leaving.await()

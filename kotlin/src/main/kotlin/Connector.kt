@@ -18,6 +18,7 @@ private const val LASTING_MILLIS = 5000
 /** Opens sessions, one at a time. [onFailure] hears of each attempt that will be repeated. */
 internal class Connector(
     private val options: Options,
+    private val identity: Identity,
     private val http: OkHttpClient,
     private val scope: CoroutineScope,
     private val onFailure: (QuorateException) -> Unit,
@@ -89,7 +90,12 @@ internal class Connector(
             if (!e.needsToken) throw e
             sessionToken = ""
         }
-        return signIn(server, fetchToken())
+        val token = try {
+            fetchToken().also(identity::checkToken)
+        } finally {
+            identity.settled.complete(Unit)
+        }
+        return signIn(server, token)
     }
 
     private suspend fun signIn(server: HttpUrl, token: String): Session {
@@ -97,9 +103,7 @@ internal class Connector(
         try {
             withTimeoutOrNull(options.attemptMillis) { session.signIn(hello(token)) }
                 ?: throw QuorateException(Code.UNAVAILABLE, "${session.name} does not respond")
-            if (session.welcome.user != (last ?: session.welcome).user) {
-                throw QuorateException(Code.UNAUTHENTICATED, "the token is another user's: make a new client for them")
-            }
+            identity.checkUser(session.welcome.user)
         } catch (e: QuorateException) {
             throw session.end(e)
         }

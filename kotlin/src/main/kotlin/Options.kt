@@ -19,6 +19,8 @@ import quorate.v1.Will
  * @property silenceMillis How long a node may be silent while it owes a response, before the client leaves it.
  * @property attemptMillis How long connecting to one node and signing in may take.
  * @property maxPending How many calls may wait for their responses. One more fails with [Code.LIMIT].
+ * @property user The user whom the app expects. Another user's token or store ends the client. Default: the user of the first token, or
+ * offline that of the store.
  * @property token Fetches an access token from the app's server: at the start, before the last one expires, and again if it throws.
  */
 public class Options(
@@ -34,8 +36,26 @@ public class Options(
     public val silenceMillis: Long = 10_000,
     public val attemptMillis: Long = 10_000,
     public val maxPending: Int = 16_384,
+    public val user: String = "",
     public val token: suspend () -> String,
 ) {
+    /** For callers that pass every argument by position, without [user]. */
+    public constructor(
+        servers: List<String>,
+        app: String,
+        device: String,
+        platform: String,
+        background: Boolean,
+        tag: String,
+        will: Will?,
+        store: Store?,
+        http: OkHttpClient?,
+        silenceMillis: Long,
+        attemptMillis: Long,
+        maxPending: Int,
+        token: suspend () -> String,
+    ) : this(servers, app, device, platform, background, tag, will, store, http, silenceMillis, attemptMillis, maxPending, "", token)
+
     init {
         require(silenceMillis > 0 && attemptMillis > 0 && maxPending > 0) { "silenceMillis, attemptMillis and maxPending must be positive" }
     }

@@ -6,31 +6,44 @@ import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.launch
+import kotlinx.coroutines.sync.Mutex
+import kotlinx.coroutines.sync.withLock
 import kotlinx.coroutines.withContext
+import kotlinx.coroutines.withTimeoutOrNull
 
 internal const val OWNER_KEY = "owner"
 
 /** How long changes of cached records are gathered, to spare the device's flash memory. */
 private const val WRITE_DELAY_MILLIS = 500L
 
+/** How long a client without [Options.user] waits for a token, before it takes the store's owner for its user. */
+private const val TOKEN_WAIT_MILLIS = 1000L
+
 /** A client's access to its store: one call at a time, in order, off the loop. Without a store it keeps nothing. */
-internal class Records(private val store: Store?, private val loop: EventLoop) {
+internal class Records(private val store: Store?, private val identity: Identity, private val loop: EventLoop) {
     private val io = Dispatchers.IO.limitedParallelism(1)
 
     /** Cached records that wait to be written. Null deletes one. */
     private val dirty = LinkedHashMap<String, MessageLite?>()
 
-    suspend fun <T> access(block: Store.() -> T): T? = store?.let { withContext(io) { it.block() } }
+    private val claiming = Mutex()
+    private var waited = false
+    private var claimed = false
 
-    /** Refuses another user's store, whose unsent messages would go out under the wrong name. */
-    suspend fun claim(app: String, user: String) {
-        val owner = "$app $user".toByteArray()
-        val stored = access { get(OWNER_KEY) }
-        if (stored == null) {
-            loop.reporting("write to the store") { access { put(OWNER_KEY, owner) } }
-        } else if (!stored.contentEquals(owner)) {
-            throw QuorateException(Code.INVALID, "the store belongs to another user or app: clear it, or use one store for each user")
-        }
+    suspend fun <T> access(block: Store.() -> T): T? = store?.let {
+        claim()
+        withContext(io) { it.block() }
+    }
+
+    /** Ends the client if the store is another user's. A store without an owner gets one as soon as the user is known. */
+    suspend fun claim(): Unit = claiming.withLock {
+        if (store == null || claimed) return
+        if (!waited && identity.owner == null) withTimeoutOrNull(TOKEN_WAIT_MILLIS) { identity.settled.await() }
+        waited = true
+        val recorded = withContext(io) { store.get(OWNER_KEY) }
+        if (recorded != null) identity.checkStore(recorded.decodeToString())
+        val owner = identity.owner ?: return
+        claimed = recorded != null || loop.reporting("write to the store") { withContext(io) { store.put(OWNER_KEY, owner.toByteArray()) } } != null
     }
 
     /** Returns a cached record. One that cannot be read is reported, and counts as absent. */

@@ -63,9 +63,15 @@ internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
         }
     }
 
-    fun client(store: Store? = null, path: String = "/", silenceMillis: Long = 600_000, token: suspend () -> String = { "tom" }): Client {
+    fun client(
+        store: Store? = null,
+        path: String = "/",
+        silenceMillis: Long = 600_000,
+        user: String = "",
+        token: suspend () -> String = { "tom" },
+    ): Client {
         val servers = listOf(server.url(path).toString())
-        val options = Options(servers, "app", store = store, silenceMillis = silenceMillis, attemptMillis = 600_000, token = token)
+        val options = Options(servers, "app", store = store, silenceMillis = silenceMillis, attemptMillis = 600_000, user = user, token = token)
         return Client(options).also { clients += it }
     }
 
