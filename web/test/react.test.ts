@@ -4,6 +4,7 @@ import { runInThisContext } from "node:vm";
 import { describe, expect, test } from "vitest";
 import { hasChromium } from "./lib/browser.js";
 import { bundle } from "./lib/bundle.js";
+import { accountTests } from "./react/account.js";
 import { composerTests } from "./react/composer.js";
 import { contentTests } from "./react/content.js";
 import { listTests } from "./react/list.js";
@@ -12,7 +13,13 @@ import { Stage, alias } from "./react/stage.js";
 
 describe.runIf(hasChromium)("the React kit", () => {
   const stage = new Stage("development");
-  for (const tests of [listTests, composerTests, contentTests, panelTests])
+  for (const tests of [
+    listTests,
+    composerTests,
+    contentTests,
+    panelTests,
+    accountTests,
+  ])
     tests(stage);
 });
 

@@ -20,6 +20,7 @@ import { createPushCertificate, startPushService } from "./lib/push-service.js";
 import { Reader } from "./lib/reader.js";
 import { post } from "./lib/server-api.js";
 import { until } from "./lib/until.js";
+import { shows, stored } from "./react/page.js";
 
 // It takes a minute, so only "make tutorial" runs it.
 const runs = process.env.TUTORIAL && hasChromium && installed("openssl");
@@ -80,6 +81,13 @@ describe.runIf(runs)("the tutorial", () => {
       WebSocket,
     });
 
+  /** Cuts one tab off from the nodes, also after a reload. The app's own server still answers. */
+  const setOffline = (page: Page, offline: boolean) =>
+    page.evaluate((offline) => {
+      sessionStorage.offline = offline;
+      if (offline) dispatchEvent(new Event("cut"));
+    }, offline);
+
   async function logIn(
     page: Page,
     user: string,
@@ -93,6 +101,17 @@ describe.runIf(runs)("the tutorial", () => {
   async function createAccount(user: string): Promise<Page> {
     const context = await browser.newContext({ locale: "en" });
     context.setDefaultTimeout(120_000);
+    await context.addInitScript(() => {
+      window.WebSocket = class extends window.WebSocket {
+        constructor(url: string | URL, protocol?: string | string[]) {
+          const toNode = protocol === "quorate.v1";
+          if (toNode && sessionStorage.offline === "true")
+            throw new Error("the network is down");
+          super(url, protocol);
+          if (toNode) addEventListener("cut", () => this.close());
+        }
+      };
+    });
     const page = await context.newPage();
     await page.goto(reader.url);
     await logIn(page, user, "Create account");
@@ -234,6 +253,51 @@ describe.runIf(runs)("the tutorial", () => {
       .toEqual({ status: 200, body: {} });
     await logIn(ann, "ann", "Sign in");
     await ann.locator(".qr-chat-row", { hasText: "喝茶吗" }).waitFor();
+  });
+
+  test("an unsent message survives a reload", async () => {
+    await ann.locator(".qr-chat-row").click();
+    await setOffline(ann, true);
+    await say(ann, "Written offline");
+    await ann.getByText("Messages will be sent later").waitFor();
+    await ann.reload();
+    await setOffline(ann, false);
+    await shows(bob, stored).toContain("Written offline");
+  });
+
+  test("a tab does not act as the user who signs in at another tab", async () => {
+    const { id } = (
+      await post<{ id: string }>(cluster, "open_pair", { user: "bob" }, "ann")
+    ).body;
+    const senders = async () => {
+      const { body } = await post<{
+        messages: { from: string }[];
+      }>(cluster, "history", { conversation: id }, "bob");
+      return body.messages.map(({ from }) => from);
+    };
+    const before = await senders();
+    await setOffline(ann, true);
+    await ann.goto(`${reader.url}?chat=${encodeURIComponent(id)}`);
+    await say(ann, "Ann wrote this");
+
+    const second = await ann.context().newPage();
+    await second.goto(`${reader.url}sw.js`);
+    await setOffline(second, true);
+    await second.goto(reader.url);
+    await click(second, "Sign out");
+    await logIn(second, "bob", "Sign in");
+    await second.getByRole("button", { name: "Sign out" }).waitFor();
+    await setOffline(second, false);
+    await setOffline(ann, false);
+    await ann.getByText('the token is for "bob"').waitFor();
+    await second.locator(".qr-chat-row").waitFor();
+    expect(await senders()).toEqual(before);
+    expect(await ann.locator(".qr-chat-row, .qr-message").count()).toBe(0);
+
+    await click(second, "Sign out");
+    await logIn(second, "ann", "Sign in");
+    await shows(bob, stored).toContain("Ann wrote this");
+    expect(await senders()).toEqual(["ann", ...before]);
   });
 
   test("the page builds without the keys", async () => {

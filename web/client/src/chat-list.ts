@@ -3,6 +3,7 @@ import { DueTimer, isDue, nextDue } from "./disappearing.js";
 import type { Chat, ChatsChanged, Totals } from "./gen/quorate_pb.js";
 import type { CallOptions } from "./link.js";
 import { Live } from "./live.js";
+import { ownedStore } from "./owned-store.js";
 import { perClient } from "./per-client.js";
 import type { Store } from "./store.js";
 import { storedTimelinesOf } from "./stored-timelines.js";
@@ -54,7 +55,7 @@ export class ChatList extends Live {
     { store, pageSize = 50 }: { store?: Store; pageSize?: number } = {},
   ) {
     super(client);
-    this.#store = store;
+    this.#store = store && ownedStore(client, store);
     this.#limit = pageSize;
     this.listen("chats", (event) => this.#take(event));
     for (const event of ["disconnected", "ended"] as const)

@@ -22,6 +22,7 @@ import {
   type Receipt,
   type Refreshed,
 } from "./gen/quorate_pb.js";
+import { Identity, identities } from "./identity.js";
 import { newConversationId } from "./ids.js";
 import { Link, type CallOptions } from "./link.js";
 import type { Options, Transport } from "./options.js";
@@ -87,6 +88,7 @@ export class Client extends Emitter<ClientEvents> {
   readonly #link: Link;
   readonly #following: Following;
   readonly #connector: Connector;
+  readonly #identity: Identity;
   readonly #standing = new Standing();
   readonly #closed = new AbortController();
   readonly #ready = new Deferred<undefined>();
@@ -108,8 +110,14 @@ export class Client extends Emitter<ClientEvents> {
       this.emit("refused", error),
     );
     this.#following = new Following(this.#link);
-    this.#connector = new Connector(options, this.#closed.signal, (error) =>
-      this.emit("connectFailed", error),
+    this.#identity = new Identity(options.app, (error) => this.#abandon(error));
+    identities.set(this, this.#identity);
+    if (options.user) this.expectUser(options.user);
+    this.#connector = new Connector(
+      options,
+      this.#identity,
+      this.#closed.signal,
+      (error) => this.emit("connectFailed", error),
     );
     this.#running = this.#run().catch((error) => this.#end(asError(error)));
   }
@@ -166,6 +174,11 @@ export class Client extends Emitter<ClientEvents> {
         `no node has let the client in; last attempt: ${last.message}`,
       );
     }
+  }
+
+  /** Like the option `user`, for a client that exists already. If it is another user's, it ends. */
+  expectUser(user: string): void {
+    this.#identity.expect(user);
   }
 
   /** Sends any request of the protocol, by its name in wire/quorate.proto in camel case. */
@@ -376,7 +389,15 @@ export class Client extends Emitter<ClientEvents> {
     this.emit("disconnected", reason);
   }
 
+  /** Ends the client at once, so that no pending call is written. */
+  #abandon(error: Error): void {
+    abortWith(this.#closed, error);
+    this.#stay?.session.end(error);
+    this.#end(error);
+  }
+
   #end(error: Error): void {
+    if (this.error) return;
     this.#stay = undefined;
     this.#link.end(error);
     this.#following.end(error);

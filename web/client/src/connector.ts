@@ -8,6 +8,7 @@ import {
   retryAfter,
 } from "./errors.js";
 import type { Welcome } from "./gen/quorate_pb.js";
+import type { Identity } from "./identity.js";
 import { randomBytes } from "./ids.js";
 import type { Options } from "./options.js";
 import { abortable, backoff, sleep } from "./pause.js";
@@ -57,13 +58,13 @@ export class Connector {
   #refreshedWith?: string;
   /** The login of the last welcome. A node refuses to continue one that has ended. */
   #login = 0n;
-  /** Who was signed in first. What the client holds is theirs. */
-  #user?: string;
+  #signedInBefore = false;
   #failures = 0;
 
   /** @param closed Aborts when the client is closed. */
   constructor(
     private readonly options: Options,
+    private readonly identity: Identity,
     private readonly closed: AbortSignal,
     private readonly failed: (error: Error) => void,
   ) {
@@ -159,7 +160,7 @@ export class Connector {
       will,
       instance: this.#instance,
       agent: "quorate-ts",
-      reconnect: this.#user !== undefined && !!tag, // who has taken the tag meanwhile keeps it
+      reconnect: this.#signedInBefore && !!tag, // who has taken the tag meanwhile keeps it
     });
     const late = setTimeout(
       () =>
@@ -175,11 +176,8 @@ export class Connector {
           "unavailable",
           `${nameOf(server)} runs an older program: upgrade it`,
         );
-      if (welcome.user !== (this.#user ??= welcome.user))
-        throw new QuorateError(
-          "unauthenticated",
-          "the token is another user's: make a new client for them",
-        );
+      this.identity.checkUser(welcome.user);
+      this.#signedInBefore = true;
       this.#dialer.diagnosis.probing = false;
       this.#token = welcome.sessionToken;
       this.#login = welcome.login;
@@ -194,9 +192,17 @@ export class Connector {
   }
 
   async #appToken(): Promise<string> {
-    const { token } = this.options;
-    return typeof token === "string"
-      ? (this.#refreshedWith ?? token)
-      : fetchToken(token);
+    const { token: source } = this.options;
+    try {
+      const token = await fetchToken(
+        typeof source === "string"
+          ? () => this.#refreshedWith ?? source
+          : source,
+      );
+      this.identity.checkToken(token);
+      return token;
+    } finally {
+      this.identity.settled.resolve(undefined);
+    }
   }
 }

@@ -39,6 +39,8 @@ export type { Answer, Name, Params } from "./requests.js";
 export { countMatches } from "./search.js";
 export type {
   LocalChanges,
+  Owned,
+  Owner,
   Store,
   Tables,
   Unsent,

@@ -4,6 +4,7 @@ import { QuorateError } from "./errors.js";
 import { MessageSchema, type Message } from "./gen/quorate_pb.js";
 import { randomHex } from "./ids.js";
 import { Live } from "./live.js";
+import { ownedStore } from "./owned-store.js";
 import type { LocalChanges, Store } from "./store.js";
 import type { Timeline } from "./timeline.js";
 
@@ -86,16 +87,17 @@ export class LocalTimeline extends Live {
     change?: (old: LocalChanges) => Partial<LocalChanges>,
   ): Promise<void> {
     const { store } = this;
+    const owned = ownedStore(this.client, store);
     const key = `local ${this.timeline.conversation.id}`;
     const update = async () => {
-      const old = (await store.get("chats", key))?.local ?? none;
+      const old = (await owned.get("chats", key))?.local ?? none;
       const local = { ...old, ...change?.(old) };
       if (Object.values(local).some(({ length }) => length > maxChanges))
         throw new QuorateError(
           "limit",
           `a conversation has at most ${maxChanges} local changes of each kind`,
         );
-      if (change) await store.put("chats", key, { chats: [], local });
+      if (change) await owned.put("chats", key, { chats: [], local });
       this.#changes = local;
       this.#notes = new Map(local.notes);
       this.#show();

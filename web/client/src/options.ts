@@ -25,6 +25,8 @@ export interface Options {
   servers: readonly string[];
   /** The app's id. */
   app: string;
+  /** The user whom the app expects. Another user's token or store ends the client. Default: the user of the first token, or offline that of the store. */
+  user?: string;
   /** A token that the app's own server has signed, or a function that is asked whenever a new one is needed, also to refresh the session's. */
   token: string | (() => string | Promise<string>);
   /** Names the device among the user's. */

@@ -6,6 +6,7 @@ import { readPart, requireFile, type FileContent } from "./file-source.js";
 import type { Element, Media, Sent } from "./gen/quorate_pb.js";
 import { randomHex } from "./ids.js";
 import { Live } from "./live.js";
+import { ownedStore } from "./owned-store.js";
 import { Deferred, abortable, sleep } from "./pause.js";
 import { perClient } from "./per-client.js";
 import type { Store, Unsent, UnsentFile } from "./store.js";
@@ -49,14 +50,16 @@ export class Outbox extends Live {
   /** Bytes by `clientId`. */
   readonly #uploaded = new Map<string, number>();
   readonly #maxStoredBytes: number;
+  private readonly store: Store;
 
   /** The files of a message are stored if they have at most `maxStoredBytes` together. Default: 100 MiB. */
   constructor(
     client: Client,
-    private readonly store: Store,
+    store: Store,
     { maxStoredBytes = 100 * 2 ** 20 }: { maxStoredBytes?: number } = {},
   ) {
     super(client);
+    this.store = ownedStore(client, store);
     this.#maxStoredBytes = maxStoredBytes;
     outboxesOf(client).add(this);
     this.#turn = this.attempt(this.#restore());

@@ -2,6 +2,18 @@ import type { Draft } from "./content.js";
 import type { Code } from "./errors.js";
 import type { Chat, Media, Message, Totals } from "./gen/quorate_pb.js";
 
+/** A user of an app. */
+export interface Owner {
+  app: string;
+  user: string;
+}
+
+/** What every record has. */
+export interface Owned {
+  /** Who has written it, if the client knew. A store must keep it. */
+  owner?: Owner;
+}
+
 /** Describes a file of an unsent message. */
 export interface UnsentFile {
   name: string;
@@ -40,16 +52,16 @@ export interface Tables {
    * The top of the list of chats, under the key "list". A `LocalTimeline` keeps `local` under "local " and its conversation,
    * and an `Outbox` keeps `bytes` under keys that start with "file ". They share the table because apps' own stores have only these three.
    */
-  chats: {
+  chats: Owned & {
     chats: Chat[];
     totals?: Totals;
     local?: LocalChanges;
     bytes?: Uint8Array;
   };
   /** The newest messages of a conversation, by conversation. They reflect its log up to `offset`. */
-  timelines: { messages: Message[]; more: boolean; offset?: bigint };
+  timelines: Owned & { messages: Message[]; more: boolean; offset?: bigint };
   /** By `clientId`. */
-  unsent: Unsent;
+  unsent: Owned & Unsent;
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Client } from "./client.js";
 import { DueTimer, nextDue, withoutDue } from "./disappearing.js";
 import { isAccessLost, readNewest } from "./history.js";
 import { Live } from "./live.js";
+import { ownedStore } from "./owned-store.js";
 import { perClient } from "./per-client.js";
 import type { Store, Tables } from "./store.js";
 import { communityOf } from "./threads.js";
@@ -190,6 +191,9 @@ export function storedTimelinesOf(
   const instances = byStore(client);
   let instance = instances.get(store);
   if (!instance)
-    instances.set(store, (instance = new StoredTimelines(client, store)));
+    instances.set(
+      store,
+      (instance = new StoredTimelines(client, ownedStore(client, store))),
+    );
   return instance;
 }

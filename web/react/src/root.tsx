@@ -19,6 +19,7 @@ import { ConversationHeader } from "./conversation-header.js";
 import { Formats } from "./formats.js";
 import { useConnection } from "./hooks/connection.js";
 import { LocaleContext, useSession } from "./hooks/provider.js";
+import { isWrongUser } from "./hooks/session.js";
 import { IconButton } from "./icon.js";
 import { en, type Strings } from "./locales/en.js";
 import { zh } from "./locales/zh.js";
@@ -91,6 +92,8 @@ export function ChatRoot({
     [components, chinese, strings, formats, reactions, mediaUrl],
   );
   useForeground();
+  // Somebody else is using the browser now.
+  const hidden = isWrongUser(useConnection().error);
   return (
     <ConfigContext.Provider value={config}>
       <div
@@ -100,7 +103,7 @@ export function ChatRoot({
         lang={chinese || strings ? locale : "en"}
       >
         <ConnectionBanner />
-        {children}
+        {!hidden && children}
         <ErrorToast />
       </div>
     </ConfigContext.Provider>

@@ -20,6 +20,8 @@ export interface View {
   dir?: "rtl";
   /** Shows only a message list, with this page size. */
   pageSize?: number;
+  /** The name of the store, or "" for none. Default: the user. */
+  database?: string;
 }
 
 declare global {
@@ -63,9 +65,12 @@ function App({
   locale,
   dir,
   pageSize,
+  database = user,
   conversation: first,
 }: View) {
-  const [store] = useState(() => new IndexedDBStore(user));
+  const [store] = useState(() =>
+    database ? new IndexedDBStore(database) : undefined,
+  );
   const [conversation, setConversation] = useState(first);
   return (
     <QuorateProvider

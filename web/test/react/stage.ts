@@ -100,7 +100,7 @@ export class Stage {
   /** Signs a new user in from Node.js, until the test ends. */
   async user(name: string): Promise<Client> {
     const client = await connect({
-      ...(await this.#options(name.toLowerCase() + ++this.#users)),
+      ...(await this.options(name.toLowerCase() + ++this.#users)),
       WebSocket,
     });
     onTestFinished(() => client.close());
@@ -130,7 +130,7 @@ export class Stage {
     { client: { user }, id }: Conversation,
     view: Partial<View> = {},
   ): Promise<Page> {
-    const options = await this.#options(user);
+    const options = await this.options(user);
     await this.page.evaluate((view) => window.show(view), {
       user,
       options,
@@ -143,7 +143,8 @@ export class Stage {
     return this.page;
   }
 
-  async #options(user: string) {
+  /** Returns the options of a client, with a new token. */
+  async options(user: string) {
     const {
       servers,
       app: { id: app, key },

@@ -1,6 +1,6 @@
 "use client";
 
-// Nothing in this folder uses the DOM, so it also runs in React Native.
+// Nothing in this folder needs the DOM, so it also runs in React Native.
 export { useChat, useChats, useConversationInfo, type Chats } from "./chats.js";
 export {
   maxTextBytes,

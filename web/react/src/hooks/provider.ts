@@ -10,16 +10,20 @@ import {
   createElement,
   useCallback,
   useContext,
+  useEffect,
+  useMemo,
+  useReducer,
   type ReactNode,
 } from "react";
 import { useResource, useStable } from "./resource.js";
 import { Session } from "./session.js";
+import { TokenRenewal } from "./token-renewal.js";
 
 /** The props of `QuorateProvider`. Give either `options` or `client`. */
 export type QuorateProviderProps = {
-  /** The user whom the token names. The kit needs it before the first connection, to start offline. */
+  /** The signed-in user. Another user's token or store ends the client before it sends anything. */
   user: string;
-  /** Keeps chats and unsent messages between runs. It must keep its identity across renders. Default: in memory. */
+  /** Keeps chats and unsent messages between runs. It must keep its identity across renders. Default: in memory, with a warning before unload. */
   store?: Store;
   /** The language of texts and dates, such as "en" or "zh-CN". Default: the device's. */
   locale?: string;
@@ -30,7 +34,7 @@ export type QuorateProviderProps = {
   children?: ReactNode;
 } & (
   | {
-      /** The provider creates a client, and a new one when `user`, `store`, `app`, `servers` or a token string changes. */
+      /** The provider creates a client, and a new one when `user`, `store`, `app` or `servers` changes. A new token string refreshes its session. */
       options: Options;
       client?: undefined;
     }
@@ -63,47 +67,49 @@ export function QuorateProvider({
     );
   const report = useStable((error: Error) => onError?.(error));
   const latest = useStable(() => options!);
-  // These are compared by value. JSON leaves out a token function, which may be new in each render.
-  const fixed = JSON.stringify({
-    app: options?.app,
-    servers: options?.servers,
-    token: options?.token,
-  });
+  const app = options?.app;
+  const [restarts, restart] = useReducer((count: number) => count + 1, 0);
+  // It outlives a client, so that the same user's next one sends what is left.
+  const memory = useMemo(
+    () => ({ app, user, given, store: new MemoryStore() }),
+    [app, user, given],
+  );
+  const active = store ?? memory.store;
+  // These are compared by value.
+  const fixed = JSON.stringify([{ app, servers: options?.servers }, restarts]);
   const opened = useResource(
     useCallback(() => {
+      const [address] = JSON.parse(fixed) as [Partial<Options>];
       const client =
         given ??
         new Client({
           ...latest(),
+          ...address,
+          user,
           token() {
             const { token } = latest();
             return typeof token === "string" ? token : token();
           },
-          ...(JSON.parse(fixed) as Partial<Options>),
         });
-      const session = new Session(
-        client,
-        user,
-        store ?? new MemoryStore(),
-        report,
-      );
-      client.ready().then(() => {
-        if (client.user !== user)
-          session.report(
-            new Error(
-              `QuorateProvider has the user "${user}", but the token is for "${client.user}"`,
-            ),
-          );
-      }, session.report);
+      const session = new Session(client, user, active, report);
+      const renewal = given
+        ? undefined
+        : new TokenRenewal(client, latest().token, restart);
       return {
         session,
+        renewal,
         close() {
+          renewal?.close();
           session.close();
           if (!given) void session.writes.thenClose(client);
         },
       };
-    }, [given, user, store, fixed, latest, report]),
+    }, [given, user, active, fixed, latest, report]),
   );
+  const token = options?.token;
+  useEffect(() => {
+    if (typeof token === "string") opened?.renewal?.update(token);
+  }, [opened, token]);
   if (!opened) return fallback;
   return createElement(
     SessionContext.Provider,

@@ -1,7 +1,9 @@
 import {
   ChatList,
+  MemoryStore,
   Outbox,
   People,
+  QuorateError,
   type Client,
   type Store,
 } from "@quorate/client";
@@ -11,6 +13,12 @@ import { LinkCache } from "./link-cache.js";
 import { viewStore } from "./view-store.js";
 import { PendingWrites } from "./pending-writes.js";
 import { PeopleWatcher } from "./people-watcher.js";
+import { warnBeforeUnload } from "./unload-warning.js";
+
+/** Reports whether a client has ended because it got another user's token. */
+export function isWrongUser(error: unknown): error is QuorateError {
+  return error instanceof QuorateError && error.op === "user.check";
+}
 
 /** What all hooks under one provider share. */
 export class Session {
@@ -26,6 +34,8 @@ export class Session {
   readonly error = new Cell<Error | undefined>(undefined);
   /** The `clientId` of the message that the user has discarded last. */
   discarded = "";
+  readonly #stopWarning: () => void;
+  readonly #stopListening: () => void;
   #closed = false;
 
   constructor(
@@ -34,14 +44,24 @@ export class Session {
     store: Store,
     private readonly onError: (error: Error) => void,
   ) {
+    client.expectUser(user);
     this.store = viewStore(store, () => this.#closed || !!client.error);
     this.chats = new ChatList(client, { store: this.store });
     this.drafts = new Drafts(client, this.chats, this.report);
     this.outbox = new Outbox(client, store);
+    this.#stopWarning = warnBeforeUnload(
+      this.outbox,
+      !(store instanceof MemoryStore),
+    );
     this.people = new PeopleWatcher(new People(client));
     this.links = new LinkCache(client);
     for (const view of [this.chats, this.outbox, this.people.view])
       view.on("error", this.report);
+    const ended = (error?: Error) => {
+      if (isWrongUser(error)) onError(error);
+    };
+    this.#stopListening = client.on("ended", ended);
+    ended(client.error);
   }
 
   /** Reports a failure that no caller handles. Calls fail in bulk when the client ends, which `useConnection` reports once. */
@@ -54,6 +74,8 @@ export class Session {
 
   close(): void {
     this.#closed = true;
+    this.#stopWarning();
+    this.#stopListening();
     for (const view of [this.chats, this.outbox, this.people]) view.close();
   }
 }
