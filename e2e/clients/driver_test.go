@@ -37,6 +37,8 @@ type login struct {
 	App         wire.AppID  `json:"app"`
 	Key         string      `json:"key"`
 	User        wire.UserID `json:"user"`
+	Expected    wire.UserID `json:"expected"`  // the option "user"
+	LaterUser   wire.UserID `json:"laterUser"` // of the tokens after the first; default: User
 	Tag         string      `json:"tag"`
 	LifeSeconds int         `json:"lifeSeconds"`     // of its first token; later ones last an hour
 	Store       string      `json:"store,omitempty"` // Kotlin only: a directory

@@ -122,13 +122,13 @@ func (g *goClient) do(ctx context.Context, c command) (r reply, err error) {
 
 func (g *goClient) connect(ctx context.Context, device string, l *login) (err error) {
 	g.Client, err = client.Dial(ctx, client.Options{
-		Servers: []string{l.Server}, App: l.App, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.chats.Apply},
+		Servers: []string{l.Server}, App: l.App, User: l.Expected, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.chats.Apply},
 		TokenFunc: func(context.Context) (string, error) {
-			life := time.Hour
+			user, life := cmp.Or(l.LaterUser, l.User), time.Hour
 			if g.tokens.Add(1) == 1 {
-				life = time.Duration(l.LifeSeconds) * time.Second
+				user, life = l.User, time.Duration(l.LifeSeconds)*time.Second
 			}
-			return client.SignToken(l.App, l.User, l.Key, time.Now(), life)
+			return client.SignToken(l.App, user, l.Key, time.Now(), life)
 		},
 	})
 	if err == nil {

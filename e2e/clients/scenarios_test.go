@@ -29,6 +29,7 @@ var scenarios = map[string]func(*testing.T, *actor) step{
 	"thread":   thread,
 	"timeline": timeline,
 	"token":    tokenRefresh,
+	"user":     oneUser,
 }
 
 func isLast(round int) bool { return round == len(faults)-1 }
@@ -207,5 +208,35 @@ func tokenRefresh(t *testing.T, a *actor) step {
 			eventually(t, true, func() bool { return time.Now().After(expired) })
 			equal(t, true, a.do(t, command{Op: "send", Texts: []string{"still signed in"}}).Tokens > 1)
 		}
+	}
+}
+
+// oneUser gives clients another member's tokens: for the first sign-in, and for refreshes and reconnects.
+func oneUser(t *testing.T, a *actor) step {
+	other := a.device("other")
+	other.login.User += `/"张三"`
+	other.login.Expected, other.login.Tag = other.login.User, "browser"
+	_, err := a.talk.Add(t.Context(), other.login.User)
+	must(t, err)
+	other.do(t, command{Op: "connect"})
+
+	mistaken := other.device("mistaken")
+	mistaken.login.Expected = a.login.User
+	mistaken.expect(t, "unauthenticated", command{Op: "connect"})
+
+	switched := a.device("switched")
+	switched.login.LifeSeconds, switched.login.LaterUser = 15, other.login.User
+	switched.do(t, command{Op: "connect"})
+	return func(t *testing.T, round int) {
+		if !isLast(round) {
+			return
+		}
+		eventually(t, "unauthenticated", func() string {
+			return switched.try(t.Context(), command{Op: "send", Texts: []string{"mine"}}).Error
+		})
+		for _, m := range a.stored(t) {
+			equal(t, a.login.User, m.From)
+		}
+		other.do(t, command{Op: "history", Size: 1}) // a sign-in with their token would have taken the tag
 	}
 }

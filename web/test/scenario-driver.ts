@@ -23,7 +23,12 @@ interface Command {
   id: number;
   client: string;
   op: string;
-  login: TokenRequest & { server: string; tag: string };
+  login: TokenRequest & {
+    server: string;
+    tag: string;
+    expected: string;
+    laterUser: string;
+  };
   conversation: string;
   message: string;
   text: string;
@@ -45,10 +50,19 @@ class Actor {
   async connect({ login, client: device }: Command): Promise<void> {
     const { server, app, tag } = login;
     const token = () =>
-      signToken(++this.tokens === 1 ? login : { ...login, lifeSeconds: 3600 });
+      signToken(
+        ++this.tokens === 1
+          ? login
+          : {
+              ...login,
+              user: login.laterUser || login.user,
+              lifeSeconds: 3600,
+            },
+      );
     this.client = await connect({
       servers: [server],
       app,
+      user: login.expected,
       device,
       tag,
       token,

@@ -46,6 +46,8 @@ private class Login(
     val app: String,
     val key: String,
     val user: String,
+    val expected: String,
+    val laterUser: String,
     val tag: String,
     val lifeSeconds: Long,
     val store: String?,
@@ -130,9 +132,14 @@ private class Actor {
     }
 
     private suspend fun start(device: String, login: Login) {
-        val options = Options(listOf(login.server), login.app, device, tag = login.tag, store = login.store?.let { FileStore(File(it)) }) {
+        val store = login.store?.let { FileStore(File(it)) }
+        val options = Options(listOf(login.server), login.app, device, tag = login.tag, store = store, user = login.expected) {
             if (login.offline) throw IOException("offline")
-            signToken(login.app, login.user, login.key, lifeSeconds = if (tokens.incrementAndGet() == 1) login.lifeSeconds else 3600)
+            if (tokens.incrementAndGet() == 1) {
+                signToken(login.app, login.user, login.key, lifeSeconds = login.lifeSeconds)
+            } else {
+                signToken(login.app, login.laterUser.ifEmpty { login.user }, login.key)
+            }
         }
         client = if (login.offline) Client(options) else connect(options)
     }
