@@ -109,6 +109,13 @@ const (
 	ShortScheduleAtOnce  Mutant = 185 // a shorter schedule prunes the earlier backups at once
 	OrphanChunksAtOnce   Mutant = 186 // a schedule deletes chunks whose manifest is still being copied
 	AuditRestoredInUse   Mutant = 187 // a restore adds audit entries to a cluster in use
+
+	ImpairedKeepsLeading Mutant = 200 // a node with a slow disk or a skewed clock keeps its leaderships
+	ImpairedGetsLeaders  Mutant = 201 // a node with a slow disk or a skewed clock gets its leaderships back
+	SlowDiskIgnoresPeers Mutant = 202 // a disk counts as slow although the others are as slow
+	SlowDiskFlaps        Mutant = 203 // a disk that is slow again and again always recovers in a minute
+	SkewedNodeOrders     Mutant = 204 // a node with a skewed clock orders public certificates
+	AnyRenewalWindow     Mutant = 205 // a renewal window outside the certificate's lifetime is followed
 )
 
 // catalog says what each mutant is, for those who run them.
@@ -216,6 +223,12 @@ var catalog = []struct {
 	{ShortScheduleAtOnce, "ShortScheduleAtOnce", "a shorter schedule prunes the earlier backups at once"},
 	{OrphanChunksAtOnce, "OrphanChunksAtOnce", "a schedule deletes chunks whose manifest is still being copied"},
 	{AuditRestoredInUse, "AuditRestoredInUse", "a restore adds audit entries to a cluster in use"},
+	{ImpairedKeepsLeading, "ImpairedKeepsLeading", "a node with a slow disk or a skewed clock keeps its leaderships"},
+	{ImpairedGetsLeaders, "ImpairedGetsLeaders", "a node with a slow disk or a skewed clock gets its leaderships back"},
+	{SlowDiskIgnoresPeers, "SlowDiskIgnoresPeers", "a disk counts as slow although the others are as slow"},
+	{SlowDiskFlaps, "SlowDiskFlaps", "a disk that is slow again and again always recovers in a minute"},
+	{SkewedNodeOrders, "SkewedNodeOrders", "a node with a skewed clock orders public certificates"},
+	{AnyRenewalWindow, "AnyRenewalWindow", "a renewal window outside the certificate's lifetime is followed"},
 }
 
 // All returns every mutant, by number.

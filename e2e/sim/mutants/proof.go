@@ -120,6 +120,12 @@ var proofs = []proof{
 	{mutant: mutant.ShortScheduleAtOnce, pkg: "node/internal/backups", test: "TestShorterScheduleWaits"},
 	{mutant: mutant.OrphanChunksAtOnce, pkg: "node/internal/backups", test: "TestScheduleSparesACopyInProgress"},
 	{mutant: mutant.AuditRestoredInUse, pkg: "node", test: "TestRecoverCluster"},
+	{mutant: mutant.ImpairedKeepsLeading, pkg: "node", test: "TestSlowDiskYieldsLeaderships"},
+	{mutant: mutant.ImpairedGetsLeaders, pkg: "node", test: "TestSlowDiskYieldsLeaderships"},
+	{mutant: mutant.SlowDiskIgnoresPeers, pkg: "node/internal/disk", test: "TestSlowDiskIsRelativeToPeers"},
+	{mutant: mutant.SlowDiskFlaps, pkg: "node/internal/disk", test: "TestSlowDiskDoesNotFlap"},
+	{mutant: mutant.SkewedNodeOrders, pkg: "node/internal/acme", test: "TestRenewalRequests"},
+	{mutant: mutant.AnyRenewalWindow, pkg: "node/internal/acme", test: "TestRenewalWindow"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.
