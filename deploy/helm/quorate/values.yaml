@@ -22,6 +22,7 @@ env: {}
 storage:
   # Before you lower it, run "quorate node remove" for the pods that will go.
   replicas: 3
+  # Kubernetes refuses a change in an upgrade: see "Grow the volumes" in containers.md.
   size: 20Gi
   storageClass: ""
   # Lets a pod whose volume is lost copy the data from the others. Turn it off again afterwards.

@@ -13,11 +13,7 @@ spec:
   selector:
     {{- include "quorate.selector" . | nindent 4 }}
     app.kubernetes.io/component: edge
-  ports:
-    - {name: client, port: {{ .Values.service.port }}, targetPort: 7400, protocol: TCP}
-    {{- if .Values.edge.tlsSecret }}
-    - {name: quic, port: {{ .Values.service.port }}, targetPort: 7400, protocol: UDP}
-    {{- end }}
+  ports: {{ include "quorate.edgePorts" . }}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -15,6 +15,19 @@ spec:
     - {name: client, port: 7400}
     - {name: peer, port: 7401}
 ---
+# For back ends. It leaves out the pods that are not ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "quorate.name" . }}-admin
+  {{- include "quorate.metadata" . | nindent 2 }}
+spec:
+  selector:
+    {{- include "quorate.selector" . | nindent 4 }}
+    app.kubernetes.io/component: storage
+  ports:
+    - {name: client, port: 7400}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
