@@ -50,7 +50,7 @@ func (n *Node) serveACME(ctx context.Context) error {
 
 func (n *Node) newRenewer() *acme.Renewer {
 	return &acme.Renewer{
-		Table: n.table, IsLeader: n.meta.IsLeader, Wall: n.env.Wall, Logger: n.env.Logger,
+		Table: n.table, IsLeader: n.meta.IsLeader, Wall: n.env.Wall, Skewed: n.clock.Skewed, Logger: n.env.Logger,
 		Propose: func(ctx context.Context, c cluster.Command) error { return propose.Meta(ctx, n.meta, c) },
 		Latest: func(ctx context.Context, name string) (*cluster.Domain, error) {
 			err := n.meta.Refresh(ctx)

@@ -23,7 +23,7 @@ const maxResumeDelay = 30 * time.Second
 type order struct {
 	client  client
 	account cluster.ACMEAccount
-	name    string
+	domain  *cluster.Domain
 	csr     []byte
 	publish publishFunc
 
@@ -32,7 +32,7 @@ type order struct {
 }
 
 // obtain orders a certificate for a name, and returns its chain with a new key, as PEM.
-func obtain(ctx context.Context, account cluster.ACMEAccount, name string, wall clock.Wall, publish publishFunc) (cluster.Secret, error) {
+func obtain(ctx context.Context, account cluster.ACMEAccount, d *cluster.Domain, wall clock.Wall, publish publishFunc) (cluster.Secret, error) {
 	c, err := newClient(account.Directory, account.Roots)
 	if err != nil {
 		return "", err
@@ -42,11 +42,11 @@ func obtain(ctx context.Context, account cluster.ACMEAccount, name string, wall 
 	if err != nil {
 		return "", err
 	}
-	csr, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{DNSNames: []string{name}}, key)
+	csr, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{DNSNames: []string{d.Name}}, key)
 	if err != nil {
 		return "", err
 	}
-	o := order{client: c, account: account, name: name, csr: csr, publish: publish}
+	o := order{client: c, account: account, domain: d, csr: csr, publish: publish}
 	for backoff := time.Second; ; backoff *= 2 {
 		chain, err := o.resume(ctx)
 		if err == nil {
@@ -74,7 +74,7 @@ func (o *order) resume(ctx context.Context) (chain [][]byte, err error) {
 		if err := o.client.signIn(ctx, o.account); err != nil {
 			return nil, fmt.Errorf("register at the CA: %w", err)
 		}
-		if o.placed, err = o.client.AuthorizeOrder(ctx, acme.DomainIDs(o.name)); err != nil {
+		if o.placed, err = o.place(ctx); err != nil {
 			return nil, fmt.Errorf("place the order: %w", err)
 		}
 	}

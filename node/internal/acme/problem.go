@@ -42,12 +42,8 @@ func retryAfter(err error, now time.Time) time.Duration {
 	if problem == nil {
 		return 0
 	}
-	header := problem.Header.Get("Retry-After")
-	if seconds, err := strconv.ParseUint(header, 10, 32); err == nil {
-		return min(time.Duration(seconds)*time.Second, maxRetryAfter)
-	}
-	if end, err := http.ParseTime(header); err == nil {
-		return min(max(end.Sub(now), 0), maxRetryAfter)
+	if wait, ok := parseRetryAfter(problem.Header, now); ok {
+		return wait
 	}
 	if problem.StatusCode == http.StatusServiceUnavailable { // Let's Encrypt says rateLimited when it is only busy
 		return 0
@@ -56,6 +52,17 @@ func retryAfter(err error, now time.Time) time.Duration {
 		return defaultRetryAfter
 	}
 	return 0
+}
+
+func parseRetryAfter(header http.Header, now time.Time) (_ time.Duration, ok bool) {
+	value := header.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(value, 10, 32); err == nil {
+		return min(time.Duration(seconds)*time.Second, maxRetryAfter), true
+	}
+	if end, err := http.ParseTime(value); err == nil {
+		return min(max(end.Sub(now), 0), maxRetryAfter), true
+	}
+	return 0, false
 }
 
 // explain returns the cause of a failure on one line, and what the operator can do about it.
@@ -92,7 +99,7 @@ func adviceFor(kind, challenge string) string {
 	case "rejectedIdentifier":
 		return "Use a name in a public domain that you own"
 	case "rateLimited":
-		return "The cluster waits for as long as the CA asks"
+		return "The cluster waits for as long as the CA asks. With many names, note that Let's Encrypt allows 50 new ones a week in one registered domain"
 	case "invalidContact", "unsupportedContact":
 		return "Pass another address with --email"
 	case "userActionRequired":

@@ -2,7 +2,7 @@ package acme
 
 import (
 	"context"
-	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/propose"
 )
 
@@ -19,12 +20,14 @@ const (
 	// spreadDelay is the time for a committed challenge to reach the other nodes. One that lags more
 	// makes the CA wait; see [Server.challenge].
 	spreadDelay = time.Second
+	// clockSlack allows for the difference between the clocks of two leaders.
+	clockSlack = 5 * time.Minute
 )
 
 // retryDelay is the wait after an attempt, counted from 1. It keeps a failing name below Let's
-// Encrypt's five failed validations an hour.
+// Encrypt's five failed validations an hour, and ends at the one attempt a day that they ask for.
 func retryDelay(attempt int) time.Duration {
-	delays := [...]time.Duration{15 * time.Second, 5 * time.Minute, 20 * time.Minute, time.Hour, 3 * time.Hour}
+	delays := [...]time.Duration{15 * time.Second, 5 * time.Minute, 20 * time.Minute, time.Hour, 3 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour}
 	return delays[min(attempt, len(delays))-1]
 }
 
@@ -36,28 +39,44 @@ type Renewer struct {
 	Propose func(context.Context, cluster.Command) error
 	// Latest returns a domain with all committed changes, or nil if it was removed.
 	Latest func(ctx context.Context, name string) (*cluster.Domain, error)
-	Wall   clock.Wall
+	// Wall is the cluster's time.
+	Wall clock.Wall
+	// Skewed reports whether the machine's clock is far from that. The CA is not contacted then.
+	Skewed func() bool
 	Logger *slog.Logger
+
+	reviews map[cluster.Secret]time.Time // when to fetch each certificate's renewal information again
 }
 
 // Run works until ctx is done.
 func (r *Renewer) Run(ctx context.Context) error {
 	for clock.Sleep(ctx, checkInterval) == nil {
-		r.orderIfDue(ctx)
+		table := r.Table()
+		r.step(ctx, table.ACMEAccount(), table.Domains())
 	}
 	return nil
 }
 
-// orderIfDue makes one attempt for the domain that has waited longest.
-func (r *Renewer) orderIfDue(ctx context.Context) {
-	table := r.Table()
-	due := firstDue(table.Domains(), r.Wall())
-	if due == nil || !r.IsLeader() {
+// step makes one attempt for the domain that has waited longest, or else reviews one renewal time.
+func (r *Renewer) step(ctx context.Context, account cluster.ACMEAccount, domains []cluster.Domain) {
+	if !r.IsLeader() || r.Skewed() && !mutant.On(mutant.SkewedNodeOrders) {
 		return
 	}
-	if err := r.attempt(ctx, table.ACMEAccount(), due); err != nil && ctx.Err() == nil {
-		r.Logger.Warn("the progress of a certificate order was not stored", "domain", due.Name, "error", err)
+	if due := firstDue(domains, r.Wall()); due != nil {
+		if err := r.attempt(ctx, account, due); err != nil && ctx.Err() == nil {
+			r.Logger.Warn("the progress of a certificate order was not stored", "domain", due.Name, "error", err)
+		}
+	} else if err := r.reviewIfDue(ctx, account, domains); err != nil && ctx.Err() == nil {
+		r.Logger.Warn("a certificate's renewal time was not stored", "error", err)
 	}
+}
+
+// longestBackoff returns the longest wait that the last attempt of an order can have set.
+func longestBackoff(o *cluster.DomainOrder) time.Duration {
+	if o.RateLimited {
+		return maxRetryAfter
+	}
+	return retryDelay(o.Attempts)
 }
 
 // firstDue returns nil if no order is due.
@@ -66,7 +85,7 @@ func firstDue(domains []cluster.Domain, now time.Time) (due *cluster.Domain) {
 		d := &domains[i]
 		wait := time.UnixMilli(d.Order.Next).Sub(now)
 		// No backoff is this long. A leader whose clock was ahead has set it, and it may outlast the certificate.
-		skewed := d.Order.Attempts > 0 && wait > maxRetryAfter+24*time.Hour
+		skewed := d.Order.Attempts > 0 && wait > longestBackoff(&d.Order)+clockSlack
 		if (wait <= 0 || skewed) && (due == nil || d.Order.Next < due.Order.Next) {
 			due = d
 		}
@@ -84,7 +103,7 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 	}
 	ordering, cancel := context.WithTimeout(ctx, orderTimeout)
 	defer cancel()
-	pair, err := obtain(ordering, account, d.Name, r.Wall, func(ctx context.Context, token string, response cluster.Secret) error {
+	pair, err := obtain(ordering, account, d, r.Wall, func(ctx context.Context, token string, response cluster.Secret) error {
 		progress.Order.Token, progress.Order.Response = token, response
 		if err := r.store(ctx, &progress); err != nil {
 			return err
@@ -140,22 +159,25 @@ func (r *Renewer) proposeOnce(ctx context.Context, progress *cluster.RecordOrder
 	return err
 }
 
-// accept checks a new certificate, and puts it into d. Its renewal is due after two thirds of its
-// lifetime, but never at once, so that a wrong clock does not cause order after order.
+// accept checks a new certificate, and puts it into d.
 func accept(d *cluster.Domain, pair cluster.Secret, now time.Time) error {
-	parsed, err := tls.X509KeyPair([]byte(pair), []byte(pair))
+	leaf, err := leafOf(pair)
 	if err == nil {
-		err = parsed.Leaf.VerifyHostname(d.Name)
+		err = leaf.VerifyHostname(d.Name)
 	}
 	if err != nil {
 		return fmt.Errorf("check the new certificate: %w", err)
 	}
-	leaf := parsed.Leaf
 	if !now.Before(leaf.NotAfter) {
 		return fmt.Errorf("the new certificate expired on %s: check this node's clock", leaf.NotAfter.Format(time.DateOnly))
 	}
-	left := leaf.NotAfter.Sub(now)
 	d.Certificate = cluster.DomainCertificate{Pair: pair, Issuer: leaf.Issuer.String(), Ends: leaf.NotAfter.UnixMilli()}
-	d.Order = cluster.DomainOrder{Next: now.Add(max(left-leaf.NotAfter.Sub(leaf.NotBefore)/3, left/2)).UnixMilli()}
+	d.Order = cluster.DomainOrder{Next: defaultRenewal(leaf, now).UnixMilli()}
 	return nil
+}
+
+// defaultRenewal is after two thirds of a certificate's lifetime, but never at once, so that a wrong
+// clock does not cause order after order.
+func defaultRenewal(leaf *x509.Certificate, now time.Time) time.Time {
+	return leaf.NotAfter.Add(-min(leaf.NotAfter.Sub(leaf.NotBefore)/3, leaf.NotAfter.Sub(now)/2))
 }

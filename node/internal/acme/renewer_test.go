@@ -149,10 +149,12 @@ func TestBusyCAIsNoRateLimit(t *testing.T) {
 }
 
 func TestBackoffFromAWrongClock(t *testing.T) {
-	now := time.Now()
+	now := time.Now().UTC()
 	in := func(days int) int64 { return now.AddDate(0, 0, days).UnixMilli() }
 	for order, want := range map[cluster.DomainOrder]bool{
-		{}: true, {Next: in(60)}: false, {Next: in(7), Attempts: 1}: false, {Next: in(365), Attempts: 1}: true,
+		{}: true, {Next: in(60)}: false, {Next: in(365), Attempts: 1}: true,
+		{Next: in(1), Attempts: 1}: true, {Next: in(1), Attempts: 8}: false, {Next: in(2), Attempts: 99}: true,
+		{Next: in(7), Attempts: 1, RateLimited: true}: false, {Next: in(8), Attempts: 1, RateLimited: true}: true,
 	} {
 		if due := firstDue([]cluster.Domain{{Order: order}}, now) != nil; due != want {
 			t.Errorf("%+v is due: %v", order, due)
