@@ -129,7 +129,7 @@ func (s *sockets) socketLimit() *transport.SocketLimit {
 		s.logger.Warn("this process may have few files open, and so few clients: raise the limit (ulimit -n; systemd: LimitNOFILE=1048576)", "open_files", files)
 	}
 	told := rate.Sometimes{Interval: time.Minute}
-	return transport.NewSocketLimit(most, func() {
+	return httpfront.LimitClients(s.server, most, func() {
 		told.Do(func() {
 			s.logger.Warn("clients are refused: all sockets are taken. Raise the limit of open files, or add nodes", "max", most)
 		})

@@ -25,6 +25,9 @@ func NewSocketLimit(most int, full func()) *SocketLimit {
 	return &SocketLimit{most: int64(most), full: full}
 }
 
+// Open returns the number of open connections.
+func (s *SocketLimit) Open() int { return int(s.open.Load()) }
+
 // Apply returns a listener whose connections count against the limit.
 func (s *SocketLimit) Apply(l net.Listener) net.Listener { return &limitedListener{l, s} }
 
