@@ -47,6 +47,25 @@ func (c Config) doubtfulAddresses() []doctor.Address {
 	return doubtful
 }
 
+// foreignAddresses returns the IP addresses for peers that none of the machine's interfaces has. The
+// machine is behind NAT then, or its address has changed. That goes unnoticed while it can dial all others.
+func (c Config) foreignAddresses(interfaces []net.Addr) []doctor.Address {
+	own := c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })]
+	return slices.DeleteFunc([]doctor.Address{
+		{Setting: "peer", Advertised: own.Peer, Listens: c.Listen.Peer, Foreign: true},
+		{Setting: "gossip", Advertised: own.Gossip, Listens: c.Listen.Gossip, Foreign: true},
+	}, func(a doctor.Address) bool {
+		at, err := netip.ParseAddrPort(a.Advertised)
+		if err != nil || at.Addr().IsLoopback() || elsewhere(a.Listens, a.Advertised) { // doubtfulAddresses has the last kind
+			return true
+		}
+		return slices.ContainsFunc(interfaces, func(has net.Addr) bool {
+			network, ok := has.(*net.IPNet)
+			return ok && network.IP.Equal(at.Addr().AsSlice())
+		})
+	})
+}
+
 // doubtPorts warns of addresses of first nodes that nobody can reach. They may be old: what
 // counts is what the nodes say of themselves.
 func (c Config) doubtPorts(logger *slog.Logger) {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"net"
 	"strings"
 	"testing"
 )
@@ -62,6 +63,16 @@ func TestDoubtfulAddresses(t *testing.T) {
 		}
 		if strings.Join(got, " ") != want {
 			t.Errorf("%+v: got %v, want %s", own, got, want)
+		}
+	}
+}
+
+func TestChangedMachineAddress(t *testing.T) {
+	interfaces := []net.Addr{&net.IPNet{IP: net.ParseIP("192.0.2.1"), Mask: net.CIDRMask(24, 32)}}
+	for host, want := range map[string]int{"192.0.2.1": 0, "192.0.2.9": 2, "[2001:db8::1]": 2, "127.0.0.2": 0, "n1.test": 0} {
+		c := Config{Listen: Listen{Peer: ":2", Gossip: ":3"}, Bootstrap: Bootstrap{Nodes: []BootstrapNode{{Peer: host + ":2", Gossip: host + ":3"}}}}
+		if got := c.foreignAddresses(interfaces); len(got) != want {
+			t.Errorf("%s: the doctor tries %+v, want %d addresses", host, got, want)
 		}
 	}
 }

@@ -16,7 +16,8 @@ type Address struct {
 	Setting    string `json:"setting"`    // its key in bootstrap.nodes
 	Advertised string `json:"advertised"` // host:port
 	Listens    string `json:"listens"`
-	Error      string `json:"error,omitempty"` // why a connection to it failed
+	Error      string `json:"error,omitempty"`   // why a connection to it failed
+	Foreign    bool   `json:"foreign,omitempty"` // the machine does not have this IP address
 }
 
 type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
@@ -40,7 +41,11 @@ func unreachable(ctx context.Context, dial dialFunc, addresses []Address) []Addr
 
 func (e *examination) checkAddresses(node wire.NodeID, v *Vitals) {
 	for _, a := range v.Unreachable {
-		e.warn("nodes", node, fmt.Sprintf("it listens on %s, and cannot connect to its advertised %s address %s: %s", a.Listens, a.Setting, a.Advertised, a.Error),
+		text := fmt.Sprintf("it listens on %s, and cannot connect to its advertised %s address %s: %s", a.Listens, a.Setting, a.Advertised, a.Error)
+		if a.Foreign {
+			text = fmt.Sprintf("its IP address seems to have changed: it advertises the %s address %s, which its machine does not have and cannot connect to", a.Setting, a.Advertised)
+		}
+		e.warn("nodes", node, text,
 			fmt.Sprintf("unless that address is forwarded to the node, correct %q in its own entry of bootstrap.nodes, and restart it", a.Setting))
 	}
 }
