@@ -88,6 +88,8 @@ func (g granting) move(s *Shard) (Progress, error) {
 		return Progress{}, fmt.Errorf("node %s has a replica of shard %d already", g.To, s.ID)
 	case p.Preferred != g.To || !p.Pinned:
 		return proposing(s.place(func(p *Placement) { p.Preferred, p.Pinned = g.To, true }))
+	case g.a.Nodes[g.To].SlowDisk || g.a.Nodes[g.To].ClockSkewed:
+		return waiting("node %s has a slow disk or a wrong clock, and leads the shard once it has recovered", g.To)
 	case g.a.Shards[s.ID].Leader != g.To:
 		return waiting("transferring leadership to node %s", g.To)
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -71,7 +72,8 @@ type Meta struct {
 	proposals chan *proposal
 	refreshes chan chan refreshed
 
-	handed struct{ term, index uint64 } // where the log ended after the last HandOver
+	handing atomic.Bool                  // a HandOver is running, and owns handed
+	handed  struct{ term, index uint64 } // where the log ended after the last HandOver
 
 	stop   context.CancelFunc
 	closed chan struct{}  // closed when Close begins
@@ -269,11 +271,15 @@ func (m *Meta) Resign() error {
 }
 
 // HandOver gives the leadership to a voter that has applied the log up to an index. Unlike
-// [Meta.Resign] it is for a node that goes on running. Calls must not overlap.
+// [Meta.Resign] it is for a node that goes on running. A call that overlaps another fails.
 //
 // Raft can hang in a hand-over to a voter that has not taken the entries of the try before, and
 // then refuses all commands. So a voter that lacks those is refused.
 func (m *Meta) HandOver(to raftnet.Server, applied uint64) error {
+	if m.handing.Swap(true) {
+		return fmt.Errorf("hand over the meta group: %w", raft.ErrLeadershipTransferInProgress)
+	}
+	defer m.handing.Store(false)
 	if want := m.handed.index; m.handed.term == m.raft.CurrentTerm() && applied < want {
 		return fmt.Errorf("hand over the meta group: node %s has applied entry %d, expected %d", to.Node, applied, want)
 	}

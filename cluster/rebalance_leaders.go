@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -56,7 +57,7 @@ func Plan(w World) []Step {
 		home := s.Placement.Preferred
 		switch {
 		case view.Leader == "" || view.Leader == home:
-		case home == "" || !slices.Contains(w.readyWithRoom(s), home):
+		case home == "" || !slices.Contains(w.fitToLead(s), home):
 			homeless = append(homeless, s)
 		default:
 			move(s, view.Leader, home)
@@ -64,7 +65,7 @@ func Plan(w World) []Step {
 	}
 	for _, s := range homeless {
 		view := w.Shards[s.ID]
-		if to, ok := leastLed(s, w.readyWithRoom(s), led); ok && led[view.Leader] >= led[to]+2 {
+		if to, ok := leastLed(s, w.fitToLead(s), led); ok && led[view.Leader] >= led[to]+2 {
 			move(s, view.Leader, to)
 		}
 	}
@@ -74,6 +75,13 @@ func Plan(w World) []Step {
 // readyWithRoom returns the ready voters of a shard whose disks are not full.
 func (w World) readyWithRoom(s *Shard) []wire.NodeID {
 	return those(w.Shards[s.ID].Ready, func(id wire.NodeID) bool { return !w.Nodes[id].Full })
+}
+
+// fitToLead returns those of them that have no slow disk and no skewed clock.
+func (w World) fitToLead(s *Shard) []wire.NodeID {
+	return those(w.readyWithRoom(s), func(id wire.NodeID) bool {
+		return !w.Nodes[id].SlowDisk && !w.Nodes[id].ClockSkewed || mutant.On(mutant.ImpairedGetsLeaders)
+	})
 }
 
 // leastLed returns the ready voter of the shard that leads the fewest shards.

@@ -88,6 +88,9 @@ type NodeView struct {
 	LacksFiles bool          // of the shards that it has got
 	Disk       DiskSpace
 	Freeing    bool // it has just deleted a replica, whose space may not show in Disk yet
+
+	// A node with either of these should not lead.
+	SlowDisk, ClockSkewed bool
 }
 
 // ShardView is what is known of a shard's replicas now.

@@ -82,6 +82,11 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "No node has some uploaded files. The log of {{ $labels.instance }} names them."}
+      - alert: QuorateDiskTooSlowToLead
+        expr: quorate_disk_slow == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has a much slower disk than the other nodes, and avoids leading. Check the disk and its I/O limits."}
       - alert: QuorateDiskFull
         expr: quorate_disk_full == 1
         for: 30s

@@ -13,7 +13,8 @@ import (
 // runRebalancing starts divergence detection, leader balancing, Raft reconfiguration and the planner.
 func (n *Node) runRebalancing() {
 	logger := n.env.Logger
-	n.leaders = rebalance.NewLeaders(n.meta, n.shards, n.disk, n.status.Nodes, logger)
+	fitness := rebalance.Fitness{Disk: n.disk, Latency: n.local.Latency, Skewed: n.clock.Skewed}
+	n.leaders = rebalance.NewLeaders(n.meta, n.shards, fitness, n.status.Nodes, logger)
 	n.sealer = rebalance.NewSealer(n.meta, n.shards, n.mux.Call, logger)
 	n.planner = rebalance.NewPlanner(n.meta, n.sealer, n.status.Nodes, n.serving.Load, logger)
 	n.parts.run("divergence detection", divergence.NewDetector(n.shards, n.status.Nodes, n.compareMeta).Run)

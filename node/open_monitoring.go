@@ -2,10 +2,12 @@ package node
 
 import (
 	"context"
+	"net"
 	"path/filepath"
 	"time"
 
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/doctor"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/node/internal/health"
@@ -22,6 +24,8 @@ func (n *Node) openHealth(context.Context) error {
 	}
 	if !n.cfg.isEdge() {
 		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward
+		n.local.Latency, n.local.Skewed = disk.NewLatencyMonitor(n.stores, n.env.Logger), n.clock.Skewed
+		n.parts.run("disk latency", n.local.Latency.Run)
 	}
 	n.writeCheck = health.NewWriteCheck(n.local, n.mux, n.serving.Load)
 	n.readiness = health.NewReadiness(n.local, n.writeCheck)
@@ -46,6 +50,9 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 	}
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()
+		if interfaces, err := net.InterfaceAddrs(); err == nil {
+			p.Addresses = append(p.Addresses, n.cfg.foreignAddresses(interfaces)...)
+		}
 	}
 	return p
 }
@@ -88,7 +95,7 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	lastBackup, interval := n.backupJobs.Status()
 	monitor.CollectBackups(v, lastBackup, interval)
 	monitor.CollectEdges(v, n.table(), n.edges)
-	monitor.CollectDisk(v, n.disk, len(identity.Aside(n.env.FS, n.cfg.Dir)))
+	monitor.CollectDisk(v, n.disk, n.local.Latency.Slow(), len(identity.Aside(n.env.FS, n.cfg.Dir)))
 	monitor.CollectFiles(v, n.local.Files.Health())
 	monitor.CollectStores(v, n.stores, n.syncs.Counts())
 	monitor.CollectShards(v, n.shards, n.table())

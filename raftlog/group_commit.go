@@ -49,7 +49,7 @@ func (y *syncer) run(s *Stores) {
 		if len(writes) == 0 {
 			continue
 		}
-		if s.durably(OpAppend, s.opts.WriteLimit, func() error { return s.log.LogData(nil, s.opts.faults.sync()) }) != nil {
+		if s.Sync() != nil {
 			return
 		}
 		s.counters.syncs.Add(1)

@@ -22,6 +22,8 @@ type Metrics struct {
 type counters struct {
 	appends, entries, bytes, recentHits, recentMisses, backlogWaits atomic.Uint64
 	flushes, flushesShared, installs, stalls, syncs                 atomic.Uint64
+
+	syncTime syncTimer
 }
 
 func (c *counters) appended(entries, bytes int) {

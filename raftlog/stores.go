@@ -275,6 +275,7 @@ func (s *Stores) run() {
 
 // commit writes a batch to the log store; it is on the disk when it returns.
 func (s *Stores) commit(op DiskOp, b *pebble.Batch) error {
+	defer s.counters.syncTime.since(time.Now())
 	return s.durably(op, s.opts.WriteLimit, func() error { return b.Commit(s.opts.faults.sync()) })
 }
 

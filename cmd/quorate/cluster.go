@@ -100,6 +100,10 @@ func (e *env) printStatus(s *node.Status) error {
 			continue
 		case n.StorageFull:
 			state = "storage full"
+		case n.ClockSkewed && state == "up":
+			state = "wrong clock"
+		case n.SlowDisk && state == "up":
+			state = "slow disk"
 		}
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\t%s\t%s\n", n.ID, state, n.Leads, n.Sessions, bytesText(n.DiskFree),
 			(time.Duration(n.UptimeMS) * time.Millisecond).Round(time.Second), n.HTTP, n.QUIC)

@@ -60,6 +60,12 @@ type ProcessStatus struct {
 	// the last ones that it presented.
 	Certificates []certs.Certificate `json:"certificates,omitempty"`
 
+	// SyncLatency is the recent median duration of a log sync. It is 0 on an idle node.
+	SyncLatency time.Duration `json:"sync_latency_ns,omitempty"`
+	// SlowDisk and ClockSkewed are reasons why the node hands over its leaderships.
+	SlowDisk    bool `json:"slow_disk,omitempty"`
+	ClockSkewed bool `json:"clock_skewed,omitempty"`
+
 	LinkFaults []LinkFault `json:"link_faults,omitempty"`
 
 	// Replicas and Meta are empty within a Status, which groups replicas by shard.

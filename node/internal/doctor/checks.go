@@ -51,7 +51,8 @@ func (e *examination) run() (all []adminapi.Finding) {
 		}
 	}
 	for _, text := range append(adminapi.CutLinks(e.status.Nodes), e.status.CutEdgeLinks()...) {
-		e.problem("nodes", "", text, "check the network and the firewalls between their peer ports, and their certificates; stop no node meanwhile")
+		e.problem("nodes", "", text, "correct any changed address that is reported for them; otherwise check the network and the firewalls between their peer ports, "+
+			"and their certificates; stop no other node meanwhile")
 	}
 	e.checkConfirmed()
 	e.checkShards()
@@ -91,6 +92,9 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 		e.problem("disks", node.ID, "its disk is full, so it accepts no new data", freeSpace)
 	} else if node.DiskFree < node.DiskSize/8 || node.Disk().Filling() {
 		e.warn("disks", node.ID, fmt.Sprintf("only %d MiB of its disk are free", node.DiskFree>>20), freeSpace)
+	}
+	if node.SlowDisk {
+		e.warn("disks", node.ID, "its disk has been much slower than the others, so it hands over its leaderships", "check the disk and its I/O limits")
 	}
 	if node.Files.Lost > 0 {
 		e.problem("disks", node.ID, fmt.Sprintf("%d uploaded files are on no node", node.Files.Lost), "its log names them")

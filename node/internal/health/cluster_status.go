@@ -110,6 +110,7 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 			s.Warnings = append(s.Warnings, node.Error)
 		}
 		warnOfFiles(&s, node)
+		warnOfUnfitLeader(&s, node)
 		warnOfNoVote(&s, node, table)
 		c.describe(node, table)
 		node.Replicas, node.Meta = nil, nil

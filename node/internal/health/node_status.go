@@ -42,9 +42,11 @@ type Local struct {
 	Sessions func() int
 
 	// These are nil on an edge.
-	Meta  Meta
-	Disk  *disk.Guard
-	Files Files
+	Meta    Meta
+	Disk    *disk.Guard
+	Files   Files
+	Latency *disk.LatencyMonitor
+	Skewed  func() bool
 }
 
 // Status returns the status of this node.
@@ -58,6 +60,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 		return s
 	}
 	s.StorageFull, s.DiskFree, s.DiskSize, s.DiskReserve = l.Disk.Full(), l.Disk.Free(), l.Disk.Size(), l.Disk.Space().Reserve
+	s.SyncLatency, s.SlowDisk, s.ClockSkewed = l.Latency.Latency(), l.Latency.Slow(), l.Skewed()
 	s.LacksFiles, s.Files = l.Files.Lacks(), l.Files.Health()
 	for _, r := range l.Replicas.All() {
 		if r.Leads() {

@@ -39,6 +39,16 @@ func warnOfFiles(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
+// warnOfUnfitLeader says why a node avoids leading. It still votes, so the cluster stays healthy.
+func warnOfUnfitLeader(s *adminapi.Status, node *adminapi.ProcessStatus) {
+	if node.SlowDisk {
+		warn(s, "node %s has a slow disk, and hands over its leaderships until that has stayed fast: a sync now takes %v", node.ID, node.SyncLatency.Round(time.Millisecond))
+	}
+	if node.ClockSkewed {
+		warn(s, "node %s has a wrong clock, and hands over its leaderships until that is corrected: check NTP on its machine", node.ID)
+	}
+}
+
 // warnOfNoVote warns if a node that has lost its disk does not count towards a
 // quorum yet.
 func warnOfNoVote(s *adminapi.Status, node *adminapi.ProcessStatus, table *cluster.Table) {

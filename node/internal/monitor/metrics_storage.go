@@ -9,10 +9,11 @@ import (
 )
 
 // CollectDisk writes the space on the node's disk, and the number of quarantined directories.
-func CollectDisk(v *metrics.Values, guard *disk.Guard, quarantined int) {
+func CollectDisk(v *metrics.Values, guard *disk.Guard, slow bool, quarantined int) {
 	v.Gauge("disk_free_bytes", "Free space on the disk of the data directory.", float64(guard.Free()))
 	v.Gauge("disk_size_bytes", "Size of the disk of the data directory.", float64(guard.Size()))
 	v.Flag("disk_full", "Whether free space is below the reserve, so that writes are refused.", guard.Full())
+	v.Flag("disk_slow", "Whether the disk is much slower than those of the other nodes, so that the node avoids leading.", slow)
 	v.Gauge("stores_put_aside", "Directories that were set aside because their data were corrupt or declared lost.", float64(quarantined))
 }
 

@@ -36,7 +36,7 @@ func worldOf(table *cluster.Table, nodes []adminapi.ProcessStatus) cluster.World
 	w := cluster.World{Table: table, Shards: map[wire.ShardID]cluster.ShardView{}, Nodes: map[wire.NodeID]cluster.NodeView{}}
 	for i := range nodes {
 		o := &nodes[i]
-		w.Nodes[o.ID] = cluster.NodeView{Up: o.Up, Full: o.StorageFull, LacksFiles: o.LacksFiles, Disk: o.Disk()}
+		w.Nodes[o.ID] = cluster.NodeView{Up: o.Up, Full: o.StorageFull, LacksFiles: o.LacksFiles, Disk: o.Disk(), SlowDisk: o.SlowDisk, ClockSkewed: o.ClockSkewed}
 		if o.Meta != nil && o.Meta.Leader == o.ID {
 			w.MetaVoters = append(o.Meta.Voters, o.ID) // a leader counts until its demotion is committed
 		}

@@ -25,7 +25,7 @@ func (l *Leaders) HandOver(ctx context.Context, peers []mux.Peer) {
 		}
 		all.Go(func() {
 			sh, _ := l.meta.Table().Shard(r.ID)
-			err := tryInOrder(ctx, successors(sh.Placement.Voters, peers), r.Raft.TransferLeadership)
+			err := tryInOrder(ctx, successors(sh.Placement.Voters, peers, *l.unfit.Load()...), r.Raft.TransferLeadership)
 			if err != nil {
 				l.logger.Debug("leadership transfer failed", "shard", r.ID, "error", err)
 			}
@@ -46,10 +46,10 @@ func tryInOrder(ctx context.Context, order []wire.NodeID, try func(context.Conte
 
 // successors returns the nodes to try, in order. "" lets Raft pick the voter that lags least.
 //
-// If a voter has just reconnected, the voter that has been connected longest comes first. If a
-// voter is down, that one is the fallback: in an idle shard a dead voter does not lag, so Raft
-// may pick it.
-func successors(voters []wire.NodeID, peers []mux.Peer) []wire.NodeID {
+// If a voter has just reconnected or is unfit to lead, the fit voter that has been connected longest
+// comes first. If a voter is down, that one is the fallback: in an idle shard a dead voter does not
+// lag, so Raft may pick it.
+func successors(voters []wire.NodeID, peers []mux.Peer, unfit ...wire.NodeID) []wire.NodeID {
 	var longest mux.Peer
 	var unsettled, down bool
 	for _, p := range peers {
@@ -57,6 +57,8 @@ func successors(voters []wire.NodeID, peers []mux.Peer) []wire.NodeID {
 		case !slices.Contains(voters, p.Node):
 		case !p.Connected:
 			down = true
+		case slices.Contains(unfit, p.Node):
+			unsettled = true
 		default:
 			unsettled = unsettled || time.Since(p.Since) < settledAfter
 			if longest.Node == "" || p.Since.Before(longest.Since) {
@@ -65,9 +67,10 @@ func successors(voters []wire.NodeID, peers []mux.Peer) []wire.NodeID {
 		}
 	}
 	switch {
+	case longest.Node == "":
 	case unsettled:
 		return []wire.NodeID{longest.Node, ""}
-	case down && longest.Node != "":
+	case down:
 		return []wire.NodeID{"", longest.Node}
 	}
 	return []wire.NodeID{""}

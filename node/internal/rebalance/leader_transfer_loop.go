@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -20,18 +21,30 @@ type Disk interface {
 	Changed() <-chan struct{}
 }
 
+// Fitness has what decides whether this node should lead.
+type Fitness struct {
+	Disk    Disk
+	Latency *disk.LatencyMonitor
+	// Skewed reports whether the machine's clock is far from the cluster's time.
+	Skewed func() bool
+}
+
 // Leaders transfers the leadership of shards from this node to others.
 type Leaders struct {
 	meta     *cluster.Meta
 	replicas *replicas.Set
-	disk     Disk
+	own      Fitness
 	statuses StatusFunc
 	logger   *slog.Logger
+
+	unfit atomic.Pointer[[]wire.NodeID] // the peers that last reported a slow disk or a skewed clock
 }
 
 // NewLeaders returns a Leaders for the replicas of a set.
-func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Disk, statuses StatusFunc, logger *slog.Logger) *Leaders {
-	return &Leaders{meta: meta, replicas: set, disk: own, statuses: statuses, logger: logger}
+func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Fitness, statuses StatusFunc, logger *slog.Logger) *Leaders {
+	l := &Leaders{meta: meta, replicas: set, own: own, statuses: statuses, logger: logger}
+	l.unfit.Store(new([]wire.NodeID))
+	return l
 }
 
 // Run keeps leaders balanced until ctx is done. Each node transfers the shards that it leads and
@@ -39,19 +52,26 @@ func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Disk, statuses Status
 func (l *Leaders) Run(ctx context.Context) error {
 	ticks := time.NewTicker(IdleInterval)
 	defer ticks.Stop()
-	for changed, diskChanged := l.meta.Changed(), l.disk.Changed(); ; {
+	checks := time.NewTicker(yieldInterval)
+	defer checks.Stop()
+	stuck := false
+	for changed, diskChanged := l.meta.Changed(), l.own.Disk.Changed(); ; {
 		select {
 		case <-changed:
 			if changed = l.meta.Changed(); !l.leadsUnpreferred() {
 				continue
 			}
+		case <-checks.C:
+			if stuck || !l.leadsImpaired() {
+				continue
+			}
 		case <-ticks.C:
 		case <-diskChanged:
-			diskChanged = l.disk.Changed()
+			diskChanged = l.own.Disk.Changed()
 		case <-ctx.Done():
 			return nil
 		}
-		l.balance(ctx)
+		stuck = l.balance(ctx)
 	}
 }
 
@@ -63,26 +83,27 @@ func (l *Leaders) leadsUnpreferred() bool {
 	})
 }
 
-// balance makes those transfers of [cluster.Plan] that concern this node. A node whose disk is
-// full gives up every shard that a node with more room can lead.
-func (l *Leaders) balance(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+// balance makes those transfers of [cluster.Plan] that concern this node, unless it should not lead
+// at all. It reports whether the node should give up leaderships, but has no successor.
+func (l *Leaders) balance(ctx context.Context) (stuck bool) {
+	round, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
-	world := worldOf(l.meta.Table(), l.statuses(ctx))
-	if own := l.disk.Level(); own != disk.Normal {
-		for _, sh := range world.Table.Shards() {
-			ready := slices.DeleteFunc(world.Shards[sh.ID].Ready, func(id wire.NodeID) bool { return levelOf(world.Nodes[id]) >= own })
-			if len(ready) > 0 {
-				l.transfer(ctx, sh.ID, ready[int(sh.ID)%len(ready)])
-			}
-		}
-		return
+	statuses := l.statuses
+	if l.leadsImpaired() {
+		statuses = statuses.poll // a silent node must not hold it up
+	}
+	nodes := statuses(round)
+	l.observe(nodes)
+	world := worldOf(l.meta.Table(), nodes)
+	if penalty(world.Nodes[l.replicas.Self().Node]) > 0 {
+		return !l.yield(ctx, world, nodes) && l.leadsImpaired()
 	}
 	for _, step := range cluster.Plan(world) {
 		if move, ok := step.(cluster.TransferLeader); ok {
-			l.transfer(ctx, move.Shard, move.To)
+			l.transfer(round, move.Shard, move.To)
 		}
 	}
+	return false
 }
 
 // transfer transfers the leadership of a shard, if this node has it.

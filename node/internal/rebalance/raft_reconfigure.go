@@ -149,7 +149,7 @@ func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) 
 		return errors.Join(errSelfDemotion, g.replica.Raft.TransferLeadership(ctx, ""))
 	}
 	if c.Server.Node == r.self {
-		return errors.Join(errSelfDemotion, r.handOverMeta(ctx))
+		return errors.Join(errSelfDemotion, handOverMeta(r.meta, r.statuses.poll(ctx), func(id wire.NodeID) bool { return id != r.self }))
 	}
 	err := g.raft.Change(ctx, c)
 	if err == nil {
@@ -158,15 +158,14 @@ func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) 
 	return err
 }
 
-// handOverMeta transfers the leadership of the meta group. Of the voters that respond and will
-// remain voters, it picks the one that has applied most.
-func (r *Reconfigurer) handOverMeta(ctx context.Context) error {
-	nodes := r.statuses.poll(ctx)
-	table := r.meta.Table()
+// handOverMeta transfers the leadership of the meta group. Of the eligible voters that respond and
+// will remain voters, it picks the one that has applied most.
+func handOverMeta(meta *cluster.Meta, nodes []adminapi.ProcessStatus, eligible func(wire.NodeID) bool) error {
+	table := meta.Table()
 	if cluster.Reshaping(table) != nil {
 		return replicas.ErrReshaped
 	}
-	members, err := r.meta.Members()
+	members, err := meta.Members()
 	if err != nil {
 		return err
 	}
@@ -174,14 +173,14 @@ func (r *Reconfigurer) handOverMeta(ctx context.Context) error {
 	var applied uint64
 	for _, m := range table.Members(wire.MetaShard) {
 		i := slices.IndexFunc(nodes, func(o adminapi.ProcessStatus) bool { return o.ID == m.Node && o.Meta != nil })
-		if i >= 0 && m.Node != r.self && m.Voter && slices.Contains(members, m) && nodes[i].Meta.Applied > applied {
+		if i >= 0 && eligible(m.Node) && m.Voter && slices.Contains(members, m) && nodes[i].Meta.Applied > applied {
 			successor, applied = m.Server, nodes[i].Meta.Applied
 		}
 	}
 	if applied == 0 {
 		return errors.New("no remaining voter of the meta group responds")
 	}
-	return r.meta.HandOver(successor, applied)
+	return meta.HandOver(successor, applied)
 }
 
 // hasApplied reports whether a server's status shows that it has applied an entry of its group.
