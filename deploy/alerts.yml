@@ -117,6 +117,11 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has missed a scheduled backup. quorate doctor says why."}
+      - alert: QuorateShardTimeAhead
+        expr: max by (shard) (quorate_shard_time_ahead_seconds) > 10
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Shard {{ $labels.shard }} is dated in the future, so its timers are late. quorate doctor says what to do."}
       - alert: QuorateEventsLate
         expr: sum(quorate_outlets_late) + sum(quorate_outlets_letters) > 0
         for: 15m

@@ -88,6 +88,15 @@ const (
 	CertificateByOwnClock Mutant = 78 // a starting node renews its certificates by its own clock
 	FutureCertificateKept Mutant = 79 // a certificate that is dated in the future is not replaced
 
+	RewindInDoubt     Mutant = 100 // a shard's time is set back while the cluster's time is in doubt
+	StaleRewind       Mutant = 101 // a delayed rewind sets the time back to when it was proposed
+	RewindKeepsFilter Mutant = 102 // after a rewind, the filter hides idempotency keys that count again
+	JumpForgetsKeys   Mutant = 103 // a retry across a jump of the time runs again
+	VersionsRewind    Mutant = 104 // versions go back with the time
+	MessageStaysAhead Mutant = 105 // a message behind a future-dated one lacks its real time
+	RevokedForAYear   Mutant = 106 // a future-dated kick keeps revoking new tokens
+	CursorStaysAhead  Mutant = 107 // a future-dated delivery cursor hides later events
+
 	NodeHoldIgnored    Mutant = 120 // a node that is told to hold an upgrade does not
 	HeldLevelRises     Mutant = 121 // a late announcement raises a held format level
 	LevelGoesBack      Mutant = 122 // a late announcement lowers the format level
@@ -204,6 +213,14 @@ var catalog = []struct {
 	{JumpTrusted, "JumpTrusted", "a jump of all clocks needs no confirmation"},
 	{CertificateByOwnClock, "CertificateByOwnClock", "a starting node renews its certificates by its own clock"},
 	{FutureCertificateKept, "FutureCertificateKept", "a certificate that is dated in the future is not replaced"},
+	{RewindInDoubt, "RewindInDoubt", "a shard's time is set back while the cluster's time is in doubt"},
+	{StaleRewind, "StaleRewind", "a delayed rewind sets the time back to when it was proposed"},
+	{RewindKeepsFilter, "RewindKeepsFilter", "after a rewind, the filter hides idempotency keys that count again"},
+	{JumpForgetsKeys, "JumpForgetsKeys", "a retry across a jump of the time runs again"},
+	{VersionsRewind, "VersionsRewind", "versions go back with the time"},
+	{MessageStaysAhead, "MessageStaysAhead", "a message behind a future-dated one lacks its real time"},
+	{RevokedForAYear, "RevokedForAYear", "a future-dated kick keeps revoking new tokens"},
+	{CursorStaysAhead, "CursorStaysAhead", "a future-dated delivery cursor hides later events"},
 	{NodeHoldIgnored, "NodeHoldIgnored", "a node that is told to hold an upgrade does not"},
 	{HeldLevelRises, "HeldLevelRises", "a late announcement raises a held format level"},
 	{LevelGoesBack, "LevelGoesBack", "a late announcement lowers the format level"},

@@ -47,6 +47,7 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 	if !n.cfg.isEdge() {
 		p.Backup, _ = n.backupJobs.Status()
 		p.Apps, p.HasLegacyFiles = n.table().Apps(), filestore.NewObjects(n.meta, n.shards).HasLegacyFiles
+		p.ShardsAhead = n.shards.DatedInFuture()
 	}
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()

@@ -44,7 +44,7 @@ type proposer struct {
 	batches chan *batch   // cap maxInFlight: proposed, not yet answered
 	free    chan *batch   // batches for use again
 
-	stamp      int64     // of the last entry proposed; of the proposing goroutine
+	stamp      int64     // of the last entry proposed below level 16; of the proposing goroutine
 	transferAt time.Time // since when raft refuses because of a transfer; of the answering goroutine
 	counters   counters
 }
@@ -215,18 +215,27 @@ func (p *proposer) propose(b *batch) {
 			size += len(b.calls[i].cmd) + 3
 		}
 		// raft, its log and its followers keep the entry: it cannot be reused.
-		p.stamp = max(p.clock.Millis(), p.stamp, p.last())
 		var level uint32
 		if p.level != nil {
 			level = p.level()
 		}
-		b.entry = kernel.AppendEntryAt(make([]byte, 0, size+1), level, p.stamp, b.cmds)
+		b.entry = kernel.AppendEntryAt(make([]byte, 0, size+1), level, p.nextStamp(level), b.cmds)
 		if p.bundles != nil && p.bundles() {
 			b.entry = kernel.Bundled(b.entry)
 		}
 		p.apply(b)
 	}
 	p.batches <- b
+}
+
+// nextStamp returns the stamp of a new entry. Where a [kernel.Rewind] may be in flight, it is the
+// clock's alone: an earlier stamp would undo the rewind, and apply keeps the order anyway.
+func (p *proposer) nextStamp(level uint32) int64 {
+	if level >= kernel.RewindLevel {
+		return p.clock.Millis()
+	}
+	p.stamp = max(p.clock.Millis(), p.stamp, p.last())
+	return p.stamp
 }
 
 func (p *proposer) apply(b *batch) {

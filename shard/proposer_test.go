@@ -372,3 +372,15 @@ func TestProposerStampsNothingUntilClockIsReady(t *testing.T) {
 		}
 	})
 }
+
+func TestProposerDoesNotUndoARewind(t *testing.T) {
+	for level, want := range map[uint32]int64{15: 90_000, 16: 1000} {
+		withProposer(t, Options{Level: func() uint32 { return level }}, func(t *testing.T, b *bench) {
+			b.applied = 90_000
+			b.send(t, 0, 1)
+			if stamp, _, _ := kernel.DecodeEntry(b.raft.entries[0].entry); stamp != want {
+				t.Errorf("level %d: stamp %d, want %d", level, stamp, want)
+			}
+		})
+	}
+}

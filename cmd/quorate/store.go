@@ -125,7 +125,7 @@ func (c *storeMessagesCmd) Run(e *env) (err error) {
 func storedMessage(conversation string, m *state.Message) client.Message {
 	out := client.Message{
 		ID: m.ID, Seq: m.Seq, Offset: m.Offset, Conversation: wire.ConversationID(conversation), From: m.From,
-		Time: time.UnixMilli(m.Sent()), Body: m.Body, ContentType: state.ShownType(m.ContentType), Recalled: m.Recalled,
+		Time: time.UnixMilli(m.ShownTime()), Body: m.Body, ContentType: state.ShownType(m.ContentType), Recalled: m.Recalled,
 	}
 	if m.Edited > 0 {
 		out.Edited = time.UnixMilli(m.Edited)

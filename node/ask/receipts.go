@@ -91,12 +91,17 @@ func (e executor) untilNext(id wire.ConversationID, seq wire.Seq, stamp int64) (
 	if seq == 0 || stamp == 0 {
 		return 0, nil
 	}
-	page, err := e.st.History(state.HistoryQuery{App: e.app, Conversation: id, OldestFirst: true, From: seq + 1, Limit: 1})
+	page, err := e.st.History(state.HistoryQuery{App: e.app, Conversation: id, OldestFirst: true, From: seq, Limit: 2})
 	if err != nil {
 		return 0, err
 	}
-	if len(page.Messages) > 0 {
-		stamp = min(stamp, page.Messages[0].Timestamp-1)
+	for _, m := range page.Messages {
+		if m.Seq > seq {
+			return min(stamp, m.Timestamp-1), nil
+		}
+		if m.Arrived() < m.Timestamp { // its timestamp was still in the future when the cursor passed it
+			stamp = max(stamp, m.Timestamp)
+		}
 	}
 	return stamp, nil
 }

@@ -18,7 +18,7 @@ func (m *moment) records(ctx context.Context, base, next *Manifest) ([]cluster.A
 	var later *laterApps
 	if !next.hasChangesSince(base) {
 		apps = m.guessApps(base, next)
-	} else if err := base.Meta.Replay(base.Apps, next.Changes, func(at time.Time, t *cluster.Table) {
+	} else if err := base.Meta.Replay(base.Apps, next.redatedChanges(), func(at time.Time, t *cluster.Table) {
 		if later == nil && !at.After(m.until) {
 			apps, meta = t.Apps(), cluster.AppStateOf(t)
 			return

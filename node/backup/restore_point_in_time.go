@@ -104,16 +104,22 @@ func (m *moment) replay(ctx context.Context, s *Shard) error {
 	if err != nil {
 		return err
 	}
+	rewind, err := m.lastRewind(ctx, s)
+	if err != nil {
+		return err
+	}
 	over := false
 	err = m.rowsIn(ctx, s.Entries, func(key, entry []byte) error {
 		stamp, commands, err := kernel.DecodeEntry(entry)
+		index := bin.NewReader(key).Uint64()
+		written := rewind.written(index, stamp)
 		// Each shard stops by its own clock, so a row that one has delivered may not have arrived at the other.
-		if stamp > m.until.Add(-time.Minute).UnixMilli() {
+		if written > m.until.Add(-time.Minute).UnixMilli() {
 			commands = slices.DeleteFunc(commands, endsDelivery)
 			entry = kernel.AppendEntryAt(nil, kernel.EntryLevel(entry), stamp, commands)
 		}
-		if over = over || stamp > m.until.UnixMilli(); err == nil && !over && len(commands) > 0 {
-			_, err = shard.Apply([]kernel.LogEntry{{Index: bin.NewReader(key).Uint64(), Data: entry}})
+		if over = over || written > m.until.UnixMilli(); err == nil && !over {
+			_, err = shard.Apply([]kernel.LogEntry{{Index: index, Data: entry}})
 		}
 		return err
 	})

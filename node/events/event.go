@@ -1,6 +1,7 @@
 package events
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -169,7 +170,7 @@ func messageOf(m *state.Message) *message {
 		return nil
 	}
 	out := &message{
-		ID: m.ID, Seq: m.Seq, From: m.From, Timestamp: m.Timestamp, ContentType: m.ContentType,
+		ID: m.ID, Seq: m.Seq, From: m.From, Timestamp: cmp.Or(m.Accepted, m.Timestamp), ContentType: m.ContentType,
 		Mentions: m.Mentions, MentionAll: m.MentionAll, Targets: m.Targets, Edited: m.Edited != 0, Recalled: m.Recalled,
 	}
 	if m.More != nil {

@@ -138,9 +138,9 @@ func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byt
 	return nil
 }
 
-// only leaves an entry's commands that may change something under one slot; nil: there
-// are none. Those about slots, such as what is done when timers are due, name several,
-// and do nothing for rows that are not there.
+// only leaves an entry's commands that may change something under one slot. An entry
+// without any still moves the shard's time. Those about slots, such as sweeps of timers,
+// name several, and do nothing for rows that are not there.
 func only(slot wire.Slot, entry []byte) ([]byte, error) {
 	stamp, commands, err := kernel.DecodeEntry(entry)
 	if err != nil {
@@ -155,9 +155,6 @@ func only(slot wire.Slot, entry []byte) ([]byte, error) {
 		if c.Subject().Slots || kernel.CommandSlot(h, c) == slot {
 			own = append(own, b)
 		}
-	}
-	if len(own) == 0 {
-		return nil, nil
 	}
 	return kernel.AppendEntryAt(nil, kernel.EntryLevel(entry), stamp, own), nil
 }

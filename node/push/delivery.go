@@ -59,7 +59,7 @@ func (o *outlet) Hurry() { o.app.vault.wake() }
 func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
 		m := e.Message
-		if !e.CompletesMessage() || m.Recalled || m.Deleted || m.Is(state.TraitNoPush) || o.app.host.Millis()-max(m.Timestamp, e.Stamp) > worth {
+		if !e.CompletesMessage() || m.Recalled || m.Deleted || m.Is(state.TraitNoPush) || o.app.host.Millis()-max(m.Arrived(), e.Stamp) > worth {
 			continue
 		}
 		if err := o.tell(ctx, place{conversation: id, offset: e.Offset}, m); err != nil {
@@ -81,7 +81,7 @@ func (o *outlet) tell(ctx context.Context, at place, m *state.Message) error {
 	if s.Hook == nil && s.Notice == "" && len(m.Push) == 0 {
 		return nil
 	}
-	if err := clock.Sleep(ctx, min(time.Duration(m.Timestamp-o.app.host.Millis())*time.Millisecond+grace, grace)); err != nil {
+	if err := clock.Sleep(ctx, min(time.Duration(m.Arrived()-o.app.host.Millis())*time.Millisecond+grace, grace)); err != nil {
 		return err
 	}
 	e, err := o.errandOf(ctx, at, m)

@@ -172,11 +172,11 @@ func (a *App) fillPlan(ctx context.Context, m subject, e *errand) error {
 }
 
 // freshFor returns the time from which answers about logins are good for a message's notification.
-func (a *App) freshFor(m *state.Message) int64 { return max(m.Timestamp, a.host.Millis()-maxLoginAge) }
+func (a *App) freshFor(m *state.Message) int64 { return max(m.Arrived(), a.host.Millis()-maxLoginAge) }
 
 // expiryOf returns until when a push service may hold a message's notification for a device that is off.
 func expiryOf(m *state.Message) time.Time {
-	until := time.UnixMilli(m.Timestamp).Add(longest)
+	until := time.UnixMilli(m.Arrived()).Add(longest)
 	if at := m.Disappears(); at != 0 && at < until.UnixMilli() {
 		return time.UnixMilli(at)
 	}

@@ -233,8 +233,13 @@ func (t *teller) reach(k *task) {
 // search tells what the conversations of the app have had since the time of the place. It
 // is for a replica that does not know it by heart.
 func (t *teller) search(ctx context.Context) error {
-	now := t.r.follow()
+	now, upto := t.r.follow(), t.place.Upto
 	for _, part := range t.place.Told(t.r.state.Slots()) {
+		// Entries after a rewind have earlier times than a cursor from before it.
+		rewound := now.Jumps.To != 0 && (part.Time > now.Stamp || upto <= now.Jumps.Index)
+		if rewound && !mutant.On(mutant.CursorStaysAhead) { // a planted bug, see package mutant
+			part.Time = min(part.Time, now.Jumps.To)
+		}
 		if err := t.searchIn(ctx, part); err != nil {
 			return err
 		}

@@ -483,3 +483,28 @@ func TestSecondOutlet(t *testing.T) {
 		}
 	})
 }
+
+// TestCatchUpAfterRewind: a cursor from the future hides nothing, and future timestamps repeat nothing.
+func TestCatchUpAfterRewind(t *testing.T) {
+	test(t, func(w *world) {
+		w.create("a", "b")
+		time.Sleep(time.Second) // of the bubble's clock
+		w.mu.Lock()
+		w.st.MustDo(w.t, time.Now().Add(time.Hour).UnixMilli(), kernel.Header{App: "app"}, &state.SendMessage{Conversation: "a", Body: []byte("future")})
+		w.mu.Unlock()
+		w.want("a", created, "future")
+		w.r.Close()
+		w.st.MustDo(w.t, time.Now().UnixMilli(), kernel.Header{}, &kernel.Rewind{})
+		for _, text := range []string{"1", "2"} {
+			w.r.Close()
+			w.send("a", text)
+			time.Sleep(time.Second) // of the bubble's clock
+			w.send("b", text)
+			time.Sleep(time.Second) // of the bubble's clock
+			w.st.MustDo(w.t, time.Now().UnixMilli(), kernel.Header{}, kernel.Pass(0))
+			w.restart()
+		}
+		w.want("a", created, "future", "1", "2")
+		w.want("b", created, "1", "2")
+	})
+}

@@ -54,7 +54,7 @@ func (s *Subject) Take(o *kernel.OutboxRow) bool { return takeFreed(s, o) }
 // not even one with the same id that was deleted since.
 func (s *Subject) version(old *Document) uint64 {
 	const perMilli = 1 << 10 // entries
-	now := uint64(s.Stamp)*perMilli + s.Index%perMilli
+	now := s.Monotonic()*perMilli + s.Index%perMilli
 	if old != nil {
 		return max(now, old.Version+1)
 	}

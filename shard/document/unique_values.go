@@ -51,6 +51,9 @@ func (c *Claim) apply(s *Subject, h *kernel.Header) kernel.Result {
 	case e.id == c.ID:
 		return kernel.Result{Login: e.number, Existed: true}
 	default:
+		if s.InFuture(e.since) {
+			e.since = 0 // its age is unknown, so the caller checks whether it was abandoned
+		}
 		return kernel.Result{
 			Refusal: kernel.Exists, Text: "another object has this value", Login: e.number, Data: []byte(e.id), Count: uint64(max(0, s.Stamp-e.since)),
 		}

@@ -14,17 +14,20 @@ import (
 //	| version, 1 | applied | term | configuration index | chain, 8 | stamp | n | configuration, n |
 //
 // Numbers without a width are uvarints. Version 2 is of a sealed shard, and ends with | sealed |.
+// Version 3 ends with | sealed | [TimeJumps] |.
 type Record struct {
 	Applied            uint64 // index of the last applied entry
 	Term               uint64 // and its term
 	ConfigurationIndex uint64 // index of the entry that Configuration came with
 	Configuration      []byte // raft's, opaque here
 	Chain              uint64 // hash over the writes of all entries so far
-	Stamp              int64  // the last entry's time, milliseconds since 1970; never goes back
+	Stamp              int64  // the last entry's time, milliseconds since 1970; only a [Rewind] sets it back
 	Sealed             uint64 // index of the entry with the [Seal], since which Chain and Stamp stand still; 0: none
+
+	Jumps TimeJumps `json:",omitzero"`
 }
 
-const recordVersion, recordSealed = 1, 2
+const recordVersion, recordSealed, recordJumps = 1, 2, 3
 
 // AppendRecord appends the durable form.
 func AppendRecord(b []byte, r Record) []byte {
@@ -36,6 +39,10 @@ func AppendRecord(b []byte, r Record) []byte {
 	b = binary.BigEndian.AppendUint64(b, r.Chain)
 	b = bin.AppendUvarint(b, uint64(r.Stamp))
 	b = bin.AppendString(b, r.Configuration)
+	if r.Jumps != (TimeJumps{}) {
+		b[version] = recordJumps
+		return r.Jumps.append(bin.AppendUvarint(b, r.Sealed))
+	}
 	if r.Sealed > 0 {
 		b[version] = recordSealed
 		b = bin.AppendUvarint(b, r.Sealed)
@@ -46,7 +53,7 @@ func AppendRecord(b []byte, r Record) []byte {
 // DecodeRecord reads what AppendRecord wrote. The result shares nothing with b.
 func DecodeRecord(b []byte) (Record, error) {
 	in := bin.NewReader(b)
-	version := ReadVersion(in, recordSealed)
+	version := ReadVersion(in, recordJumps)
 	r := Record{
 		Applied:            in.Uvarint(),
 		Term:               in.Uvarint(),
@@ -55,8 +62,11 @@ func DecodeRecord(b []byte) (Record, error) {
 		Stamp:              int64(in.Uvarint()),
 		Configuration:      slices.Clone(in.Bytes()),
 	}
-	if version == recordSealed {
+	if version >= recordSealed {
 		r.Sealed = in.Uvarint()
+	}
+	if version == recordJumps {
+		r.Jumps = readTimeJumps(in)
 	}
 	if err := in.Close(); err != nil {
 		return Record{}, fmt.Errorf("decode the shard's record: %w", err)

@@ -71,14 +71,15 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 		if err != nil {
 			return nil, err
 		}
-		stamp, commands = max(stamp, at), packed
+		stamp, commands, t.proposed = max(stamp, at), packed, at
 	}
 	t.beginEntry(e.Index, stamp)
 	t.bundles.inEntry = len(commands) > 0 && e.Data[0] >= bundlingVersion
 	t.level = 0
-	if len(commands) > 0 {
+	if !e.Configuration {
 		t.level = EntryLevel(e.Data)
 	}
+	t.noteLeap()
 	c.subjects.Begin()
 	results := make([]Result, len(commands))
 	for i, encoded := range commands {
@@ -100,7 +101,8 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 	}
 	c.record.Applied, c.record.Term = e.Index, e.Term
 	if c.record.Sealed == 0 || c.record.Sealed == e.Index {
-		c.record.Stamp, c.record.Chain = stamp, chain
+		c.record.Chain = chain
+		t.recordTime()
 	}
 	c.subjects.End()
 	return results, nil

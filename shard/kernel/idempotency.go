@@ -133,6 +133,9 @@ func (m *tokenMemory) findRing() *tokenRing {
 // recallRandom looks in the halves of days in which the token may have come.
 func (m *tokenMemory) recallRandom() (Result, bool) {
 	t := m.t
+	if t.Jumps().hidesAges(t.Stamp) && !mutant.On(mutant.JumpForgetsKeys) { // a planted bug, see package mutant
+		return m.recallOfAnyAge()
+	}
 	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.h.Token.Random)
 	if !t.core.tokens.mayHave(t.KeyBuf, t.Stamp) {
 		return Result{}, false
@@ -157,6 +160,25 @@ func (m *tokenMemory) recallRandom() (Result, bool) {
 	return Result{}, false
 }
 
+// recallOfAnyAge looks in all halves of days that have rows.
+func (m *tokenMemory) recallOfAnyAge() (Result, bool) {
+	t, prefix := m.t, m.scope.Key(nil, m.Random)
+	for from := prefix; ; {
+		next := t.keysFrom(prefix, from, 1)
+		if len(next) == 0 || len(next[0]) < len(prefix)+halfBytes {
+			return Result{}, false
+		}
+		half := next[0][:len(prefix)+halfBytes]
+		if v := t.Get(append(bytes.Clone(half), m.h.Token.Random...)); v != nil {
+			result, err := AnswerIn(v)
+			t.Fail(err)
+			result.Again = true
+			return result, true
+		}
+		from = PrefixEnd(half)
+	}
+}
+
 // rememberRandom keeps a success under a random token, among those of its half of
 // a day: they are removed together.
 func (m *tokenMemory) rememberRandom(r *Result) {
@@ -172,7 +194,8 @@ func (m *tokenMemory) rememberRandom(r *Result) {
 	}
 	t.core.halves.Put(half, new(tokenHalf))
 	w := Timer{Due: (halfDay(t.Stamp)+1)*halfDayMillis + tokenLife(), Kind: timerTokens, Row: half}
-	if !t.core.tokens.mayHave(half, t.Stamp) || t.Get(w.key()) == nil {
+	// A repair moves rows away from their timer, which the filter then does not know after a restart.
+	if t.Jumps().Total == 0 && !t.core.tokens.mayHave(half, t.Stamp) || t.Get(w.key()) == nil {
 		t.SetTimer(w.Due, w.Kind, w.Row)
 		t.core.tokens.add(half, t.Stamp)
 	}
@@ -182,6 +205,9 @@ func (m *tokenMemory) rememberRandom(r *Result) {
 type tokenHalf struct{}
 
 const halfDayMillis = 12 * 60 * 60 * 1000
+
+// halfBytes is the size of the number of half a day in a key.
+const halfBytes = 4
 
 // halfDay says in which half of a day since 1970 a time is.
 func halfDay(stamp int64) int64 { return stamp / halfDayMillis }

@@ -7,4 +7,5 @@ const (
 	KindAckOutbox     Kind = 51
 	KindSweep         Kind = 52
 	KindSeal          Kind = 55
+	KindRewind        Kind = 58
 )

@@ -24,7 +24,7 @@ type Result struct {
 	Timestamp    int64       // of the message or the change, milliseconds since 1970
 	Users        []UserResult
 	Login        uint64 // number of the login that took the tag; also [Result.RelationVersion] and [Result.ClaimNumber]
-	Count        uint64 // how many rows the command dealt with
+	Count        uint64 // how many rows the command dealt with; also [Result.ShownTime]
 	More         bool   // a sweep or a trim has more to do
 
 	Conversations []wire.ConversationID // of a unique conversation: the candidates, oldest first
@@ -34,6 +34,10 @@ type Result struct {
 // RelationVersion returns, for a change to the relationship of two users, the version that their
 // contacts reach once the outbox is delivered. It is 0 if nothing changed.
 func (r *Result) RelationVersion() uint64 { return r.Login }
+
+// ShownTime returns, for a send, the time that the native protocol shows. Count says how many
+// milliseconds the timestamp is ahead of it, which happens behind a message from a wrong clock.
+func (r *Result) ShownTime() int64 { return r.Timestamp - int64(r.Count) }
 
 // RetryAfter returns, for the refusal [TooSoon], how long it lasts. It is 0 for any other result.
 func (r *Result) RetryAfter() time.Duration {

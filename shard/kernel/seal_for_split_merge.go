@@ -40,9 +40,10 @@ const HeirTerm = 1
 // Heir returns the record of a shard that begins with the rows of sealed ones, as if from a
 // snapshot. Its indexes and its time go on above theirs, and a fork of theirs stays one.
 func Heir(configuration []byte, parents ...Record) Record {
-	r := Record{Term: HeirTerm, Configuration: configuration}
+	r := Record{Term: HeirTerm, Configuration: configuration, Jumps: inheritJumps(parents)}
 	var chains []byte
-	for _, p := range parents {
+	for i := range parents {
+		p := &parents[i]
 		r.Applied, r.Stamp = max(r.Applied, p.Sealed+1), max(r.Stamp, p.Stamp)
 		chains = binary.BigEndian.AppendUint64(chains, p.Chain)
 	}

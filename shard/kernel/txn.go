@@ -10,6 +10,9 @@ type Txn struct {
 	level   uint32 // the entry's mark, or 0
 	trusted int64  // [Sweep.Trusted] during a sweep, else 0
 
+	proposed   int64 // the leader's time in the entry, which Stamp may exceed
+	finalStamp int64 // the shard's time after the entry: Stamp, unless it has a [Rewind]
+
 	// Of the entry.
 	Index  uint64
 	Stamp  int64 // its time, in milliseconds since 1970
@@ -35,7 +38,7 @@ func newTxn(c *Core) *Txn {
 // beginEntry starts an entry.
 func (t *Txn) beginEntry(index uint64, stamp int64) {
 	t.begin(t.core.record.Chain, index)
-	t.Index, t.Stamp = index, stamp
+	t.Index, t.Stamp, t.finalStamp = index, stamp, stamp
 	t.Timers, t.Outbox = false, false
 }
 

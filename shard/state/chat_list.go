@@ -248,6 +248,9 @@ func takeChat(t *txn, o *kernel.OutboxRow) bool {
 	}
 	d := openDesk(t, s)
 	d.change(t, o.Conversation, func(c *ChatRow) {
+		if c.Active > t.Stamp && t.AtLevel(kernel.RewindLevel) {
+			c.Active = 0 // a chat moves down only from a position that a wrong clock gave it
+		}
 		if c.Version, c.Cold = o.Version, 0; o.On {
 			n.Active = max(n.Active, c.Active)
 			c.Cold, c.Standing = n.Joined, n.Standing

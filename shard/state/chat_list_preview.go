@@ -30,7 +30,7 @@ func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 		if looked++; one == nil {
 			return looked < activeLook
 		}
-		s.Active, s.Absent = max(s.Active, one.Timestamp), s.Absent && one.Seq <= more.ClearedSeq
+		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
 		return false
 	})
 	s.Absent = s.Absent && s.Unread == 0
@@ -107,7 +107,7 @@ type Glance struct {
 
 // Add brings a full glance up to the next message for its member, as the state would.
 func (g *Glance) Add(m *Message, user wire.UserID) {
-	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Timestamp
+	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
 	if g.Ignored {
 		return
 	}
@@ -118,7 +118,7 @@ func (g *Glance) Add(m *Message, user wire.UserID) {
 		g.Mentions = append(g.Mentions, one)
 	}
 	if !m.Is(TraitUnlisted) {
-		g.Last, g.Active, g.Absent = m, max(g.Active, m.Timestamp), false
+		g.Last, g.Active, g.Absent = m, max(g.Active, m.Arrived()), false
 	}
 }
 
@@ -146,7 +146,7 @@ func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.Conversation
 		}
 		g := &all[i]
 		g.Standing, g.Offset, g.Read, g.Warm = standingOf(v, c, &m), c.head.offset, readOf(v, c, &m), c.head.flags&headWarm != 0
-		g.Seq, g.Sent = c.head.seq, c.head.timestamp
+		g.Seq, g.Sent = c.head.seq, c.lastArrived(v)
 		if full {
 			g.fill(v, c, &m)
 		}

@@ -110,7 +110,7 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	if c.live(t.Stamp) != kernel.None || c.head.flags&headWarm == 0 {
 		return kernel.None
 	}
-	stirring, due := c.head.flags&headStirring != 0, max(c.head.timestamp, c.info.Patched)+c.quietMillis()
+	stirring, due := c.head.flags&headStirring != 0, max(t.unlessFuture(c.lastArrived(t)), t.unlessFuture(c.info.Patched))+c.quietMillis()
 	if c.head.members > maxColdMembers {
 		due = t.Stamp + largeMillis
 	}

@@ -256,6 +256,7 @@ var commandTable = [...]commandSpec{
 	kernel.KindDeliverOutbox: {"kernel.DeliverOutbox", 1, byNodes | onFullDisk, empty[kernel.DeliverOutbox]},
 	kernel.KindAckOutbox:     {"kernel.AckOutbox", 1, byNodes | onFullDisk, empty[kernel.AckOutbox]},
 	kernel.KindSweep:         {"kernel.Sweep", 1, byNodes | onFullDisk, empty[kernel.Sweep]},
+	kernel.KindRewind:        {"kernel.Rewind", 16, byNodes | onFullDisk, empty[kernel.Rewind]},
 	kernel.KindSeal:          {"kernel.Seal", 6, byNodes | onFullDisk, empty[kernel.Seal]},
 
 	// Deletions of imported objects.

@@ -105,7 +105,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	if IsPair(c.id()) && t.AtLevel(11) {
 		move.Read, move.Delivered = c.beforeDropped(t, m.User, old.Read, m.Read), c.beforeDropped(t, m.User, old.Delivered, m.Delivered)
 	}
-	now = move.moved(old, c, t.Stamp)
+	now = move.moved(t, old, c)
 	if now == old {
 		return now, false, kernel.None
 	}
@@ -130,10 +130,10 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 
 // moved returns where the move takes the cursors: never back, never past the
 // last message, never into the future.
-func (m *CursorMove) moved(old cursorRow, c *conversation, stamp int64) cursorRow {
-	now := old
+func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
+	now, stamp := old, t.Stamp
 	if read := min(m.Read, c.head.seq); read > old.Read || mutant.On(mutant.CursorGoesBack) && read > 0 { // a planted bug, see package mutant
-		now.Read, now.ReadAt = read, max(old.ReadAt, clampTime(m.ReadAt, stamp))
+		now.Read, now.ReadAt = read, max(t.unlessFuture(old.ReadAt), clampTime(m.ReadAt, stamp))
 	}
 	if !c.sharesCursors() {
 		return now
@@ -144,7 +144,7 @@ func (m *CursorMove) moved(old cursorRow, c *conversation, stamp int64) cursorRo
 		delivered, at = now.Read, now.ReadAt
 	}
 	if delivered > old.Delivered {
-		now.Delivered, now.DeliveredAt = delivered, max(old.DeliveredAt, clampTime(at, stamp))
+		now.Delivered, now.DeliveredAt = delivered, max(t.unlessFuture(old.DeliveredAt), clampTime(at, stamp))
 	}
 	return now
 }

@@ -123,7 +123,10 @@ func (u *user) tracksLogins(t *txn) bool {
 
 func (u *user) devices(t *txn) Devices { return loadDevices(t, u.scope, &u.head) }
 
-func (u *user) writeDevices(t *txn, d *Devices) { t.Put(u.scope.Key(nil, tableDevices), encodeRow(d)) }
+func (u *user) writeDevices(t *txn, d *Devices) {
+	d.redate(t) // an end of a login is later than all before it, which may be in the future
+	t.Put(u.scope.Key(nil, tableDevices), encodeRow(d))
+}
 
 // EndReason returns why an [EntryKicked] ends logins.
 func (e *Entry) EndReason() wire.EndReason { return cmp.Or(wire.EndReason(e.Login), wire.EndKicked) }

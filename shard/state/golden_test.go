@@ -95,6 +95,7 @@ func forms() []sample {
 		formOf("message, all fields", &full, writeMessage, readMessage),
 		formOf("message, brought in", &brought, writeMessage, readMessage),
 		formOf("message, with push data", &pushed, writeMessage, readMessage),
+		formOf("message, with corrected times", redated(pushed), writeMessage, readMessage),
 		formOf("info, version 3", cameFrom, func(i Info) []byte { return appendInfo(nil, &i) }, decodeInfo),
 		formOf("brought in", true, func(added bool) []byte { return appendBrought(nil, added) }, decodeBrought),
 		formOf("import marker with an origin", ImportOrigin{App: "source", Loose: true, Seen: 1e12},
@@ -122,6 +123,8 @@ func forms() []sample {
 		formOf("result, of an update", kernel.Result{Conversation: "tea", Timestamp: 1e12, Data: []byte(`{"name":"x"}`)}, writeResult, kernel.DecodeResult),
 		formOf("result, none", kernel.Result{}, writeResult, kernel.DecodeResult),
 		formOf("record, sealed", kernel.Record{Applied: 300, Term: 2, Stamp: 1e12, Sealed: 299},
+			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
+		formOf("record, rewound", kernel.Record{Applied: 300, Term: 2, Stamp: 1e12, Jumps: kernel.TimeJumps{Total: 1, Index: 2, From: 3, To: 4, Leap: 5, Cursor: "key"}},
 			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
 		formOf("entry", goldenEntry{1e12, [][]byte{[]byte("one"), []byte("two")}},
 			func(e goldenEntry) []byte { return kernel.AppendEntry(nil, e.stamp, e.commands) },
@@ -188,6 +191,7 @@ func conversationCommands() []kernel.Command {
 			{ID: "m2", Timestamp: 1000, Edited: 2000, Recalled: true},
 		}},
 		&Retain{Conversation: "tea", Millis: 300, Own: true},
+		&kernel.Rewind{Slot: 515, Now: 1e12},
 		&kernel.Seal{Slots: wire.SlotRange{First: 515, Last: 516}},
 		&Restore{Rows: []Row{{conversationScope("app", "tea").Key(nil, tableHead), []byte("row")}}},
 		&Erase{User: "ann", Conversation: "tea", Rows: []Row{{Key: conversationScope("app", "tea").Key(nil, tableHead)}}},
@@ -424,4 +428,9 @@ func TestUnknownStops(t *testing.T) {
 			t.Errorf("an unknown %s left %d rows", tc.name, len(rows))
 		}
 	}
+}
+
+func redated(m Message) *Message {
+	m.Accepted, m.Redated = 2000, 1000
+	return &m
 }

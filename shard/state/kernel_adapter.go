@@ -184,6 +184,7 @@ func (s *subjects) Begin() {
 
 // End implements [kernel.Subjects].
 func (s *subjects) End() {
+	s.pastGrew = s.pastGrew || s.Jumps().Index == s.Index // after a rewind, messages arrive in what was the past
 	if s.told != nil {
 		s.told.Outbox, s.told.Timers = s.Outbox, s.Timers
 		s.done = append(s.done, s.told)

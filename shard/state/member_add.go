@@ -131,7 +131,7 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	c.joinTopics(offset)
 	for _, u := range users {
 		m := c.t.member(c.scope, u)
-		m.Member = Member{User: u, Role: role(u), Joined: c.info.Updated, JoinedOffset: offset, JoinedSeq: c.head.seq}
+		m.Member = Member{User: u, Role: role(u), Joined: c.t.present(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
 		if IsPair(c.id()) { // it is in the list from the first message on
 			m.More = &MemberMore{Dismissed: true}
 		}

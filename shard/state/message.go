@@ -37,6 +37,10 @@ type Message struct {
 	// milliseconds since 1970, and never later than Timestamp. 0: it was sent here.
 	Brought int64 `json:",omitempty"`
 
+	// Accepted is when it was sent, if an earlier message from a wrong clock has kept Timestamp ahead
+	// of that. Redated is when a repair found that it had such a time itself. Both are usually 0.
+	Accepted, Redated int64 `json:",omitempty"`
+
 	// Push is what the devices of those show who are away, as the sender wants it. Empty:
 	// what the app says.
 	Push []byte `json:",omitempty"`
@@ -61,6 +65,7 @@ const (
 
 	messageBrought = 2
 	messagePush    = 3
+	messageDated   = 5
 
 	maxContentType = 128
 )
@@ -91,6 +96,8 @@ const (
 // was sent. The third one, of what was sent here, has push data there. The fourth has
 //
 //	| when it was sent elsewhere, or 0 | push data | [MessageMore] |
+//
+// The fifth has | accepted | redated | version | there, and then what that earlier version has.
 func appendMessage(b []byte, m *Message) []byte {
 	var flags byte
 	if m.MentionAll {
@@ -117,8 +124,7 @@ func appendMessage(b []byte, m *Message) []byte {
 	if m.Deleted {
 		flags |= messageDeleted
 	}
-	version := m.version()
-	b = append(b, version, flags)
+	b = append(b, m.version(), flags)
 	b = bin.AppendUvarint(b, uint64(m.Offset))
 	b = bin.AppendUvarint(b, uint64(m.Timestamp))
 	b = bin.AppendUvarint(b, m.Count)
@@ -134,7 +140,15 @@ func appendMessage(b []byte, m *Message) []byte {
 	if flags&messageImported != 0 {
 		b = bin.AppendString(b, m.ID)
 	}
-	switch version {
+	return m.appendTail(b)
+}
+
+// appendTail appends the part of the row that depends on its version.
+func (m *Message) appendTail(b []byte) []byte {
+	if m.version() == messageDated {
+		b = append(bin.AppendVarint(bin.AppendVarint(b, m.Accepted), m.Redated), m.undatedVersion())
+	}
+	switch m.undatedVersion() {
 	case messageBrought:
 		b = bin.AppendUvarint(b, uint64(m.Timestamp-m.Brought))
 	case messagePush:
@@ -147,6 +161,13 @@ func appendMessage(b []byte, m *Message) []byte {
 
 // version is that of the durable form that has room for what the message has.
 func (m *Message) version() byte {
+	if m.Accepted != 0 || m.Redated != 0 {
+		return messageDated
+	}
+	return m.undatedVersion()
+}
+
+func (m *Message) undatedVersion() byte {
 	switch {
 	case m.More != nil:
 		return messageVersion
@@ -166,7 +187,7 @@ func isDeleted(row []byte) bool { return len(row) > 1 && row[1]&messageDeleted !
 // decodeMessage reads what appendMessage wrote. The result shares nothing with b.
 func decodeMessage(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
 	in := bin.NewReader(b)
-	version := kernel.ReadVersion(in, messageVersion)
+	version := kernel.ReadVersion(in, messageDated)
 	flags := in.Byte()
 	m := &Message{
 		Seq: seq, MentionAll: flags&messageMentionAll != 0, Recalled: flags&messageRecalled != 0,
@@ -182,6 +203,10 @@ func decodeMessage(conversation wire.ConversationID, seq wire.Seq, b []byte) (*M
 	}
 	if flags&messageImported != 0 {
 		m.ID, m.Imported = kernel.ReadID[wire.MessageID](in), true
+	}
+	if version == messageDated {
+		m.Accepted, m.Redated = in.Varint(), in.Varint()
+		version = kernel.ReadVersion(in, messageVersion)
 	}
 	switch version {
 	case messageBrought:

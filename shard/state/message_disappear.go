@@ -72,7 +72,7 @@ func (m *Message) Disappears() int64 {
 	if !m.Is(TraitDisappearing) {
 		return 0
 	}
-	return m.Timestamp + m.More.Lifetime
+	return m.Arrived() + m.More.Lifetime
 }
 
 // hasDisappeared distinguishes such a message from one that the app has deleted, which has no traits.

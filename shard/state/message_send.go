@@ -165,6 +165,7 @@ func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv.attachFiles(t, c.Files, m.Seq)
 	conv.openStream(t, m, c.More)
 	result.MessageID, result.Seq, result.Offset, result.Timestamp = m.ID, m.Seq, m.Offset, m.Timestamp
+	result.Count = uint64(m.Timestamp - m.ShownTime())
 	return result
 }
 
@@ -230,8 +231,8 @@ func (c *conversation) send(t *txn, m *Message) {
 		h.seq++
 	}
 	h.offset++
-	h.timestamp = max(t.Stamp, h.timestamp)
-	m.Seq, m.Offset, m.Timestamp = h.seq, h.offset, h.timestamp
+	h.date(t, m)
+	m.Seq, m.Offset = h.seq, h.offset
 	if m.Receipt {
 		h.asked = m.Seq
 	}

@@ -32,7 +32,7 @@ func (c *conversation) passSlowMode(t *txn, actor wire.UserID) kernel.Result {
 	}
 	key, last := c.scope.Name(nil, tableLastSent, string(actor)), lastSent{}
 	if loadRow(t, key, &last) {
-		if wait := last.Millis + policy.Charter.SlowMillis - t.Stamp; wait > 0 {
+		if wait := t.unlessFuture(last.Millis) + policy.Charter.SlowMillis - t.Stamp; wait > 0 {
 			r := kernel.Refuse(kernel.TooSoon, fmt.Sprintf("the conversation is in slow mode: try again in %d s", (wait+999)/1000))
 			r.Count = uint64(wait)
 			return r

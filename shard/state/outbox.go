@@ -33,7 +33,7 @@ func nextNote(t *txn, s kernel.Scope) uint64 {
 	var n noteVersion
 	key := s.Key(nil, tableNotes)
 	loadRow(t, key, &n)
-	n.Last = max(n.Last+1, uint64(t.Stamp)<<10)
+	n.Last = max(n.Last+1, t.Monotonic()<<10)
 	t.Put(key, encodeRow(&n))
 	return n.Last
 }

@@ -64,6 +64,8 @@ const (
 	// maxPageDays is how many days with messages one page looks at.
 	maxPageDays = 32
 
+	lastMillis = 1 << 48 // no stamp is later, but messages can be later than their shard's time
+
 	lastID = "\xff" // after all ids
 )
 
@@ -128,7 +130,7 @@ func (p *appPage) full() bool { return len(p.page.Messages) >= p.q.Limit || p.si
 // bounds are the places that the page lies between.
 func (p *appPage) bounds() (at, end AppMessagesPlace) {
 	low := AppMessagesPlace{Timestamp: max(p.q.From, 0) - 1, ID: lastID}
-	high := AppMessagesPlace{Timestamp: min(p.q.Upto, p.v.Now()+dayMillis) + 1}
+	high := AppMessagesPlace{Timestamp: min(p.q.Upto, lastMillis) + 1}
 	if at, end = low, high; p.q.NewestFirst {
 		at, end = high, low
 	}

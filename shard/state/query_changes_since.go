@@ -44,13 +44,13 @@ func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, since int64, l
 
 // younger reads a table of entries from its end.
 type younger struct {
-	v     *kernel.View
+	v     kernel.Reader
 	scope kernel.Scope
 	table byte
 }
 
 // each calls f with the entries after a time, the newest first, until it returns
-// false. The times never go down.
+// false. It stops at the first earlier one: those before it are older, whatever their times say.
 func (y younger) each(since int64, f func(*Entry) bool) {
 	prefix := y.scope.Key(nil, y.table)
 	y.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {

@@ -35,7 +35,21 @@ func (c reading) behind(since int64) wire.Offset {
 			return true
 		})
 	}
-	return behind
+	return max(behind, c.lastCorrectedBefore(since))
+}
+
+// lastCorrectedBefore returns the offset of the last message that arrived before a time although
+// its timestamp is not earlier, or 0. Without it, each catch-up would repeat all such messages.
+func (c reading) lastCorrectedBefore(since int64) wire.Offset {
+	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= since; seq-- {
+		switch m := loadMessage(c.v, c.scope, seq); {
+		case m == nil || m.Arrived() == m.Timestamp:
+			return 0
+		case m.Arrived() < since:
+			return m.Offset
+		}
+	}
+	return 0
 }
 
 // Ended returns the entry with which a conversation was destroyed, as far as its tombstone

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -262,7 +263,7 @@ func (c reading) walkMessages(from, to wire.Seq, f func(*Entry) bool) bool {
 }
 
 func messageEntry(m *Message) Entry {
-	return Entry{Offset: m.Offset, Seq: m.Seq, Kind: EntryMessage, Stamp: m.Timestamp, Actor: m.From, Message: m}
+	return Entry{Offset: m.Offset, Seq: m.Seq, Kind: EntryMessage, Stamp: cmp.Or(m.Accepted, m.Timestamp), Actor: m.From, Message: m}
 }
 
 // For returns the entry as a member of a conversation with this policy sees it,

@@ -49,6 +49,7 @@ func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*room
 	if !readRow(t, value, s) || s.Budget == 0 {
 		return nil, kernel.Result{}
 	}
+	s.Use.Millis = t.unlessFuture(s.Use.Millis)
 	if !s.Use.Spend(s.Budget, p, t.Stamp) {
 		return nil, kernel.Refuse(kernel.TooSoon, OverBudget)
 	}

@@ -153,7 +153,7 @@ func (c *CounterChange) applyTo(values map[string]int64, writer bool) kernel.Res
 
 // save writes changed counters, and logs them now or by a timer.
 func (r *countersRow) save(t *txn, c *conversation) {
-	switch due := r.Logged + counterLogMillis; {
+	switch due := t.unlessFuture(r.Logged) + counterLogMillis; {
 	case t.Stamp >= due:
 		r.Logged, r.Pending = t.Stamp, false
 		c.appendRoomEntry(t, "", EntryCounters, &r.Counters)

@@ -117,6 +117,10 @@ func (s *script) play(t *testing.T, d *datadriven.TestData) string {
 		s.level = uint32(number(t, d, "n"))
 		return ""
 	}
+	if d.Cmd == "rewind" {
+		s.do(t, kernel.Header{}, &kernel.Rewind{Now: s.now})
+		return fmt.Sprint("time=", s.state.Record().Stamp)
+	}
 	if d.Cmd == "sweep" {
 		return s.sweep(t)
 	}

@@ -47,6 +47,7 @@ func (c *Kick) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	if c.Device == "" {
 		u.head.ValidAfter = max(u.head.ValidAfter, e.Until)
+		u.redateLogins(t)
 		t.Delete(u.scope.Key(nil, tableWill))
 		if room := loadRoom(t, u.scope); room != nil {
 			u.leaveRoom(t, room, h.Actor)

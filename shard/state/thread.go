@@ -93,7 +93,7 @@ func (c *conversation) addReply(t *txn, reply *Message) {
 	}
 	t.Put(c.scope.Number(nil, tableThread, uint64(reply.Seq)), encodeRow(&threadRow{root.Seq}))
 	more.Traits |= TraitThreadRoot
-	more.Summary = ThreadSummary{more.Summary.Replies + 1, reply.Seq, reply.Timestamp}
+	more.Summary = ThreadSummary{more.Summary.Replies + 1, reply.Seq, reply.Arrived()}
 	c.writeSummary(t, root)
 }
 

@@ -20,7 +20,7 @@ const (
 // slot has skipped: so it does not go back when rows are erased or lost.
 func pulse(t *txn, s kernel.Scope, which Pulse, count *uint64, about wire.ConversationID) {
 	if *count == 0 {
-		*count = uint64(t.Stamp)
+		*count = t.Monotonic()
 	}
 	*count++
 	if t.told != nil {

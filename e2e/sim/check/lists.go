@@ -101,7 +101,7 @@ func (t *transcript) row(s *outlook, seat *history.Seat) (history.Row, bool) {
 			break
 		}
 		if p.Seq > s.joined && messageFor(&p.Message, s.user) && !p.Unlisted {
-			r.Active, listed = max(r.Active, p.Time), listed || p.Seq > s.cleared
+			r.Active, listed = max(r.Active, cmp.Or(p.Redated, p.Time)), listed || p.Seq > s.cleared
 		}
 		if s.sees(p) && !p.Unlisted {
 			r.Last, r.Text = p.Seq, p.Body

@@ -176,6 +176,7 @@ type Post struct {
 	Reactors  []wire.UserID `json:"reactors,omitempty"`
 	Extension string        `json:"extension,omitempty"`
 	Version   uint64        `json:"version,omitempty"` // of the extension
+	Redated   int64         `json:"redated,omitempty"` // replaces Time in chat lists, after a rewind
 }
 
 // The kinds of log entries that only transcripts have.

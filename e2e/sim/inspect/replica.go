@@ -169,7 +169,7 @@ func messageOf(m *state.Message) *history.Message {
 		mentions = append(mentions, history.Everybody)
 	}
 	return &history.Message{
-		ID: m.ID, Seq: m.Seq, Offset: m.Offset, From: m.From, Time: m.Timestamp, Body: history.Text(m.Body), Edited: m.Edited,
+		ID: m.ID, Seq: m.Seq, Offset: m.Offset, From: m.From, Time: m.ShownTime(), Body: history.Text(m.Body), Edited: m.Edited,
 		Recalled: m.Recalled, Targets: m.Targets, Mentions: mentions,
 	}
 }

@@ -83,7 +83,7 @@ func (r Replica) readPosts(t *history.Transcript, last wire.Offset) error {
 
 func (r Replica) readPost(app state.Reader, m *state.Message) (p history.Post, err error) {
 	p = history.Post{
-		Message: *messageOf(m), Counted: m.Counted,
+		Message: *messageOf(m), Counted: m.Counted, Redated: m.Redated,
 		Unlisted: m.Is(state.TraitUnlisted), Dropped: m.Is(state.TraitDropped), Pinned: m.Is(state.TraitPinned),
 	}
 	if p.Body, _ = wire.TextOf(native.Message(m).GetContentType(), m.Body); m.More == nil {

@@ -57,6 +57,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 		}
 		return err
 	})
+	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
 	e.checkIDURLs(d.table().Apps())
 	return e.run()
 }

@@ -40,6 +40,8 @@ type Vitals struct {
 
 	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
 
+	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // its replicas that are dated in the future
+
 	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps in which an id downloads one of its files
 	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files it could not all read in time
 
@@ -59,6 +61,8 @@ type Probe struct {
 	Backup *adminapi.BackupStatus
 	// UDP is the socket for QUIC. It is nil in a simulation, which has no machine to check.
 	UDP net.PacketConn
+	// ShardsAhead is reported as [Vitals.ShardsAhead].
+	ShardsAhead map[wire.ShardID]time.Duration
 	// Alone is reported as [Vitals.Alone].
 	Alone bool
 	// Addresses are tried for [Vitals.Unreachable].
@@ -77,6 +81,7 @@ func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
 	for _, dir := range identity.Aside(p.FS, p.Dir) {
 		v.Aside = append(v.Aside, fmt.Sprintf("%s (%s)", dir, cmp.Or(identity.Damage(p.FS, dir), "its disk was declared lost")))
 	}
+	v.ShardsAhead = p.ShardsAhead
 	p.findIDURLs(ctx, &v)
 	if p.UDP == nil {
 		return v, nil

@@ -12,12 +12,13 @@ import (
 // jobQueue names the proposal queue that the outbox and the timers share.
 const jobQueue = "chores"
 
-// startJobs starts the outbox and timer jobs, and returns the context of the replica's jobs.
+// startJobs starts the outbox, timer and rewind jobs, and returns the context of the replica's jobs.
 func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Options) context.Context {
 	ctx, r.cancelJobs = context.WithCancel(ctx)
 	o := &outbox{replica: r, router: router, table: opts.Meta.Table}
 	r.Go(func() { o.run(ctx) })
 	r.Go(func() { r.runTimers(ctx, router, opts) })
+	r.Go(func() { r.runRewinds(ctx, router, opts) })
 	return ctx
 }
 

@@ -78,6 +78,7 @@ type Replica struct {
 	cancelJobs   context.CancelFunc // nil until the jobs have started
 	jobs         sync.WaitGroup
 	wakeOutbox   chan struct{}
+	wakeRewinds  chan struct{}
 	wakeTimers   chan struct{}
 	outboxLock   chan struct{} // held while the outbox is being delivered, or must not be
 	outboxPaused atomic.Bool
@@ -161,6 +162,7 @@ func (r *Replica) setLeader(leads bool) {
 	r.Hooks.Lead(leads)
 	tasks.Signal(r.wakeOutbox)
 	tasks.Signal(r.wakeTimers)
+	tasks.Signal(r.wakeRewinds)
 }
 
 // access decides whether a user may follow a log, and from which position.

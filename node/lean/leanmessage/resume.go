@@ -120,9 +120,10 @@ func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error
 		q.Missed = &ask.SyncMissed{Device: c.deviceName(), Limit: c.tenant().settings.Limit.Replay}
 	} else {
 		q.Unread = now.unreadOf()
+		q.Unread.Since = usableCursor(q.Unread.Since, c.host().Millis())
 	}
 	if now.bitmap&bitPatch != 0 && now.patchSince > 0 {
-		q.Changed = &ask.SyncChanged{Since: now.patchSince}
+		q.Changed = &ask.SyncChanged{Since: usableCursor(now.patchSince, c.host().Millis())}
 	}
 	states, failed := c.syncConversations(ctx, ids, q)
 	missed, err := c.pushMissed(ctx, states, now.bitmap, again)
@@ -137,6 +138,17 @@ func (s *session) unreadOf() *ask.SyncUnread {
 		return &ask.SyncUnread{Since: s.issued - unreadMargin.Milliseconds(), All: true}
 	}
 	return &ask.SyncUnread{Since: s.unreadSince}
+}
+
+// usableCursor replaces the time up to which an SDK has seen changes, if it is in the future. SDKs
+// keep the latest time of all conversations, so one future-dated message would hide the changes of
+// all others. Unread counts and patches are harmless to repeat.
+func usableCursor(since, now int64) int64 {
+	const lookBackMillis = 30 * 24 * 60 * 60 * 1000
+	if since > now+kernel.MaxAheadMillis {
+		return max(now-lookBackMillis, 1)
+	}
+	return since
 }
 
 // answers is what the shards say of conversations, by what is to be done with it.

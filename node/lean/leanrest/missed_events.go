@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -68,7 +69,8 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 		return n, err
 	}
 	moves := a.UserSince
-	n.incomplete = moves.Missing
+	// A cursor from a future-dated event hides real ones, so the client must reload its conversations.
+	n.incomplete = moves.Missing || since > q.host.Millis()+kernel.MaxAheadMillis
 	memberships, err := door.Memberships(q.ctx(), q.host, q.app.ID, u, 0)
 	if err != nil {
 		return n, err

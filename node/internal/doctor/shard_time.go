@@ -1,0 +1,30 @@
+package doctor
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// checkShardTimes reports shards that are dated in the future. canRewind says whether the format
+// level lets their leaders correct that.
+func (e *examination) checkShardTimes(canRewind bool) {
+	shards := map[wire.ShardID]time.Duration{}
+	for _, v := range e.vitals {
+		if v != nil {
+			maps.Copy(shards, v.ShardsAhead)
+		}
+	}
+	if len(shards) == 0 {
+		return
+	}
+	advice := `correct the clocks, or run "quorate cluster confirm-time" if they are right; the leaders then set the time back`
+	if !canRewind {
+		advice = "check the clocks, upgrade all nodes and release upgrade.hold; from format level 16 on, the leaders set the time back"
+	}
+	e.problem("clocks", "", fmt.Sprintf("the time of shards %v is up to %v ahead: their new messages get future timestamps, and their timers are late",
+		slices.Sorted(maps.Keys(shards)), slices.Max(slices.Collect(maps.Values(shards))).Round(time.Second)), advice)
+}

@@ -1,0 +1,78 @@
+package kernel
+
+import (
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// MaxAheadMillis is how far a time may be ahead before it counts as wrong. Less passes by itself.
+const MaxAheadMillis = 10_000
+
+// RewindLevel is the format level from which a shard's time can go back.
+const RewindLevel = 16
+
+// Rewind sets back the time of a shard that is more than [MaxAheadMillis] ahead, from the next entry
+// on. Otherwise it takes one step of the repair that follows a rewind. It is harmless to repeat.
+// Result.More says that the repair has not finished.
+type Rewind struct {
+	Slot wire.Slot // any of the shard's
+	Now  int64     // the trusted time, in milliseconds since 1970
+}
+
+// Kind implements [Command].
+func (*Rewind) Kind() Kind { return KindRewind }
+
+// Subject implements [Command].
+func (c *Rewind) Subject() Subject { return Subject{Slots: true, Slot: c.Slot} }
+
+// Append implements [Command].
+func (c *Rewind) Append(b []byte) []byte {
+	return bin.AppendVarint(bin.AppendUvarint(b, uint64(c.Slot)), c.Now)
+}
+
+// Decode implements [Command].
+func (c *Rewind) Decode(in *bin.Reader) { c.Slot, c.Now = ReadSlot(in), in.Varint() }
+
+// Target returns the time to go back to, in an entry that its leader proposed with a stamp. The
+// later of the two counts, because the command may be old, or may have reached another leader.
+func (c *Rewind) Target(proposed int64) int64 {
+	if mutant.On(mutant.StaleRewind) { // a planted bug, see package mutant
+		return c.Now
+	}
+	return max(c.Now, proposed)
+}
+
+func (c *Rewind) apply(t *Txn) Result {
+	if to := c.Target(t.proposed); t.Stamp > to+MaxAheadMillis {
+		t.finalStamp = to
+		return Result{More: true}
+	}
+	jumps := &t.core.record.Jumps
+	if jumps.Repairing() {
+		jumps.Cursor = string(t.repair([]byte(jumps.Cursor)))
+		// The filter has dropped keys by the wrong time, and their rows count again.
+		if !mutant.On(mutant.RewindKeepsFilter) { // a planted bug, see package mutant
+			t.core.tokens.completeFrom = max(t.core.tokens.completeFrom, t.Stamp+tokenMillis)
+		}
+	}
+	return Result{More: jumps.Repairing()}
+}
+
+// InFuture reports whether a stored time of an event can only have come from a wrong clock. It is
+// always false below [RewindLevel].
+func (t *Txn) InFuture(millis int64) bool {
+	return t.AtLevel(RewindLevel) && millis > t.Stamp+MaxAheadMillis
+}
+
+// Jumps returns what the shard remembers of jumps of its time.
+func (t *Txn) Jumps() TimeJumps { return t.core.record.Jumps }
+
+// Monotonic returns a count of milliseconds that never goes back, for versions. It equals the stamp
+// until the first rewind.
+func (t *Txn) Monotonic() uint64 {
+	if mutant.On(mutant.VersionsRewind) { // a planted bug, see package mutant
+		return uint64(t.Stamp)
+	}
+	return uint64(t.Stamp + t.core.record.Jumps.Total)
+}

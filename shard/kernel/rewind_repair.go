@@ -1,0 +1,105 @@
+package kernel
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// One step of a repair visits at most so many slots, and about so many rows. Apply depends on both.
+const (
+	repairSlots = 256
+	repairRows  = 1000
+)
+
+// RowRepair corrects the future times of one row. It returns how many other rows it has visited.
+type RowRepair func(key, value []byte) int
+
+// Repairer is implemented by [Subjects] whose rows need a repair after a [Rewind].
+type Repairer interface {
+	// RowRepairs returns a new map with the repair of each table that has one.
+	RowRepairs() map[byte]RowRepair
+	// RepairTimer is called for each timer that is not due, and returns when it should be.
+	RepairTimer(w Timer) (due int64)
+}
+
+// repair visits the rows from a cursor on, and returns the next cursor, or nil at the shard's end.
+func (t *Txn) repair(cursor []byte) []byte {
+	repairs, budget := t.rowRepairs(), repairRows
+	tables := slices.Sorted(maps.Keys(repairs))
+	first := max(KeySlot(cursor), t.rng.First)
+	last := first + min(repairSlots-1, t.rng.Last-first)
+	for _, slot := range t.Filled(wire.SlotRange{First: first, Last: last}) {
+		for _, table := range tables {
+			for _, key := range t.keysFrom(AppendTable(nil, slot, table), cursor, budget) {
+				if value := t.Get(key); value != nil {
+					budget -= repairs[table](key, value)
+				}
+				if budget--; budget <= 0 {
+					return append(slices.Clip(key), 0)
+				}
+			}
+		}
+	}
+	if last == t.rng.Last {
+		return nil
+	}
+	return AppendTable(nil, last+1, 0)
+}
+
+// keysFrom returns the first keys with a prefix that are not before a cursor.
+func (t *Txn) keysFrom(prefix, cursor []byte, limit int) (keys [][]byte) {
+	lo, hi := slices.MaxFunc([][]byte{prefix, cursor}, bytes.Compare), PrefixEnd(prefix)
+	if bytes.Compare(lo, hi) < 0 {
+		t.Scan(lo, hi, func(key, _ []byte) bool {
+			keys = append(keys, bytes.Clone(key))
+			return len(keys) < limit
+		})
+	}
+	return keys
+}
+
+func (t *Txn) rowRepairs() map[byte]RowRepair {
+	repairs := map[byte]RowRepair{}
+	if subjects, ok := t.core.subjects.(Repairer); ok {
+		repairs = subjects.RowRepairs()
+		repairs[tableTimer] = func(key, _ []byte) int { return t.repairTimer(subjects, key) }
+	}
+	for _, a := range t.core.opts.Answers {
+		repairs[a.Random] = t.repairRandomToken
+	}
+	return repairs
+}
+
+func (t *Txn) repairTimer(subjects Repairer, key []byte) int {
+	w, err := decodeTimerKey(key)
+	if err != nil || w.Due <= t.Stamp {
+		t.Fail(err)
+		return 0
+	}
+	if due := subjects.RepairTimer(w); due != w.Due {
+		t.Delete(key)
+		t.SetTimer(due, w.Kind, w.Row)
+	}
+	return 1
+}
+
+// repairRandomToken stores a future-dated response again, so that it is found for the next 24 h.
+func (t *Txn) repairRandomToken(key, value []byte) int {
+	row, err := decodeTokenRow(value)
+	if err != nil || row.stamp <= t.Stamp {
+		t.Fail(err)
+		return 0
+	}
+	scope, rest, err := SplitKey(key)
+	if err != nil || len(rest) <= halfBytes {
+		t.Fail(err)
+		return 0
+	}
+	t.Delete(key)
+	m := tokenMemory{t: t, h: &Header{Token: Token{Random: string(rest[halfBytes:])}}, scope: scope, Answers: Answers{Random: KeyTable(key)}}
+	m.rememberRandom(&row.result)
+	return 1
+}

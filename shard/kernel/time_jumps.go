@@ -1,0 +1,91 @@
+package kernel
+
+import (
+	"cmp"
+
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// TimeJumps is what a shard's [Record] keeps of jumps of its time. It is zero below [RewindLevel].
+// Times are in milliseconds since 1970.
+//
+//	| total | index | from | to | leap | n | cursor, n |
+type TimeJumps struct {
+	Total  int64  // the sum of all rewinds, in milliseconds
+	Index  uint64 // the entry with the last rewind; 0 after a merge
+	From   int64  // the time before the last rewind
+	To     int64  // the time after it; of rewinds within one day, the earliest
+	Leap   int64  // the time after the last step forward of more than leapMillis; 0 after a rewind
+	Cursor string // the key at which the repair continues; empty: it has finished
+}
+
+const (
+	// leapMillis is the age at which all random idempotency keys have been swept. So a longer step
+	// that leaves some is a jump of the clock, or an outage.
+	leapMillis = tokenMillis + halfDayMillis
+	// afterLeapMillis is how long the keys from before a leap still deduplicate retries.
+	afterLeapMillis = 60 * 60 * 1000
+	// firstCursor is before all rows of any shard.
+	firstCursor = "\x00\x00\x00"
+)
+
+// Repairing reports whether rows may still have times from before the last rewind.
+func (j TimeJumps) Repairing() bool { return j.Cursor != "" }
+
+// hidesAges reports whether the stamp of an idempotency key says nothing about its age.
+func (j TimeJumps) hidesAges(now int64) bool {
+	return j.Repairing() || j.Leap != 0 && now < j.Leap+afterLeapMillis
+}
+
+func (j TimeJumps) rewound(index uint64, from, to int64) TimeJumps {
+	next := TimeJumps{Total: j.Total + from - to, Index: index, From: from, To: to, Cursor: firstCursor}
+	if j.To != 0 && to < j.To+2*halfDayMillis {
+		next.To = min(to, j.To)
+	}
+	return next
+}
+
+// inheritJumps returns the jumps of an heir, which starts an unfinished repair again.
+func inheritJumps(parents []Record) (j TimeJumps) {
+	for i := range parents {
+		p := &parents[i].Jumps
+		j.Total, j.From, j.Leap = max(j.Total, p.Total), max(j.From, p.From), max(j.Leap, p.Leap)
+		j.To = cmp.Or(min(j.To, p.To), j.To, p.To)
+		if p.Repairing() {
+			j.Cursor = firstCursor
+		}
+		if len(parents) == 1 { // the indexes of two shards cannot be compared
+			j.Index = p.Index
+		}
+	}
+	return j
+}
+
+func (j TimeJumps) append(b []byte) []byte {
+	b = bin.AppendUvarint(bin.AppendVarint(b, j.Total), j.Index)
+	b = bin.AppendVarint(bin.AppendVarint(bin.AppendVarint(b, j.From), j.To), j.Leap)
+	return bin.AppendString(b, j.Cursor)
+}
+
+func readTimeJumps(in *bin.Reader) TimeJumps {
+	j := TimeJumps{Total: in.Varint(), Index: in.Uvarint(), From: in.Varint(), To: in.Varint(), Leap: in.Varint(), Cursor: in.String()}
+	if j.Repairing() && len(j.Cursor) < len(firstCursor) {
+		in.Fail(bin.ErrShort)
+	}
+	return j
+}
+
+// noteLeap records that the entry is far later than the one before it.
+func (t *Txn) noteLeap() {
+	if r := &t.core.record; t.AtLevel(RewindLevel) && r.Sealed == 0 && r.Stamp != 0 && t.Stamp > r.Stamp+leapMillis {
+		r.Jumps.Leap = t.Stamp
+	}
+}
+
+// recordTime sets the shard's time at the end of an entry.
+func (t *Txn) recordTime() {
+	r := &t.core.record
+	if r.Stamp = t.finalStamp; r.Stamp < t.Stamp {
+		r.Jumps = r.Jumps.rewound(t.Index, t.Stamp, r.Stamp)
+	}
+}

@@ -1,0 +1,47 @@
+package state
+
+import (
+	"cmp"
+
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+// ShownTime is the time that the native protocol shows. Its clients order by sequence number, so
+// it may be earlier than that of the previous message. It never changes.
+func (m *Message) ShownTime() int64 { return cmp.Or(m.Accepted, m.Sent()) }
+
+// Arrived is the best known time at which the message entered its conversation. Lifetimes count
+// from it, and chat lists sort by it.
+func (m *Message) Arrived() int64 { return cmp.Or(m.Redated, m.Accepted, m.Timestamp) }
+
+// date gives a new message its times. Timestamps never decrease within a conversation.
+func (h *head) date(t *txn, m *Message) {
+	if t.InFuture(h.timestamp) {
+		h.timestamp++ // LeanCloud's SDKs sort and page by it
+	}
+	h.timestamp = max(t.Stamp, h.timestamp)
+	m.Timestamp = h.timestamp
+	if m.Timestamp > t.Stamp && t.AtLevel(kernel.RewindLevel) && !mutant.On(mutant.MessageStaysAhead) { // a planted bug, see package mutant
+		m.Accepted = t.Stamp
+	}
+}
+
+// redate notes that a message from the future has arrived by now.
+func (c *conversation) redate(t *txn, m *Message) {
+	if t.InFuture(m.Arrived()) {
+		m.Redated = t.Stamp
+		c.putMessage(t, m)
+		listing{c, t}.stir()
+	}
+}
+
+// lastArrived returns when the last message arrived, or 0 if there was none.
+func (c *conversation) lastArrived(r kernel.Reader) int64 {
+	if c.head.timestamp > r.Now() {
+		if m := loadMessage(r, c.scope, c.head.seq); m != nil {
+			return m.Arrived()
+		}
+	}
+	return c.head.timestamp
+}

@@ -1,0 +1,195 @@
+package state
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// The repair after a [kernel.Rewind] treats what is dated in the future as if it had happened now.
+// That is later than the truth, so nothing ends early. It never changes a time that retention
+// deletes by, so a rewind to a wrong time cannot delete history. See docs/design/time.md.
+
+// storedRow is a row with its key split up.
+type storedRow struct {
+	Row
+
+	scope kernel.Scope
+	rest  []byte
+}
+
+// RowRepairs implements [kernel.Repairer].
+func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
+	scoped := func(repair func(*txn, *storedRow) int) kernel.RowRepair {
+		return func(key, value []byte) int {
+			scope, rest, err := kernel.SplitKey(key)
+			if err != nil {
+				s.Fail(err)
+				return 0
+			}
+			return repair(&s.txn, &storedRow{Row{key, value}, scope, rest})
+		}
+	}
+	return map[byte]kernel.RowRepair{
+		tableHead:        scoped(repairNewestMessages),
+		tableMember:      scoped(repairMember),
+		tableMuted:       scoped(repairMute),
+		tableBanned:      scoped(repairBan),
+		tableUser:        scoped(repairLogins),
+		tableDevices:     scoped(repairLogins),
+		tableDesk:        scoped(repairChatList),
+		tableActiveUsers: s.repairActiveUsers,
+	}
+}
+
+// present returns a stored time, or the entry's if that one is in the future.
+func (t *txn) present(millis int64) int64 {
+	if t.InFuture(millis) {
+		return t.Stamp
+	}
+	return millis
+}
+
+// unlessFuture returns a stored time, or 0 if it is in the future.
+func (t *txn) unlessFuture(millis int64) int64 {
+	if t.InFuture(millis) {
+		return 0
+	}
+	return millis
+}
+
+// repairNewestMessages redates the messages that can decide a chat's position in a list.
+func repairNewestMessages(t *txn, r *storedRow) (visited int) {
+	if h, err := decodeHead(r.Value); err != nil || !t.InFuture(h.timestamp) {
+		t.Fail(err)
+		return 0
+	}
+	c := t.conversation(r.scope)
+	if c.live(t.Stamp) != kernel.None {
+		return 0
+	}
+	for seq := c.head.seq; seq > c.head.floorSeq && visited < activeLook; seq-- {
+		m := loadMessage(t, c.scope, seq)
+		if visited++; m == nil || !t.InFuture(m.Timestamp) {
+			break
+		}
+		c.redate(t, m)
+	}
+	return visited
+}
+
+func repairMember(t *txn, r *storedRow) int {
+	stored, err := decodeMember(wire.UserID(r.rest), r.Value)
+	if err != nil || !t.InFuture(max(stored.Joined, stored.MutedUntil)) {
+		t.Fail(err)
+		return 0
+	}
+	c := t.conversation(r.scope)
+	if c.live(t.Stamp) != kernel.None {
+		return 0
+	}
+	until, visited := c.repairedMuteEnd(t, stored.User, stored.MutedUntil)
+	if m := t.member(r.scope, stored.User); until != m.MutedUntil || t.InFuture(m.Joined) {
+		m.Joined, m.MutedUntil = t.present(m.Joined), until
+		t.writeMember(r.scope, m)
+		listing{c, t}.stir()
+	}
+	return visited
+}
+
+func repairMute(t *txn, r *storedRow) int {
+	row, _ := loadMuted(t, r.Key)
+	c := t.conversation(r.scope)
+	if c.live(t.Stamp) != kernel.None {
+		return 0
+	}
+	until, visited := c.repairedMuteEnd(t, wire.UserID(r.rest), row.Until)
+	if until != row.Until {
+		t.uncacheTopicMember(c.scope, wire.UserID(r.rest))
+		roster{c, t}.muteUser(wire.UserID(r.rest), mutedRow{Until: until}, true)
+	}
+	return visited
+}
+
+// muteLookBack is among how many of a log's newest entries the start of a mute is sought.
+const muteLookBack = 10_000
+
+// repairedMuteEnd restarts a mute that began in the future. Only the log knows when it began.
+func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_ int64, visited int) {
+	if !t.InFuture(until) {
+		return until, 0
+	}
+	younger{v: t, scope: c.scope, table: tableEntry}.each(t.Stamp+kernel.MaxAheadMillis, func(e *Entry) bool {
+		if visited++; e.Kind != EntryMuted || e.Until != until || !slices.Contains(e.Users, user) {
+			return visited < muteLookBack
+		}
+		// The times of a log's entries run ahead of a shard's time that stands still.
+		if began := min(e.Stamp, t.Jumps().From); began < until && t.InFuture(began) {
+			until += t.Stamp - began
+		}
+		return false
+	})
+	return until, visited
+}
+
+func repairBan(t *txn, r *storedRow) int {
+	row, err := decodeBannedRow(r.Value)
+	if err != nil || !t.InFuture(row.Since) {
+		t.Fail(err)
+		return 0
+	}
+	if row.Until != 0 {
+		t.ClearTimer(row.Until, timerBanned, r.Key)
+		row.Until += t.Stamp - row.Since
+		t.SetTimer(row.Until, timerBanned, r.Key)
+	}
+	row.Since = t.Stamp
+	t.Put(r.Key, row.encode(nil))
+	return 0
+}
+
+func repairLogins(t *txn, r *storedRow) int {
+	if !strings.HasPrefix(r.scope.Root, string(Erased)) {
+		t.user(r.scope.App, wire.UserID(r.scope.Root)).redateLogins(t)
+	}
+	return 1
+}
+
+func repairChatList(t *txn, r *storedRow) int {
+	switch {
+	case len(r.rest) == 0:
+	case r.rest[0] == deskRead:
+		if read := loadRequestsRead(t, r.scope); t.InFuture(max(read.Join, read.Friend)) {
+			t.Put(r.Key, encodeRow(&requestsRead{t.present(read.Join), t.present(read.Friend)}))
+		}
+	case r.rest[0] == deskChat:
+		id := wire.ConversationID(r.rest[1:])
+		if c := loadChat(t, r.scope, id); !t.InFuture(max(c.Active, c.Drafted)) {
+			break
+		}
+		d := openDesk(t, r.scope)
+		d.change(t, id, func(c *ChatRow) {
+			if c.Drafted = t.present(c.Drafted); t.InFuture(c.Active) {
+				c.Active, c.Cold = 0, 0 // the next reader asks the conversation
+			}
+		})
+		d.close(t, id)
+	}
+	return 0
+}
+
+// repairActiveUsers adds the counts of future days to today's.
+func (t *txn) repairActiveUsers(key, value []byte) int {
+	var row activeUsers
+	if today := t.Stamp / dayMillis; readRow(t, value, &row) && row.Day > today {
+		for ; row.Day > today && len(row.Counts) > 1; row.Day-- {
+			row.Counts[1] += row.Counts[0]
+			row.Counts = row.Counts[1:]
+		}
+		row.Day = today
+		t.Put(key, encodeRow(&row))
+	}
+	return 0
+}
