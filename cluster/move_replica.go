@@ -49,7 +49,7 @@ func (a *arrangement) target(s *Shard) []wire.NodeID {
 		switch next, ok := a.chooseNeeded(s, rest, n.Heir); {
 		case ok:
 			target = with(rest, next)
-		case n.State == NodeDraining && len(rest) >= want:
+		case n.State == NodeDraining && len(rest) >= want, mutant.On(mutant.LostReplicaDropped):
 			target = rest
 		case a.full(id) && !p.votes(id): // the copy cannot finish, so the voter that it was to replace stays
 			target = rest

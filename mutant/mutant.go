@@ -102,13 +102,19 @@ const (
 	LevelGoesBack      Mutant = 122 // a late announcement lowers the format level
 	LateRollbackStarts Mutant = 123 // a node runs in a cluster whose format level it cannot read
 
-	SweepInDoubt      Mutant = 140 // timers delete by age while the time is in doubt
-	FutureShardSwept  Mutant = 141 // below format level 16, a shard that is dated in the future deletes by age
-	SweepByStamp      Mutant = 142 // a sweep deletes by its stamp, not by the trusted time
-	RoomTrimsByStamp  Mutant = 143 // a change in a room trims its log by the stamp
-	AuditTrimsByStamp Mutant = 144 // the audit log expires by the stamp
-	CollectInDoubt    Mutant = 145 // files are collected while the time is in doubt
-	CollectInRestore  Mutant = 146 // files are collected during a restore
+	SweepInDoubt       Mutant = 140 // timers delete by age while the time is in doubt
+	FutureShardSwept   Mutant = 141 // below format level 16, a shard that is dated in the future deletes by age
+	SweepByStamp       Mutant = 142 // a sweep deletes by its stamp, not by the trusted time
+	RoomTrimsByStamp   Mutant = 143 // a change in a room trims its log by the stamp
+	AuditTrimsByStamp  Mutant = 144 // the audit log expires by the stamp
+	CollectInDoubt     Mutant = 145 // files are collected while the time is in doubt
+	CollectInRestore   Mutant = 146 // files are collected during a restore
+	IdleInDoubt        Mutant = 147 // idle conversations are deleted while the time is in doubt
+	NoSettingGrace     Mutant = 148 // an app's shorter retention takes effect at once
+	NoRetentionGrace   Mutant = 149 // a conversation's shorter retention takes effect at once
+	ForeignFileRemoved Mutant = 150 // a restored copy of a cluster deletes the original's files in a bucket
+	LostReplicaDropped Mutant = 151 // a lost node's replica is dropped although no node can replace it
+	ErasureOfTwo       Mutant = 152 // an erasure may name both a user and a conversation
 
 	ClustersShareBackups Mutant = 180 // a cluster takes another's backups for its own
 	FutureBackupCounts   Mutant = 181 // a backup that is dated in the future counts as a recent one
@@ -232,6 +238,12 @@ var catalog = []struct {
 	{AuditTrimsByStamp, "AuditTrimsByStamp", "the audit log expires by the stamp"},
 	{CollectInDoubt, "CollectInDoubt", "files are collected while the time is in doubt"},
 	{CollectInRestore, "CollectInRestore", "files are collected during a restore"},
+	{IdleInDoubt, "IdleInDoubt", "idle conversations are deleted while the time is in doubt"},
+	{NoSettingGrace, "NoSettingGrace", "an app's shorter retention takes effect at once"},
+	{NoRetentionGrace, "NoRetentionGrace", "a conversation's shorter retention takes effect at once"},
+	{ForeignFileRemoved, "ForeignFileRemoved", "a restored copy of a cluster deletes the original's files in a bucket"},
+	{LostReplicaDropped, "LostReplicaDropped", "a lost node's replica is dropped although no node can replace it"},
+	{ErasureOfTwo, "ErasureOfTwo", "an erasure may name both a user and a conversation"},
 	{ClustersShareBackups, "ClustersShareBackups", "a cluster takes another's backups for its own"},
 	{FutureBackupCounts, "FutureBackupCounts", "a backup that is dated in the future counts as a recent one"},
 	{PruneSkipsUnreadable, "PruneSkipsUnreadable", "a prune deletes the chunks of a manifest that it cannot read"},

@@ -235,7 +235,7 @@ func TestJoinLeaveAndRemove(t *testing.T) {
 		s.says("1 true", len(bens(client.EntryDestroyed)), dansOwn(client.EntryLeft)[0].Destroyed)
 
 		idle := ann.group("idle", client.Work, "dan")
-		s.settings(`{"leanmessage.idle":"1m"}`)
+		s.settings(`{"leanmessage.idle":"1m","messages.retention-grace":"0s"}`)
 		s.after(3 * time.Minute)
 		s.says("[true]", pick(dansOwn(client.EntryLeft), func(e client.Entry) bool { return e.Conversation == idle && e.Destroyed }))
 	})

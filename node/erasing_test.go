@@ -139,7 +139,7 @@ func TestRetention(t *testing.T) {
 		c.teaAndCake()
 		c.say("tom", "old", "tea", "cake")
 		c.do("", &state.Retain{Conversation: "cake", Own: true})
-		c.settings(`{"messages.retention":"20s"}`)
+		c.settings(`{"messages.retention":"20s","messages.retention-grace":"0s"}`)
 		c.eventually("the old message is gone", func() bool { return c.texts("tea") == "" })
 		c.say("tom", "new", "tea")
 		expect(t, "what is kept", c.texts("tea")+", "+c.texts("cake"), "2:new, 1:old")

@@ -29,7 +29,7 @@ func TestLM031_IdleConversations(t *testing.T) {
 		if !there(idle[0]) {
 			t.Error("a conversation has ended, and nobody wants that")
 		}
-		c.settings(`{"leanmessage.idle":"2m"}`)
+		c.settings(`{"leanmessage.idle":"2m","messages.retention-grace":"0s"}`)
 		c.do("ann", &state.SendMessage{Conversation: busy, Body: []byte("hello")})
 		c.crash(c.nodes[2])
 		for range 3 {

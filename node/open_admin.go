@@ -30,6 +30,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 	settle := func(ctx context.Context, app wire.AppID, c *document.Settle) (int, error) {
 		return hookqueue.Settle(ctx, n.router, app, c)
 	}
+	apps := admin.NewApps(n.meta, host, operator, validateApp, logger)
 	return &admin.Handlers{
 		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck),
 		Status:      admin.NewStatus(n.status.Cluster, n.serving.Load, wasRemoved),
@@ -42,7 +43,8 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Operations:  admin.NewOperations(n.meta, n.planner, n.edges.Moving),
 		Settings:    admin.NewClusterSettings(n.meta),
 		Backups:     admin.NewBackups(n.backupSource, n.restorer, n.files.Disks, logger),
-		Apps:        admin.NewApps(n.meta, host, operator, validateApp, logger),
+		Apps:        apps,
+		AppSettings: admin.NewAppSettings(n.meta, apps, host, wall),
 		Keys:        admin.NewAppKeys(n.meta, wall),
 		Import:      admin.NewImport(n.meta, host),
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
@@ -57,7 +59,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Erasure:     admin.NewErasure(n.erase),
 		Operators:   admin.NewOperatorKeys(n.meta, operator, wall),
 		Audit:       admin.NewAuditLog(n.auditLog()),
-		Retention:   admin.NewRetention(host),
+		Retention:   admin.NewRetention(n.table, n.shardClient, wall),
 	}
 }
 

@@ -40,7 +40,7 @@ func TestRestoreRecordOfTheMoment(t *testing.T) {
 		sure(archive.Create(t.Context(), c.remote(testApp)))
 		c.teaAndCake()
 		c.say("tom", "a", "tea")
-		c.settings(`{"messages.retention":"30d"}`)
+		c.settings(`{"messages.retention":"30d","messages.retention-grace":"0s"}`)
 		c.operate(http.MethodPatch, "/v1/cluster/settings", map[string]string{"lost.after": "1h", "split.busy": "60"}, nil)
 		older, leaked, newer := c.newSigningKey(), c.newSigningKey(), c.newSigningKey()
 		c.settings(`{"messages.retention":"90d"}`)

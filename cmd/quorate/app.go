@@ -51,6 +51,7 @@ func (c *appShowCmd) Run(ctx context.Context, e *env) error {
 
 type appSetCmd struct {
 	asking
+	shorteningFlags
 	Settings map[string]string `arg:"" mapsep:"none" help:"The settings to change, each as NAME=VALUE. NAME= restores the default." placeholder:"NAME=VALUE"`
 	JSON     bool              `name:"json" help:"Print JSON."`
 }
@@ -59,7 +60,9 @@ type appSetCmd struct {
 func (appSetCmd) Help() string {
 	return `Example: quorate app set leanmessage.edit=on leanmessage.recall=on
 
-Prints the changed settings; "quorate app show" lists all of them. All nodes see a change at once. Rate limits and quotas apply at once; users who are signed in may see other changes only at their next sign-in.`
+Prints the changed settings; "quorate app show" lists all of them. All nodes see a change at once. Rate limits and quotas apply at once; users who are signed in may see other changes only at their next sign-in.
+
+A shorter messages.retention or leanmessage.idle takes effect after the grace period (messages.retention-grace, 24 hours by default). The command says how much will be deleted, and how to undo it.`
 }
 
 // Run changes the settings.
@@ -67,7 +70,12 @@ func (c *appSetCmd) Run(ctx context.Context, e *env) error {
 	if err := door.CheckSettings(c.Settings); err != nil {
 		return misused("%v", err)
 	}
-	return c.ask(ctx, e, question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings}}, c.JSON, named(c.Settings))
+	q := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings, Now: c.Now}}
+	if c.DryRun {
+		q.method, q.path = http.MethodPost, "/v1/app/preview"
+		e.say("dry run: nothing is changed")
+	}
+	return c.ask(ctx, e, q, c.JSON, named(c.Settings))
 }
 
 type appCreateCmd struct {
@@ -115,6 +123,9 @@ func (a *asking) ask(ctx context.Context, e *env, q question, asJSON bool, show 
 	}
 	if info.Warning != "" {
 		e.say("warning: %s", info.Warning)
+	}
+	for _, s := range info.Shortened {
+		e.say("warning: %s", s.Summary)
 	}
 	if asJSON {
 		return e.printJSON(info)

@@ -275,7 +275,7 @@ func (d *devCluster) setUpApp(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	change := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: d.cmd.AppSettings}}
+	change := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: d.cmd.AppSettings, Now: true}}
 	if err := d.layout.profile().ask(ctx, change, new(node.AppInfo)); err != nil {
 		return fmt.Errorf("change settings of the app: %w", err)
 	}

@@ -4,10 +4,8 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -81,32 +79,4 @@ func (conversationEraseCmd) Help() string {
 // Run erases.
 func (c *conversationEraseCmd) Run(ctx context.Context, e *env) error {
 	return c.erase(ctx, e, state.Erasure{Conversation: c.ID}, fmt.Sprintf("conversation %s and all its messages", c.ID))
-}
-
-type conversationRetainCmd struct {
-	asking
-	ID   string `arg:"" help:"The conversation's id."`
-	Keep string `arg:"" help:"A duration such as 90d or 12h, or forever."`
-	Yes  bool   `help:"Confirm that older messages are deleted."`
-}
-
-// Help is what --help adds.
-func (conversationRetainCmd) Help() string {
-	return "This overrides the app setting messages.retention.\n\nExample: quorate conversation retention CONVERSATION 30d --yes"
-}
-
-// Run sets the retention.
-func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
-	switch keep, err := door.ParseRetention(c.Keep); {
-	case err != nil:
-		return misused("the retention %v", err)
-	case keep > 0 && !c.Yes:
-		return misused("this deletes messages older than %s, now and in the future: add --yes to confirm", c.Keep)
-	}
-	r := node.Retention{Keep: c.Keep}
-	if err := c.operate(ctx, e, question{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}, &r); err != nil {
-		return err
-	}
-	e.say("the retention of conversation %s is now %s", c.ID, c.Keep)
-	return nil
 }

@@ -65,6 +65,10 @@ var scenarios = map[string]scenario{
 	"edge table":     {plan: withEdges, play: edgeTable},
 	"edge leaves":    {plan: withEdges, play: edgeLeaves},
 
+	"retention grace": {plan: func(p *plan) {
+		p.nodes, p.shards, p.operated = 4, 2, true
+		p.kinds = []kind{kill, powerOne, partition, transfer, snapshots}
+	}, play: retentionGrace},
 	"app deletion": {plan: func(p *plan) {
 		p.nodes, p.edges, p.shards, p.operated = 4, 1, 2, true
 		p.neverLost = true // a deletion does not wait for a lost node, which keeps the files for a day

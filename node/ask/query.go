@@ -53,6 +53,7 @@ type AppRequest struct {
 	Outlets     *Outlets     `json:"outlets,omitempty"`
 	Classes     *Classes     `json:"classes,omitempty"`
 	HookEvents  *HookEvents  `json:"hook_events,omitempty"`
+	Expiry      *Expiry      `json:"expiry,omitempty"`
 	ActiveUsers *ActiveUsers `json:"active_users,omitempty"`
 	Imports     *Imports     `json:"imports,omitempty"`
 
@@ -99,6 +100,7 @@ type AppAnswer struct {
 
 	Tombstone *document.Tombstone `json:"tombstone,omitempty"`
 
+	Expiry      *state.Expiry     `json:"expiry,omitempty"`
 	ActiveUsers *ActiveUserCounts `json:"active_users,omitempty"`
 	Imports     *ImportsAnswer    `json:"imports,omitempty"`
 
@@ -146,6 +148,7 @@ func (r *Request) set() question {
 		{r.Imports, r.Imports != nil},
 		{r.Classes, r.Classes != nil},
 		{r.HookEvents, r.HookEvents != nil},
+		{r.Expiry, r.Expiry != nil},
 		{r.ActiveUsers, r.ActiveUsers != nil},
 	} {
 		if q.set {

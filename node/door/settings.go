@@ -19,6 +19,8 @@ type Settings struct {
 	Invited   bool // nobody joins new basic conversations by himself
 	KeyPublic bool // this setting alone; [auth.KeyIsPublic] also counts those that imply it
 
+	RetentionGrace time.Duration // for which a shorter retention or idle limit can be undone
+
 	Sign  SignSettings
 	Allow AllowSettings
 	Limit LimitSettings
@@ -148,6 +150,9 @@ func Shown(texts map[string]string) map[string]string {
 		if strings.HasSuffix(name, secretSuffix) {
 			shown[name] = "(set)"
 		}
+		if strings.HasSuffix(name, PendingSuffix) {
+			delete(shown, name)
+		}
 	}
 	if kinds, _ := PushServices(texts); kinds != nil {
 		shown[pushServices] = strings.Join(kinds, " ")
@@ -182,7 +187,7 @@ func CheckSettings(texts map[string]string) error {
 		text := texts[name]
 		o, ok := known[name]
 		switch {
-		case text == "":
+		case text == "" && !strings.HasSuffix(name, PendingSuffix):
 		case !ok:
 			errs = append(errs, fmt.Errorf("unknown setting %q%s", name, similar(name, known)))
 		case strings.HasPrefix(name, SettingWords) && text != o.Default:
@@ -259,6 +264,7 @@ func (s *Settings) times() []setting {
 		duration("room-rejoin", &s.Time.RoomRejoin, bounds{"30m", 0, 24 * time.Hour}, "A client that reconnects within this time is back in its chat room."),
 		duration("limit.mute", &s.Time.MuteLife, bounds{"24h", time.Second, 365 * 24 * time.Hour}, "Maximum duration of a temporary mute."),
 		retention(&s.Time.Retention),
+		retentionGrace(&s.RetentionGrace),
 		duration("idle", &s.Time.Idle, bounds{"0s", 0, 10 * 365 * 24 * time.Hour}, "Conversations and chat rooms without a message or change for this long are deleted with their messages, and then give error 4401. Reading does not count as activity. LeanCloud uses 4320h. 0: never."),
 		duration("session-token", &s.Time.SessionToken, bounds{"24h", time.Minute, 24 * time.Hour}, "Lifetime of a session token, with which a client reconnects without a new signature."),
 	}

@@ -12,6 +12,18 @@ import (
 // SettingRetention says for how long an app's conversations keep their messages.
 const SettingRetention = "messages.retention"
 
+// SettingIdle says after how long without activity an app's conversations are deleted.
+const SettingIdle = settingPrefix + "idle"
+
+// PendingSuffix follows the name of one of those settings in the hidden setting that records its grace period.
+const PendingSuffix = ".pending"
+
+func retentionGrace(at *time.Duration) setting {
+	s := duration("", at, bounds{"24h", 0, 30 * 24 * time.Hour}, "A shorter retention, of the app or of a conversation, and a shorter leanmessage.idle take effect after this time, and can be undone until then. 0: at once.")
+	s.Name = SettingRetention + "-grace"
+	return s
+}
+
 // ParseRetention reads a time such as 90d or 12h, or "forever", which is 0.
 func ParseRetention(text string) (time.Duration, error) {
 	const day, most = 24 * time.Hour, state.MaxRetentionMillis * time.Millisecond

@@ -199,7 +199,7 @@ func (c *Call) finish(t *txn, conv *conversation) {
 	t.Delete(ringing)
 	t.ClearTimer(c.Deadline, timerCall, ringing)
 	keep := int64(callKeptMillis)
-	if retention := conv.info.Policy.RetentionMillis; retention > 0 {
+	if retention := conv.info.retentionAt(t.Stamp); retention > 0 {
 		keep = min(keep, retention)
 	}
 	c.Push = nil

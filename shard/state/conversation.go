@@ -77,6 +77,8 @@ type Info struct {
 	// Of a conversation that was brought in from elsewhere, in milliseconds since 1970.
 	Brought int64 `json:",omitempty"` // when it had changed there last; 0: it was made here
 	Heard   int64 `json:",omitempty"` // its last message there, which may be gone
+
+	Grace RetentionGrace `json:",omitzero"`
 }
 
 // Property is one of a conversation's properties; the value is JSON.
@@ -88,6 +90,8 @@ type Property struct {
 const (
 	headVersion = 3
 	infoVersion = 5
+	// graceVersion precedes the info of a conversation whose retention was shortened.
+	graceVersion = 6
 
 	maxProperties    = 100
 	maxPropertyName  = 128
@@ -163,8 +167,13 @@ func decodeHead(b []byte) (head, error) {
 //
 //	| brought | heard |
 //
-// and the fourth behind that the policy's charter. The fifth adds the interval of slow mode.
+// and the fourth behind that the policy's charter. The fifth adds the interval of slow mode. The sixth is
+//
+//	| version, 6 | previous retention | until | an info of an earlier version |
 func appendInfo(b []byte, c *Info) []byte {
+	if c.Grace.Until != 0 {
+		b = bin.AppendVarint(bin.AppendVarint(append(b, graceVersion), c.Grace.Previous), c.Grace.Until)
+	}
 	version := byte(2)
 	switch {
 	case c.Policy.Charter != nil && c.Policy.Charter.SlowMillis != 0:
@@ -203,10 +212,17 @@ func appendInfo(b []byte, c *Info) []byte {
 
 func decodeInfo(b []byte) (Info, error) {
 	in := bin.NewReader(b)
-	version := kernel.ReadVersion(in, infoVersion)
+	var grace RetentionGrace
+	version := kernel.ReadVersion(in, graceVersion)
+	if version == graceVersion {
+		if grace = (RetentionGrace{Previous: in.Varint(), Until: in.Varint()}); grace.Until == 0 {
+			in.Fail(fmt.Errorf("%w: a grace period without an end", bin.ErrRange))
+		}
+		version = kernel.ReadVersion(in, infoVersion)
+	}
 	c := Info{
 		Policy: readPolicy(in, version), Name: in.String(), Creator: kernel.ReadID[wire.UserID](in),
-		Created: int64(in.Uvarint()), Updated: int64(in.Uvarint()),
+		Created: int64(in.Uvarint()), Updated: int64(in.Uvarint()), Grace: grace,
 	}
 	if version > 1 {
 		c.Patched = int64(in.Uvarint())

@@ -36,7 +36,7 @@ func (c *EndIdle) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "only the app ends what is idle")
 	case !conv.info.Policy.Preset.EndsIdle():
 		return kernel.Refuse(kernel.Forbidden, "such a conversation does not end because it is idle")
-	case conv.info.LastActive(conv.head.timestamp) >= c.Before, IsPair(c.ID), conv.isTopic(), len(conv.topicRows(t)) > 0:
+	case !conv.idleBefore(t, c.Before):
 		return kernel.Result{Conversation: c.ID, Existed: true}
 	}
 	offset, r := conv.destroy(t, true)
@@ -44,6 +44,11 @@ func (c *EndIdle) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(r, "too much waits to be told to the members")
 	}
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: t.Stamp}
+}
+
+// idleBefore reports whether nothing has happened since a time. Direct chats, topics and their communities never count as idle.
+func (c *conversation) idleBefore(r kernel.Reader, before int64) bool {
+	return c.info.LastActive(c.head.timestamp) < before && !IsPair(c.id()) && !c.isTopic() && len(c.topicRows(r)) == 0
 }
 
 // EndsIdle tells whether conversations of the preset can end because nothing

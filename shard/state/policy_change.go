@@ -183,6 +183,7 @@ func changedRoles(old, changes []NamedRole) []NamedRole {
 type SetPolicy struct {
 	Conversation wire.ConversationID
 	Change       PolicyChange
+	GraceMillis  int64 `json:",omitempty"` // as in [Retain]
 }
 
 func (*SetPolicy) Kind() kernel.Kind         { return kindSetPolicy }
@@ -192,7 +193,13 @@ func (c *SetPolicy) Decode(in *bin.Reader)   { readForm(in, c) }
 
 func (c *SetPolicy) fields(f *form) {
 	f.of(&c.Conversation, &c.Change)
-	c.Change.slowModeField(f)
+	if f.in == nil && c.GraceMillis != 0 {
+		f.of(&c.Change.SlowMillis, &c.GraceMillis)
+		return
+	}
+	if c.Change.slowModeField(f); f.in != nil && f.in.Len() > 0 {
+		f.of(&c.GraceMillis)
+	}
 }
 
 func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -219,6 +226,9 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 // store gives a conversation the changed policy.
 func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Result {
 	old := conv.info.Policy
+	if c.Change.RetentionMillis != nil {
+		conv.info.Grace = conv.graceFor(policy.RetentionMillis, c.GraceMillis, t.Stamp)
+	}
 	conv.info.Policy = policy
 	if old.Charter == nil {
 		roster{conv, t}.findOfficers()

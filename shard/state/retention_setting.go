@@ -14,6 +14,7 @@ type Retain struct {
 	Conversation wire.ConversationID
 	Millis       int64 // 0: for ever
 	Own          bool  // else it is the app's, which changes nothing where the conversation has its own
+	GraceMillis  int64 `json:",omitempty"` // the length of a [RetentionGrace]; 0: none
 }
 
 // MaxRetentionMillis is a hundred years.
@@ -24,11 +25,18 @@ func (*Retain) Kind() kernel.Kind { return kindRetain }
 func (c *Retain) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 func (c *Retain) Append(b []byte) []byte {
-	return bin.AppendBool(bin.AppendVarint(bin.AppendString(b, c.Conversation), c.Millis), c.Own)
+	b = bin.AppendBool(bin.AppendVarint(bin.AppendString(b, c.Conversation), c.Millis), c.Own)
+	if c.GraceMillis != 0 {
+		b = bin.AppendVarint(b, c.GraceMillis)
+	}
+	return b
 }
 
 func (c *Retain) Decode(in *bin.Reader) {
 	*c = Retain{Conversation: kernel.ReadID[wire.ConversationID](in), Millis: in.Varint(), Own: in.Bool()}
+	if in.Len() > 0 {
+		c.GraceMillis = in.Varint()
+	}
 }
 
 func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -42,13 +50,14 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "messages are kept for up to a hundred years, or for ever")
 	case c.Own:
 		for _, topic := range conv.topics(t) {
-			(&Retain{Conversation: topic.id(), Millis: c.Millis, Own: true}).apply(t, h)
+			(&Retain{Conversation: topic.id(), Millis: c.Millis, Own: true, GraceMillis: c.GraceMillis}).apply(t, h)
 		}
 		conv.head.flags |= headRetains
 		conv.touch(t)
 	case conv.head.flags&headRetains != 0:
 		return kernel.Result{Existed: true}
 	}
+	conv.info.Grace = conv.graceFor(c.Millis, c.GraceMillis, t.Stamp)
 	conv.info.Policy.RetentionMillis = c.Millis
 	conv.writeInfo(t)
 	retainFromNow(t, conv)
@@ -59,14 +68,23 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 func retainFromNow(t *txn, c *conversation) {
 	millis := c.info.Policy.RetentionMillis
 	if first := loadMessage(t, c.scope, c.head.floorSeq+1); first != nil && millis > 0 {
-		t.SetTimer(first.Timestamp+millis, timerRetention, c.scope.Key(nil, tableHead))
+		t.SetTimer(c.info.expiryOf(first.Timestamp), timerRetention, c.scope.Key(nil, tableHead))
 	}
 }
 
 // RetainOtherwise returns conversations of an app, after one, that have no retention of their own and not this one.
 func (s *Listings) RetainOtherwise(app wire.AppID, after wire.ConversationID, millis int64, limit int) (found []wire.ConversationID, err error) {
+	return s.retaining(app, after, limit, func(has int64) bool { return has != millis })
+}
+
+// RetainShorter is [Listings.RetainOtherwise] for those whose retention is shorter.
+func (s *Listings) RetainShorter(app wire.AppID, after wire.ConversationID, millis int64, limit int) ([]wire.ConversationID, error) {
+	return s.retaining(app, after, limit, func(has int64) bool { return shorterRetention(has, millis) })
+}
+
+func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit int, match func(millis int64) bool) (found []wire.ConversationID, err error) {
 	err = s.each(app, after, func(c reading) bool {
-		if c.live(c.v.Now()) == kernel.None && c.head.flags&headRetains == 0 && c.info.Policy.RetentionMillis != millis {
+		if c.live(c.v.Now()) == kernel.None && c.head.flags&headRetains == 0 && match(c.info.Policy.RetentionMillis) {
 			found = append(found, c.id())
 		}
 		return len(found) < limit

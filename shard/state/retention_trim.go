@@ -206,7 +206,6 @@ func sweepRetention(t *txn, headKey []byte) {
 	if c.live(now) != kernel.None || c.info.Policy.RetentionMillis == 0 {
 		return
 	}
-	old := now - c.info.Policy.RetentionMillis
 	upto := c.head.floorSeq
 	lo := c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	t.Scan(lo, kernel.PrefixEnd(c.scope.Key(nil, tableMessage)), func(key, value []byte) bool {
@@ -215,7 +214,7 @@ func sweepRetention(t *txn, headKey []byte) {
 			t.Fail(err)
 			return false
 		}
-		if m.Timestamp > old || m.Seq > c.head.floorSeq+trimmedAtOnce {
+		if c.info.expiryOf(m.Timestamp) > now || m.Seq > c.head.floorSeq+trimmedAtOnce {
 			return false
 		}
 		upto = m.Seq
@@ -225,7 +224,7 @@ func sweepRetention(t *txn, headKey []byte) {
 	c.trim(t, upto)
 	if next := loadMessage(t, c.scope, upto+1); next != nil {
 		// Not the time of the timer that this is about: the sweep deletes that one.
-		due := max(next.Timestamp+c.info.Policy.RetentionMillis, now+1)
+		due := max(c.info.expiryOf(next.Timestamp), now+1)
 		t.SetTimer(due, timerRetention, headKey)
 	}
 }

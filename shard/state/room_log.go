@@ -38,7 +38,7 @@ func sweepLogWithoutMessages(t *txn, entryKey []byte) {
 
 // expiredEntries returns the first entries that are past retention, if the log has no messages.
 func (c *conversation) expiredEntries(t *txn, now int64, limit int) (expired []*Entry) {
-	retention := c.info.Policy.RetentionMillis
+	retention := c.info.retentionAt(now)
 	if retention == 0 || c.head.seq != c.head.floorSeq {
 		return nil
 	}

@@ -110,6 +110,8 @@ func TestDeletionGuardEncodings(t *testing.T) {
 	for _, c := range []kernel.Command{
 		&kernel.Sweep{Timers: []kernel.Timer{{Due: 1, Kind: timerRetention, Row: []byte("row")}}, Trusted: 1000},
 		&AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditAppAdmin, 1)}, Trusted: 1000},
+		&Retain{Conversation: "tea", Millis: 5, Own: true, GraceMillis: 1000},
+		&SetPolicy{Conversation: "tea", Change: PolicyChange{RetentionMillis: new(int64(5))}, GraceMillis: 1000},
 	} {
 		encoded := kernel.EncodeCommand(nil, kernel.Header{}, c)
 		if _, decoded, err := DecodeCommand(encoded); err != nil || !cmp.Equal(c, decoded) {
@@ -117,5 +119,6 @@ func TestDeletionGuardEncodings(t *testing.T) {
 		}
 		fmt.Fprintf(&out, "%T %x\n", c, encoded)
 	}
+	fmt.Fprintf(&out, "info %x\n", appendInfo(nil, &Info{Policy: TemplatePair.policy(), Grace: RetentionGrace{Previous: 5, Until: 1000}}))
 	golden.Check(t, "deletion_guards", out.String())
 }

@@ -21,7 +21,7 @@ import (
 // noOperatorWarning goes to a caller who creates an app while no operator's app is chosen.
 const noOperatorWarning = `this request used the master key of an app that is not the operator's. That works only until you choose the operator's app with "quorate app operator ID"`
 
-// Apps creates, lists and deletes apps, changes their settings, and chooses the operator's app.
+// Apps creates, lists and deletes apps, and chooses the operator's app.
 type Apps struct {
 	meta     *cluster.Meta
 	apps     door.Apps
@@ -81,24 +81,6 @@ func (h *Apps) delete(rw http.ResponseWriter, r *http.Request) {
 		h.logger.Info("deleting an app", "app", id, "remote", r.RemoteAddr)
 	}
 	respondIdempotent(rw, h.describeClosed(r, cluster.ClosedApp{App: cluster.App{ID: id}, Deleting: true}), err)
-}
-
-func (h *Apps) get(rw http.ResponseWriter, r *http.Request) {
-	httpjson.Write(rw, http.StatusOK, h.describe(r, callerApp(h.meta.Table(), r)))
-}
-
-func (h *Apps) update(rw http.ResponseWriter, r *http.Request) {
-	var change adminapi.AppChange
-	if !httpjson.Read(rw, r, &change) {
-		return
-	}
-	if err := door.CheckSettings(change.Settings); err != nil {
-		httpjson.Error(rw, http.StatusBadRequest, err)
-		return
-	}
-	if proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: callerID(r), Settings: change.Settings}) {
-		h.get(rw, r)
-	}
 }
 
 // create creates an app, and responds with its keys.

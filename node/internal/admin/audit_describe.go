@@ -78,6 +78,7 @@ func fields(names ...string) Describer {
 func describeAppSettings(body []byte, q *audit.Request) {
 	var change adminapi.AppChange
 	_ = json.Unmarshal(body, &change) // the handler reports it
+	fields("now")(body, q)
 	shown := door.Shown(change.Settings)
 	q.Target = withSettings(q.Target, change.Settings, func(name, value string) bool {
 		return shown[name] == value && !strings.Contains(value, "/") && door.CheckSettings(map[string]string{name: value}) == nil

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/shard/state"
@@ -27,7 +28,7 @@ func (h *Erasure) run(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	e.App = callerID(r)
-	if e.User != "" && e.Conversation != "" || wire.ValidID(string(e.User)+string(e.Conversation)) != nil {
+	if e.User != "" && e.Conversation != "" && !mutant.On(mutant.ErasureOfTwo) || wire.ValidID(string(e.User)+string(e.Conversation)) != nil {
 		httpjson.Error(rw, http.StatusBadRequest, errors.New("name one user, or one conversation"))
 		return
 	}

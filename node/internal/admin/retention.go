@@ -1,38 +1,122 @@
 package admin
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"net/http"
+	"time"
 
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/retention"
+	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
+// RetentionShards changes and queries one conversation.
+type RetentionShards interface {
+	Proposer
+	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)
+}
+
 // Retention gives a conversation its own retention period, which overrides the app's.
-type Retention struct{ shards Proposer }
+type Retention struct {
+	table  func() *cluster.Table
+	shards RetentionShards
+	wall   clock.Wall
+}
 
 // NewRetention returns the handler.
-func NewRetention(shards Proposer) *Retention { return &Retention{shards: shards} }
+func NewRetention(table func() *cluster.Table, shards RetentionShards, wall clock.Wall) *Retention {
+	return &Retention{table: table, shards: shards, wall: wall}
+}
 
 func (h *Retention) set(rw http.ResponseWriter, r *http.Request) {
-	var request adminapi.Retention
-	if !httpjson.Read(rw, r, &request) {
+	response, c := h.plan(rw, r)
+	if c == nil {
 		return
 	}
-	keep, err := door.ParseRetention(request.Keep)
-	if err != nil {
-		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("the retention %w", err))
-		return
-	}
-	c := &state.Retain{Conversation: wire.ConversationID(r.PathValue("id")), Millis: keep.Milliseconds(), Own: true}
 	result, err := h.shards.Change(r.Context(), kernel.Header{App: callerID(r)}, c)
 	if result.Refusal != kernel.None {
 		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf("conversation %s: %v", c.Conversation, result.Refusal))
 		return
 	}
-	respondIdempotent(rw, request, err)
+	respondIdempotent(rw, response, err)
+}
+
+func (h *Retention) preview(rw http.ResponseWriter, r *http.Request) {
+	if response, c := h.plan(rw, r); c != nil {
+		httpjson.Write(rw, http.StatusOK, response)
+	}
+}
+
+// plan returns the command for a request, and what it deletes. If the command is nil, it has responded.
+func (h *Retention) plan(rw http.ResponseWriter, r *http.Request) (request adminapi.Retention, _ *state.Retain) {
+	if !httpjson.Read(rw, r, &request) {
+		return request, nil
+	}
+	keep, err := door.ParseRetention(request.Keep)
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("the retention %w", err))
+		return request, nil
+	}
+	c := &state.Retain{Conversation: wire.ConversationID(r.PathValue("id")), Millis: keep.Milliseconds(), Own: true}
+	if !request.Now {
+		c.GraceMillis = shardclient.RetentionGrace(h.table(), callerID(r))
+	}
+	request.Shortened, err = h.shortening(r.Context(), callerID(r), c)
+	switch refused, ok := errors.AsType[*kernel.RefusedError](err); {
+	case ok:
+		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf("conversation %s: %v", c.Conversation, refused.Refusal))
+		return request, nil
+	case err != nil && cluster.KnowsSafeguards(h.table()):
+		respondIdempotent(rw, request, err)
+		return request, nil
+	case err != nil && keep > 0: // a leader of an older release cannot count
+		request.Shortened = new(retention.Change{Setting: ownRetention, Keep: keep, Previous: -1}.Describe(h.wall(), &adminapi.Deletes{AtLeast: true}))
+	}
+	return request, c
+}
+
+// ownRetention stands for a conversation's retention where a setting is named.
+const ownRetention = "retention"
+
+// shortening returns nil if the retention does not get shorter.
+func (h *Retention) shortening(ctx context.Context, app wire.AppID, c *state.Retain) (*adminapi.Shortening, error) {
+	now := h.wall()
+	query := state.ExpiryQuery{Conversation: c.Conversation, Millis: c.Millis, GraceMillis: c.GraceMillis, At: now.UnixMilli()}
+	answer, err := h.shards.AskSlot(ctx, route.Query{App: app, Slot: wire.SlotOf(app, string(c.Conversation))}, expiryRequest(query))
+	if err != nil || answer.Expiry == nil || answer.Expiry.Grace == nil {
+		return nil, err
+	}
+	grace := answer.Expiry.Grace
+	change := retention.Change{
+		Setting: ownRetention, Keep: time.Duration(c.Millis) * time.Millisecond,
+		Previous: time.Duration(grace.Previous) * time.Millisecond, Effective: time.UnixMilli(grace.Until),
+	}
+	return new(change.Describe(now, sumDeletes(answer))), nil
+}
+
+func expiryRequest(q state.ExpiryQuery) *ask.Request {
+	return &ask.Request{AppRequest: ask.AppRequest{Expiry: &ask.Expiry{ExpiryQuery: q}}}
+}
+
+func sumDeletes(answers ...*ask.Answer) *adminapi.Deletes {
+	sum := new(adminapi.Deletes)
+	for _, a := range answers {
+		e := cmp.Or(a.Expiry, &state.Expiry{Partial: true})
+		sum.Messages += e.Messages
+		sum.Conversations += e.Conversations
+		sum.AtLeast = sum.AtLeast || e.Partial
+	}
+	return sum
 }

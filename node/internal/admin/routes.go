@@ -56,6 +56,7 @@ type Handlers struct {
 	Settings    *ClusterSettings
 	Backups     *Backups
 	Apps        *Apps
+	AppSettings *AppSettings
 	Stats       *AppStats
 	Keys        *AppKeys
 	Import      *Import
@@ -113,8 +114,9 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "DELETE /v1/operator/keys/{name}", Access: Operator, Handle: h.Operators.revoke},
 		{Pattern: "GET /v1/audit", Access: Operator, Effect: audit.Reads, Handle: h.Audit.list},
 
-		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.Apps.get},
-		{Pattern: "PATCH /v1/app", Access: MasterKey, Describe: describeAppSettings, Handle: h.Apps.update},
+		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.get},
+		{Pattern: "PATCH /v1/app", Access: MasterKey, Describe: describeAppSettings, Handle: h.AppSettings.update},
+		{Pattern: "POST /v1/app/preview", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.preview},
 		{Pattern: "GET /v1/app/stats", Access: MasterKey, Effect: audit.Reads, Handle: h.Stats.get},
 		{Pattern: "GET /v1/app/keys", Access: MasterKey, Effect: audit.Reads, Handle: h.Keys.list},
 		{Pattern: "POST /v1/app/keys", Access: MasterKey, Describe: fields("master", "signing"), Handle: h.Keys.create},
@@ -135,7 +137,8 @@ func (h *Handlers) Routes() []Route {
 
 		{Pattern: "PUT /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
 		{Pattern: "DELETE /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
-		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Describe: fields("keep"), Handle: h.Retention.set, AfterUpgrade: true},
+		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Describe: fields("keep", "now"), Handle: h.Retention.set, AfterUpgrade: true},
+		{Pattern: "POST /v1/conversations/{id}/retention/preview", Access: MasterKey, Effect: audit.Reads, Handle: h.Retention.preview},
 		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Effect: audit.Reads, Handle: h.Bans.get},
 		{Pattern: "GET /v1/app/settings", Access: MasterKey, Effect: audit.Reads, Handle: explainSettings},
 		{Pattern: "GET /v1/app/usage", Access: MasterKey, Effect: audit.Reads, Handle: h.Activity.appUsage},

@@ -23,6 +23,8 @@ type AppInfo struct {
 	State string `json:"state,omitempty"`
 	// Warning is set if the request succeeded, but will not be allowed for ever.
 	Warning string `json:"warning,omitempty"`
+	// Shortened lists the limits that the request shortens, or else those that are in their grace period.
+	Shortened []Shortening `json:"shortened,omitempty"`
 }
 
 // NewApp is the request to create an app.
@@ -38,7 +40,8 @@ type NewApp struct {
 
 // AppChange is the request to change an app's settings.
 type AppChange struct {
-	Settings map[string]string `json:"settings"` // an empty value restores the default
+	Settings map[string]string `json:"settings"`      // an empty value restores the default
+	Now      bool              `json:"now,omitempty"` // skips the grace period of a shorter retention or idle limit
 }
 
 // NewOperator is the request to choose the operator's app.

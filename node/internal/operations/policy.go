@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -14,7 +15,11 @@ import (
 
 func setPolicy(c *call) kernel.Command {
 	r := c.req.GetSetPolicy()
-	return &state.SetPolicy{Conversation: c.Conversation(r.GetConversation()), Change: policyChange(&c.Checker, r.GetPolicy())}
+	command := &state.SetPolicy{Conversation: c.Conversation(r.GetConversation()), Change: policyChange(&c.Checker, r.GetPolicy())}
+	if command.Change.RetentionMillis != nil {
+		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
+	}
+	return command
 }
 
 // policyFields is the FieldLevel of the requests that carry a policy.

@@ -20,8 +20,8 @@ import (
 // expires.
 func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 	type scan struct {
-		app   wire.AppID
-		keep  time.Duration
+		app wire.AppID
+		target
 		shard cluster.Life
 	}
 	lastScan := map[scan]time.Time{}
@@ -32,13 +32,13 @@ func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 			if app.Settings[door.SettingRetention] == "" || !cluster.KnowsLife(j.table()) {
 				continue
 			}
-			keep := door.ParseSettings(app.Settings).Time.Retention
+			want := targetOf(app.Settings, j.trusted)
 			for _, r := range j.replicas.All() {
-				s := scan{app.ID, keep, r.Life}
-				if lastScan[s] = previous[s]; keep < 0 || !r.Leads() || time.Since(lastScan[s]) < min(maxScanInterval, cmp.Or(keep/10, maxScanInterval)) {
+				s := scan{app.ID, want, r.Life}
+				if lastScan[s] = previous[s]; want.keep < 0 || !r.Leads() || time.Since(lastScan[s]) < min(maxScanInterval, cmp.Or(want.keep/10, maxScanInterval)) {
 					continue
 				}
-				if j.setRetention(ctx, r, app.ID, keep.Milliseconds()) == nil { // else the next poll retries
+				if j.setRetention(ctx, r, app.ID, want) == nil { // else the next poll retries
 					lastScan[s] = time.Now()
 				}
 			}
@@ -47,11 +47,31 @@ func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 	return nil
 }
 
+// target is the retention that an app's conversations should have now. A negative one changes nothing.
+type target struct {
+	keep         time.Duration
+	onlyLengthen bool
+}
+
+func targetOf(settings map[string]string, trusted clock.Trusted) target {
+	now, ok := trusted()
+	keep := inForce(settings, door.SettingRetention, now)
+	// Without a previous setting, the new one is longer for some conversations, and those must not wait.
+	if keep < 0 || !ok && settings[door.SettingRetention+door.PendingSuffix] != "" {
+		return target{keep: limitOf(settings, door.SettingRetention), onlyLengthen: true}
+	}
+	return target{keep: keep}
+}
+
 // setRetention sets an app's retention on those of its conversations in a shard that should have
 // it and do not.
-func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, app wire.AppID, millis int64) error {
+func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, app wire.AppID, want target) error {
+	millis, find := want.keep.Milliseconds(), r.State.RetainOtherwise
+	if want.onlyLengthen {
+		find = r.State.RetainShorter
+	}
 	for after := wire.ConversationID(""); ; {
-		ids, err := r.State.RetainOtherwise(app, after, millis, replicas.TimersPerSweep)
+		ids, err := find(app, after, millis, replicas.TimersPerSweep)
 		if err != nil || len(ids) == 0 {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/replicas"
@@ -22,13 +23,13 @@ func (j *Jobs) RunIdleExpiry(ctx context.Context) error {
 	lastScan := map[wire.AppID]time.Time{}
 	for clock.Sleep(ctx, pollInterval) == nil {
 		for _, app := range j.table().Apps() {
-			limit := door.ParseSettings(app.Settings).Time.Idle
+			limit, before := idleCutoff(app.Settings, j.trusted)
 			if limit == 0 || time.Since(lastScan[app.ID]) < min(maxScanInterval, limit/10) {
 				continue
 			}
 			lastScan[app.ID] = time.Now()
 			for _, r := range j.replicas.All() {
-				if err := j.endIdle(ctx, r, app.ID, limit); err != nil && ctx.Err() == nil {
+				if err := j.endIdle(ctx, r, app.ID, before); err != nil && ctx.Err() == nil {
 					j.logger.Warn("ending idle conversations failed", "shard", r.ID, "app", app.ID, "error", err)
 				}
 			}
@@ -37,16 +38,25 @@ func (j *Jobs) RunIdleExpiry(ctx context.Context) error {
 	return nil
 }
 
+// idleCutoff returns the limit in force, and the time before which a conversation's last activity
+// ends it. The limit is 0 if none may be ended.
+func idleCutoff(settings map[string]string, trusted clock.Trusted) (limit time.Duration, before time.Time) {
+	now, ok := trusted()
+	if !ok && !mutant.On(mutant.IdleInDoubt) {
+		return 0, time.Time{}
+	}
+	limit = inForce(settings, door.SettingIdle, now)
+	return limit, now.Add(-limit)
+}
+
 // endIdle scans an app's conversations in a shard, if this node leads it.
-func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID, limit time.Duration) error {
-	now, ok := j.trusted()
-	if !ok || !r.Leads() {
+func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID, before time.Time) error {
+	if !r.Leads() {
 		return nil
 	}
-	before := now.UnixMilli() - limit.Milliseconds()
 	var idle []wire.ConversationID
 	err := r.State.EachDetail(app, "", 0, func(c state.ConversationDetail) bool {
-		if c.Policy.Preset.EndsIdle() && c.LastActive(c.LastMessage) < before {
+		if c.Policy.Preset.EndsIdle() && c.LastActive(c.LastMessage) < before.UnixMilli() {
 			idle = append(idle, c.ID)
 		}
 		return len(idle) < maxIdlePerScan && ctx.Err() == nil
@@ -57,13 +67,13 @@ func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID,
 			break
 		}
 		var ended bool
-		ended, err = j.endIfStillIdle(ctx, app, &state.EndIdle{ID: id, Before: before})
+		ended, err = j.endIfStillIdle(ctx, app, &state.EndIdle{ID: id, Before: before.UnixMilli()})
 		if ended {
 			count++
 		}
 	}
 	if count > 0 {
-		j.logger.Info("idle conversations ended", "shard", r.ID, "app", app, "count", count, "idle", limit)
+		j.logger.Info("idle conversations ended", "shard", r.ID, "app", app, "count", count, "before", before)
 	}
 	return err
 }

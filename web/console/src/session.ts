@@ -15,6 +15,8 @@ export interface App {
   operator?: boolean;
   state?: string;
   settings: Record<string, string>;
+  /** Retention and idle limits that get shorter. */
+  shortened?: { setting: string; summary: string }[];
 }
 
 /** Provides the API for the selected app. */

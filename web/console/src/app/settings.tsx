@@ -4,7 +4,7 @@ import type { App } from "../session.js";
 import { Action } from "../ui/action.js";
 import { Card } from "../ui/card.js";
 import { Field, useFilter } from "../ui/form.js";
-import { Badge, Loaded } from "../ui/notice.js";
+import { Badge, Loaded, Notice } from "../ui/notice.js";
 import { Table } from "../ui/table.js";
 
 interface Setting {
@@ -41,6 +41,7 @@ export function Settings({ title, names }: { title: string; names: RegExp }) {
         </>
       }
     >
+      <Shortened app={app.data} />
       <Loaded query={known}>
         {({ settings }) => (
           <Loaded query={app}>
@@ -81,6 +82,15 @@ export function Settings({ title, names }: { title: string; names: RegExp }) {
   );
 }
 
+/** Says what a shorter limit deletes, and until when it can be undone. */
+function Shortened({ app }: { app?: App }) {
+  return app?.shortened?.map(({ setting, summary }) => (
+    <Notice key={setting} tone="warn">
+      Warning: {summary}.
+    </Notice>
+  ));
+}
+
 function Edit({ setting, value }: { setting: Setting; value?: string }) {
   const { name, help, values: allowed } = setting;
   const secret = name.endsWith(".secret");
@@ -88,7 +98,7 @@ function Edit({ setting, value }: { setting: Setting; value?: string }) {
   const choices = /^[\w-]+(, [\w-]+)+$/.test(allowed)
     ? allowed.split(", ")
     : [];
-  // A new value of these can delete messages within seconds.
+  // A new value of these can delete messages.
   const typeToConfirm = ["messages.retention", "leanmessage.idle"].includes(
     name,
   )
@@ -116,11 +126,12 @@ function Edit({ setting, value }: { setting: Setting; value?: string }) {
         title={`Set ${name}`}
         confirm="Save"
         typeToConfirm={typeToConfirm}
-        run={(api, values) =>
-          api.call("PATCH", "/v1/app", {
+        run={async (api, values) => {
+          const app = await api.call<App>("PATCH", "/v1/app", {
             settings: { [name]: values("value") },
-          })
-        }
+          });
+          return app.shortened && <Shortened app={app} />;
+        }}
       >
         <p>{help}</p>
         <Field

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/door"
+)
+
+// shorteningFlags belong to the commands that can shorten how long data is kept.
+type shorteningFlags struct {
+	DryRun bool `help:"Show how much would be deleted, and change nothing."`
+	Now    bool `help:"Apply a shorter retention at once, without the grace period in which it can be undone."`
+}
+
+type conversationRetainCmd struct {
+	asking
+	shorteningFlags
+	ID   string `arg:"" help:"The conversation's id."`
+	Keep string `arg:"" help:"A duration such as 90d or 12h, or forever."`
+	Yes  bool   `help:"Confirm that older messages are deleted."`
+}
+
+// Help is what --help adds.
+func (conversationRetainCmd) Help() string {
+	return "This overrides the app setting messages.retention. A shorter retention takes effect after the grace period (messages.retention-grace, 24 hours by default). Until then, setting the previous value undoes it.\n\nExample: quorate conversation retention CONVERSATION 30d --yes"
+}
+
+// Run sets the retention.
+func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
+	switch keep, err := door.ParseRetention(c.Keep); {
+	case err != nil:
+		return misused("the retention %v", err)
+	case keep > 0 && !c.Yes && !c.DryRun:
+		return misused("this deletes messages older than %s, now and in the future: add --yes to confirm, or --dry-run to count them", c.Keep)
+	}
+	r := node.Retention{Keep: c.Keep, Now: c.Now}
+	q := question{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}
+	if c.DryRun {
+		q.method, q.path = http.MethodPost, q.path+"/preview"
+	}
+	if err := c.operate(ctx, e, q, &r); err != nil {
+		return err
+	}
+	if c.DryRun {
+		e.say("dry run: nothing is changed")
+	} else {
+		e.say("the retention of conversation %s is now %s", c.ID, c.Keep)
+	}
+	if r.Shortened != nil {
+		e.say("warning: %s", r.Shortened.Summary)
+	}
+	return nil
+}

@@ -1,0 +1,22 @@
+package ask
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/shard/state"
+)
+
+// expiryScanTime bounds the count in one shard. After it, the answer is partial.
+const expiryScanTime = 3 * time.Second
+
+// Expiry asks what a retention, or a limit on idle conversations, would delete.
+type Expiry struct{ state.ExpiryQuery }
+
+func (q *Expiry) answer(e executor, a *Answer) error {
+	ctx, cancel := context.WithTimeout(e.ctx, expiryScanTime)
+	defer cancel()
+	found, err := e.st.Expiry(ctx, e.app, q.ExpiryQuery)
+	a.Expiry = &found
+	return err
+}

@@ -1,0 +1,93 @@
+package admin
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/retention"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// AppSettings shows and changes the settings of the caller's app.
+type AppSettings struct {
+	meta   *cluster.Meta
+	apps   *Apps
+	shards Querier
+	wall   clock.Wall
+}
+
+// NewAppSettings returns the handler.
+func NewAppSettings(meta *cluster.Meta, apps *Apps, shards Querier, wall clock.Wall) *AppSettings {
+	return &AppSettings{meta: meta, apps: apps, shards: shards, wall: wall}
+}
+
+func (h *AppSettings) get(rw http.ResponseWriter, r *http.Request) {
+	app, now := callerApp(h.meta.Table(), r), h.wall()
+	info := h.apps.describe(r, app)
+	for _, c := range retention.Pending(app.Settings, now) {
+		info.Shortened = append(info.Shortened, c.Describe(now, nil))
+	}
+	httpjson.Write(rw, http.StatusOK, info)
+}
+
+func (h *AppSettings) update(rw http.ResponseWriter, r *http.Request) {
+	if settings, shortened, ok := h.plan(rw, r); ok && proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: callerID(r), Settings: settings}) {
+		h.respond(rw, r, shortened)
+	}
+}
+
+// preview has a route of its own, because an older node would ignore a flag and make the change.
+func (h *AppSettings) preview(rw http.ResponseWriter, r *http.Request) {
+	if _, shortened, ok := h.plan(rw, r); ok {
+		h.respond(rw, r, shortened)
+	}
+}
+
+func (h *AppSettings) respond(rw http.ResponseWriter, r *http.Request, shortened []adminapi.Shortening) {
+	info := h.apps.describe(r, callerApp(h.meta.Table(), r))
+	info.Shortened = shortened
+	httpjson.Write(rw, http.StatusOK, info)
+}
+
+// plan returns the settings to store, and what they delete. If it fails, it has responded.
+func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[string]string, shortened []adminapi.Shortening, ok bool) {
+	var change adminapi.AppChange
+	if !httpjson.Read(rw, r, &change) {
+		return nil, nil, false
+	}
+	if err := door.CheckSettings(change.Settings); err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return nil, nil, false
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), countTimeout)
+	defer cancel()
+	if change.Settings[door.SettingRetention]+change.Settings[door.SettingIdle] != "" {
+		if err := h.meta.Refresh(ctx); err != nil { // by an old table, a shorter limit could pass for a longer one
+			httpjson.Error(rw, http.StatusServiceUnavailable, err)
+			return nil, nil, false
+		}
+	}
+	now := h.wall()
+	settings, changes := retention.Plan(callerApp(h.meta.Table(), r).Settings, change.Settings, now, change.Now)
+	for _, c := range changes {
+		query := state.ExpiryQuery{Millis: c.Keep.Milliseconds(), At: c.Effective.UnixMilli(), Idle: c.Setting == door.SettingIdle}
+		answers, err := h.shards.AskAll(ctx, callerID(r), "", expiryRequest(query))
+		deletes := sumDeletes(answers...)
+		deletes.AtLeast = deletes.AtLeast || err != nil // a shard that is down must not prevent the change
+		described := c.Describe(now, deletes)
+		if described.UndoUntil != "" && !cluster.KnowsSafeguards(h.meta.Table()) {
+			described.Summary += ". The upgrade is not finished: a node of an older release would delete them at once"
+		}
+		shortened = append(shortened, described)
+	}
+	return settings, shortened, true
+}
+
+// countTimeout bounds the counting, and leaves time for the change before a caller gives up.
+const countTimeout = 5 * time.Second

@@ -1,0 +1,70 @@
+package node
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestShorterRetentionCanBeUndone(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		c.teaAndCake()
+		c.say("tom", "a", "tea", "cake")
+		c.settings(`{"messages.retention-grace":"30s"}`)
+		n := c.nodes[0]
+		call := func(route, body string, want ...string) {
+			t.Helper()
+			method, path, _ := strings.Cut(route, " ")
+			rw := c.web(n, method, path, body, testMaster)
+			got := fmt.Sprint(rw.Code, " ", rw.Body)
+			for _, part := range want {
+				if !strings.Contains(got, part) || rw.Code == http.StatusOK && strings.Contains(got, ".pending") {
+					t.Errorf("%s %s: %s, want %q", route, body, got, part)
+				}
+			}
+		}
+		after := func(seconds time.Duration, want string) {
+			t.Helper()
+			time.Sleep(seconds * time.Second) // of the bubble's clock
+			expect(t, "messages", c.texts("tea")+","+c.texts("cake"), want)
+		}
+		for _, bad := range []string{"0", "0d", "-1h", "-1d", "6mo", "6M", "1y", "180", "65536d", "9999999h", "1ms"} {
+			call("PATCH /v1/app", `{"settings":{"messages.retention":"`+bad+`"}}`, "400 ")
+			call("PUT /v1/conversations/tea/retention", `{"keep":"`+bad+`"}`, "400 ")
+		}
+		call("POST /v1/app/preview", `{"settings":{"messages.retention":"6m"}}`, "6 minutes", ": 0 messages")
+		call("POST /v1/app/preview", `{"settings":{"leanmessage.idle":"1s"},"now":true}`, "at once: 2 messages in 2 conversations")
+		call("POST /v1/conversations/tea/retention/preview", `{"keep":"1s","now":true}`, "at once: 1 message in")
+		call("POST /v1/conversations/none/retention/preview", `{"keep":"1s"}`, "404 ")
+
+		call("PATCH /v1/app", `{"settings":{"messages.retention":"1s","leanmessage.idle":"1s"}}`, ": 2 messages", "back to unchanged", "back to 0s")
+		call("PATCH /v1/app", `{"settings":{"messages.retention.pending":""}}`, "400 ")
+		call("PUT /v1/conversations/tea/retention", `{"keep":"1s"}`, ": 1 message in", "back to 180d")
+		call("POST /v1/set_policy", `{"conversation":"tea","policy":{"retention_seconds":2}}`, "200 ")
+		after(20, "1:a,1:a")
+		call("GET /v1/app", "", "undo_until")
+		call("PATCH /v1/app", `{"settings":{"messages.retention":"unchanged","leanmessage.idle":"0s"}}`, "200 ")
+		call("PUT /v1/conversations/tea/retention", `{"keep":"180d"}`, `{"keep":"180d"}`)
+		after(20, "1:a,1:a")
+
+		call("PATCH /v1/app", `{"settings":{"messages.retention":"1s"}}`, ": 1 message in")
+		after(40, "1:a,")
+		call("PUT /v1/conversations/tea/retention", `{"keep":"1s","now":true}`, "cannot be undone")
+		after(2, ",")
+	})
+}
+
+func TestErasureNeedsOneSubject(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		c.teaAndCake()
+		c.say("tom", "a", "tea")
+		for _, body := range []string{`{"user":"tom","conversation":"tea"}`, `{}`, `{"user":""}`, `{"usr":"tom"}`} {
+			if rw := c.web(c.nodes[0], http.MethodPost, "/v1/app/erase", body, testMaster); rw.Code != http.StatusBadRequest {
+				t.Fatalf("%s: %d %s", body, rw.Code, rw.Body)
+			}
+		}
+		expect(t, "messages", c.texts("tea"), "1:a")
+	})
+}

@@ -1,0 +1,82 @@
+package state
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// ExpiryQuery asks what a limit on the age of data would delete.
+type ExpiryQuery struct {
+	Millis int64 // the limit
+	At     int64 // when it is applied, in milliseconds since 1970
+	Idle   bool  // it limits how long conversations are idle, and is not a retention
+
+	// If Conversation is set, the limit is its own retention, as in a [Retain].
+	Conversation wire.ConversationID
+	GraceMillis  int64
+}
+
+// Expiry is what a limit would delete of the data that is stored now.
+type Expiry struct {
+	Messages, Conversations uint64
+	Partial                 bool // the count was cut short
+
+	// Grace is set if a conversation's own retention gets shorter. Without a grace period, Until is 0.
+	Grace *RetentionGrace `json:",omitempty"`
+}
+
+// Expiry counts what a limit would delete, until ctx is done.
+func (s *Listings) Expiry(ctx context.Context, app wire.AppID, q ExpiryQuery) (e Expiry, err error) {
+	if q.Conversation != "" {
+		return s.ownExpiry(app, q)
+	}
+	err = s.each(app, "", func(c reading) bool {
+		switch {
+		case c.live(c.v.Now()) != kernel.None:
+		case !q.Idle && c.head.flags&headRetains == 0:
+			e.addMessages(c, q.At-q.Millis)
+		case q.Idle && c.info.Policy.Preset.EndsIdle() && c.idleBefore(c.v, q.At-q.Millis):
+			e.Conversations++
+			e.Messages += uint64(c.head.seq - c.head.floorSeq)
+		}
+		e.Partial = ctx.Err() != nil
+		return !e.Partial
+	})
+	return e, err
+}
+
+// ownExpiry counts in a conversation and its topics.
+func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error) {
+	add := func(c reading) {
+		if c.live(q.At) != kernel.None || !shorterRetention(q.Millis, c.info.retentionAt(q.At)) {
+			return
+		}
+		until := c.graceFor(q.Millis, q.GraceMillis, q.At).Until
+		if e.Grace == nil || e.Grace.Until == 0 && until != 0 {
+			e.Grace = &RetentionGrace{Previous: c.info.retentionAt(q.At), Until: until}
+		}
+		e.addMessages(c, max(q.At, until)-q.Millis)
+	}
+	err = s.read(Reader{App: app, Conversation: q.Conversation}, func(c reading, _ *Access) kernel.Refusal {
+		add(c)
+		for _, topic := range c.topicRows(c.v) {
+			add(reading{conversation: loadConversation(c.v, conversationScope(app, topic.ID)), v: c.v})
+		}
+		return kernel.None
+	})
+	return e, err
+}
+
+// addMessages counts the messages up to a time.
+func (e *Expiry) addMessages(c reading, upto int64) {
+	last := c.head.seq
+	if c.head.timestamp > upto {
+		last = c.seqAtTime(upto+1) - 1
+	}
+	if last > c.head.floorSeq {
+		e.Conversations++
+		e.Messages += uint64(last - c.head.floorSeq)
+	}
+}

@@ -1,0 +1,44 @@
+package state
+
+import (
+	"github.com/quorate/quorate/mutant"
+)
+
+// RetentionGrace keeps a conversation's previous retention in force for a time after it was
+// shortened, so that the change can be undone. It needs format level 16.
+type RetentionGrace struct {
+	Previous int64 // milliseconds; 0: for ever
+	Until    int64 // milliseconds since 1970
+}
+
+// shorterRetention compares two retentions, of which 0 is for ever.
+func shorterRetention(a, b int64) bool { return a > 0 && (b == 0 || a < b) }
+
+// retentionAt returns the retention that is in force at a time.
+func (c *Info) retentionAt(now int64) int64 {
+	if now < c.Grace.Until {
+		return c.Grace.Previous
+	}
+	return c.Policy.RetentionMillis
+}
+
+// expiryOf returns when a message of a time expires. The policy must have a retention.
+func (c *Info) expiryOf(sent int64) int64 {
+	due := max(sent+c.Policy.RetentionMillis, c.Grace.Until)
+	if c.Grace.Previous > 0 {
+		return min(due, sent+c.Grace.Previous)
+	}
+	return due
+}
+
+// graceFor returns the grace period that a new retention gets. Repeating a change does not extend it.
+func (c *conversation) graceFor(millis, graceMillis, now int64) RetentionGrace {
+	switch inForce := c.info.retentionAt(now); {
+	case graceMillis <= 0, mutant.On(mutant.NoRetentionGrace), c.head.seq == c.head.floorSeq, !shorterRetention(millis, inForce):
+		return RetentionGrace{}
+	case millis == c.info.Policy.RetentionMillis:
+		return c.info.Grace
+	default:
+		return RetentionGrace{Previous: inForce, Until: now + graceMillis}
+	}
+}
