@@ -75,7 +75,7 @@ func (n *Node) openEdgeFiles(bucket files.S3Options) error {
 		return err
 	}
 	n.files, err = filestore.New(filestore.Options{
-		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), S3: bucket, Wall: n.env.Wall, Logger: n.env.Logger,
+		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), S3: bucket, Cluster: n.cfg.Cluster, Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 	if err != nil {
 		return err

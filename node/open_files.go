@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/filestore"
+	"github.com/quorate/quorate/wire"
 )
 
 // openFiles opens the file stores and starts their background jobs.
@@ -19,7 +20,7 @@ func (n *Node) openFiles(context.Context) error {
 	objects := filestore.NewObjects(n.meta, n.shards)
 	stores, err := filestore.New(filestore.Options{
 		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
-		S3:         n.cfg.Files.s3(),
+		S3: n.cfg.Files.s3(), Cluster: n.cfg.Cluster,
 		Generation: n.store.Generation(), Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 	if err != nil {
@@ -29,6 +30,7 @@ func (n *Node) openFiles(context.Context) error {
 	stores.Steward.CollectBy(filestore.CollectionTime(n.clock.Trusted, func() bool { return cluster.Restoring(n.table()) }))
 	if stores.Bucket != nil {
 		n.parts.run("bucket monitor", stores.Bucket.Watch)
+		n.parts.run("bucket ownership", func(ctx context.Context) error { return stores.Bucket.Claim(ctx, n.appIDs) })
 	}
 	n.parts.run("file repair", stores.Steward.Run)
 	n.parts.run("pending file copies", stores.Steward.Pay)
@@ -40,6 +42,13 @@ func (n *Node) openFiles(context.Context) error {
 		return nil
 	})
 	return nil
+}
+
+func (n *Node) appIDs() (ids []wire.AppID) {
+	for _, app := range n.table().Apps() {
+		ids = append(ids, app.ID)
+	}
+	return ids
 }
 
 // FilesOf returns the steward of the files on a node's disk, for a program that embeds the node.

@@ -17,12 +17,15 @@ type Health struct {
 	Damaged int64 `json:"damaged"`
 	// Store is what keeps the node from using the store with the bucket, if there is one.
 	Store string `json:"store,omitempty"`
+	// Ownership says why the files in the bucket are not marked as this cluster's.
+	Ownership string `json:"ownership,omitempty"`
 }
 
 // Health tells how the files of this disk are.
 func (s *Steward) Health() Health {
 	trouble, _ := s.c.trouble.Load().(string)
-	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damages.Load(), Store: trouble}
+	ownership, _ := s.c.ownership.Load().(string)
+	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damages.Load(), Store: trouble, Ownership: ownership}
 }
 
 // tally counts the objects whose files are not here.

@@ -52,10 +52,11 @@ type Cluster struct {
 	puts, gets       *places       // for clients
 	served, received chan struct{} // one for each that is under way, for other nodes
 
-	damages atomic.Int64  // copies that were not as they had been written
-	removed chan struct{} // one was, and has to be replaced
-	debts   debts         // copies that a node did not take
-	trouble atomic.Value  // string: with the bucket, as Health has it
+	damages   atomic.Int64  // copies that were not as they had been written
+	removed   chan struct{} // one was, and has to be replaced
+	debts     debts         // copies that a node did not take
+	trouble   atomic.Value  // string: with the bucket, as Health has it
+	ownership atomic.Value  // [Health.Ownership]
 }
 
 var _ Store = (*Cluster)(nil)

@@ -34,6 +34,7 @@ type S3 struct {
 
 	bucket  *objectstore.Bucket
 	name    string // of the bucket
+	cluster string // see [S3.SetCluster]
 	through *places
 }
 
@@ -184,6 +185,9 @@ func (s *S3) Remove(ctx context.Context, at Place, c Content) error {
 	}
 	bucket, err := s.bucketOf(c)
 	if err != nil {
+		return err
+	}
+	if _, err := s.checkOwner(ctx, c, at.App); err != nil {
 		return err
 	}
 	if err := bucket.Delete(ctx, at.key()); err != nil {

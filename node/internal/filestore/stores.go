@@ -28,6 +28,8 @@ type Options struct {
 	Objects files.Objects
 	// S3 is not used if its URL is empty.
 	S3 files.S3Options
+	// Cluster is the name under which files in the bucket are claimed.
+	Cluster string
 	// Generation is that of the node's store.
 	Generation uint32
 	Wall       clock.Wall
@@ -43,6 +45,7 @@ func New(opts Options) (Stores, error) {
 		if err != nil {
 			return Stores{}, err
 		}
+		bucket.SetCluster(opts.Cluster)
 		s.Store, s.Bucket = bucket, bucket
 	}
 	return s, nil

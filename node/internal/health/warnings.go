@@ -34,6 +34,9 @@ func warnOfFiles(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	if node.Files.Store != "" {
 		warn(s, "node %s cannot use the S3 store for files: %s", node.ID, node.Files.Store)
 	}
+	if node.Files.Ownership != "" {
+		warn(s, "node %s: %s", node.ID, node.Files.Ownership)
+	}
 	if node.Files.Damaged > 0 {
 		warn(s, "the disk of node %s has corrupted %d files since the node started, and they were replaced: check the disk", node.ID, node.Files.Damaged)
 	}
