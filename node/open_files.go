@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
@@ -21,7 +22,8 @@ func (n *Node) openFiles(context.Context) error {
 	stores, err := filestore.New(filestore.Options{
 		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
 		S3: n.cfg.Files.s3(), Cluster: n.cfg.Cluster,
-		Generation: n.store.Generation(), Wall: n.env.Wall, Logger: n.env.Logger,
+		Generation: n.store.Generation(), Logger: n.env.Logger,
+		Wall: func() time.Time { return n.clock.Read().System }, // a purge compares it with the times of files
 	})
 	if err != nil {
 		return err
