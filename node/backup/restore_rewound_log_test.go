@@ -9,7 +9,8 @@ import (
 )
 
 func TestFutureDatedAppChanges(t *testing.T) {
-	m := Manifest{Time: time.Unix(10, 0)}
+	var m Manifest
+	m.Time = time.Unix(10, 0)
 	for _, at := range []int64{1, 900, 901, 5, 11} {
 		m.Changes = append(m.Changes, cluster.AppChange{Time: time.Unix(at, 0)})
 	}
