@@ -25,6 +25,9 @@ func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *ba
 	}
 	for in := bin.NewReader(s.Audit); in.Len() > 0; {
 		c := new(state.AppendAudit)
+		if cluster.KnowsSafeguards(table) {
+			c.Trusted = 1 // a restore expires no entry
+		}
 		for in.Len() > 0 && len(c.Entries) < maxCommandRows {
 			if c.Entries = append(c.Entries, state.ReadAuditEntry(in)); in.Err() != nil {
 				return adminapi.Conflict("the audit entries are malformed: %w", in.Err())
