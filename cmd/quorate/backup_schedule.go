@@ -28,7 +28,7 @@ type backupScheduleCmd struct {
 
 // Help is what --help adds.
 func (backupScheduleCmd) Help() string {
-	return "A new schedule replaces the old one. If it keeps backups for a shorter time, those of the old one stay for another 24 hours.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
+	return "A new schedule replaces the old one. If it keeps backups for a shorter time, those of the old one stay for another 24 hours, unless they are less than an hour old.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
 }
 
 func (c *backupScheduleCmd) request() (question, error) {

@@ -19,6 +19,9 @@ const (
 	orphanDelay = 12 * time.Hour
 )
 
+// minSparedAge is the age from which [shortenDelay] applies. A younger backup adds little history to the one that replaces it.
+const minSparedAge = time.Hour
+
 // span returns how long the schedule keeps a backup.
 func (s Schedule) span() time.Duration {
 	return s.Interval * min(time.Duration(s.Keep), math.MaxInt64/s.Interval)
@@ -47,7 +50,8 @@ func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id strin
 }
 
 func (s *Scheduler) spares(m *backup.Manifest) bool {
-	return m.KeepFor > s.schedule.span() && time.Since(s.started) < shortenDelay && !mutant.On(mutant.ShortScheduleAtOnce)
+	shortened := m.KeepFor > s.schedule.span() && time.Since(s.started) < shortenDelay
+	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minSparedAge && !mutant.On(mutant.ShortScheduleAtOnce)
 }
 
 // oldOrphans returns those of the chunks that every prune for [orphanDelay] has found without a manifest.
