@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/clustertime"
 	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/rebalance"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )
@@ -25,7 +26,8 @@ func (n *Node) useClusterTime() {
 	n.env.Certificates.UseClock(n.clock)
 	n.clockMonitor = clustertime.NewMonitor(n.clock, clustertime.Options{
 		Edge: n.cfg.isEdge(), Peers: n.clockPeers, Read: n.readPeerClock, Logger: n.env.Logger,
-		Save: func(r clustertime.Reading) error { return clustertime.Save(n.env.FS, n.cfg.Dir, r) },
+		HasQuorum: func() bool { return n.meta != nil && n.meta.Leader() != "" },
+		Save:      func(r clustertime.Reading) error { return clustertime.Save(n.env.FS, n.cfg.Dir, r) },
 	})
 }
 
@@ -38,12 +40,12 @@ func (n *Node) compareClocks(context.Context) error {
 func (n *Node) startTime() time.Time { return n.clock.Now().Add(-time.Since(n.started)) }
 
 // clockPeers returns the other nodes whose clocks count towards a majority. It leaves out absent nodes
-// that the cluster does without: lost ones, those that never served, and all if this node alone is the meta group.
+// that the cluster does without: lost ones, those that never served, and all if this node alone votes in the meta group.
 func (n *Node) clockPeers() []wire.NodeID {
 	table, alone := n.table(), false
 	if n.meta != nil {
 		members, _ := n.meta.Members()
-		alone = len(members) == 1 && n.meta.IsLeader()
+		alone = rebalance.CountVoters(members) == 1 && n.meta.IsLeader()
 	}
 	return slices.DeleteFunc(n.peers.Others(), func(id wire.NodeID) bool {
 		node, _ := table.Node(id)

@@ -53,7 +53,7 @@ func (n *nemesis) movesAllClocks(ctx context.Context, by time.Duration) {
 	_ = clock.Sleep(ctx, 3*time.Second)
 	w.setClocks(0, w.machines...)
 	w.clientWall.Store(0)
-	_ = clock.Sleep(ctx, 8*time.Second)
+	_ = clock.Sleep(ctx, 15*time.Second)
 	k.checkTimers(ctx)
 	k.checkHistory(ctx)
 }

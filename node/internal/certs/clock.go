@@ -22,8 +22,13 @@ func (m *Manager) UseClock(c Clock) {
 	}
 }
 
+// now is the time by which certificates are checked. Until it is known, the saved time may be as wrong as
+// the system's, and the earlier one locks no peer out.
 func (m *Manager) now() time.Time {
 	now, _ := m.trusted()
+	if system := m.system(); !m.knowsTime() && system.Before(now) {
+		return system
+	}
 	return now
 }
 

@@ -1,6 +1,7 @@
 package certs
 
 import (
+	"context"
 	"errors"
 	"log/slog"
 	"testing"
@@ -11,9 +12,12 @@ import (
 )
 
 // testClock is the true time, once it is known.
-type testClock struct{ known bool }
+type testClock struct {
+	known bool
+	saved time.Duration // how far it is off until then
+}
 
-func (c *testClock) Trusted() (time.Time, bool) { return time.Now(), c.known }
+func (c *testClock) Trusted() (time.Time, bool) { return time.Now().Add(c.saved), c.known }
 func (c *testClock) Known() bool                { return c.known }
 func (*testClock) Learned() <-chan struct{}     { return nil }
 
@@ -25,8 +29,8 @@ func wallOff(by time.Duration) func() time.Time {
 // stores nothing until it knows the time, and then has a valid certificate.
 func TestStartWithWrongTimes(t *testing.T) {
 	const year = 365 * day
-	for name, tc := range map[string]struct{ clock, issued time.Duration }{
-		"clock ahead": {clock: year}, "clock behind": {clock: -50 * year},
+	for name, tc := range map[string]struct{ clock, issued, saved time.Duration }{
+		"clock ahead": {clock: year}, "clock behind": {clock: -50 * year}, "saved time ahead": {saved: year},
 		"future certificate": {issued: year}, "certificate after the CA's end": {issued: 20 * year}, "expired certificate": {issued: -year},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -39,7 +43,7 @@ func TestStartWithWrongTimes(t *testing.T) {
 			if err := errors.Join(err1, err2, pair.Store(opts.Files.Node), dir.CA.Pair().Store(opts.Files.Authority)); err != nil {
 				t.Fatal(err)
 			}
-			before, clock := opts.Files.checksum(), &testClock{}
+			before, clock := opts.Files.checksum(), &testClock{saved: tc.saved}
 			m, err := Open(opts)
 			if err != nil {
 				t.Fatal(err)
@@ -50,7 +54,7 @@ func TestStartWithWrongTimes(t *testing.T) {
 			if opts.Files.checksum() != before {
 				t.Error("a certificate was stored before the time was known")
 			}
-			clock.known = true
+			*clock = testClock{known: true}
 			m.refresh()
 			if left := days(time.Until(presentedUntil(t, m, dir.CA))); left != 90 {
 				t.Errorf("the certificate is valid for %d days, want 90", left)
@@ -73,7 +77,9 @@ func presentedUntil(t *testing.T, m *Manager, ca *transport.CA) time.Time {
 	if err != nil {
 		t.Fatal(err)
 	}
-	accepted, err := l.Accept(t.Context())
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	accepted, err := l.Accept(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,7 +12,8 @@ import (
 const (
 	// tolerance is how far two clocks may differ and still agree.
 	tolerance = time.Second
-	// MaxSkew is how far a system clock may be off before its node gives up its leaderships.
+	// MaxSkew is how far a system clock may be off before its node gives up its leaderships. It is
+	// also the largest jump that needs no confirmation.
 	MaxSkew = 10 * time.Second
 )
 
@@ -22,7 +23,7 @@ type Reading struct {
 	// Now is the cluster's time. Until that is Known, it is the last saved time plus the uptime, or zero.
 	Now   time.Time `json:"now,omitzero"`
 	Known bool      `json:"known,omitempty"`
-	// Disputed says that the nodes started with clocks far apart, and no majority has agreed since.
+	// Disputed says that the times of the nodes were far apart, and no majority has agreed since.
 	Disputed bool `json:"disputed,omitempty"`
 	// Jump is the sum of the unconfirmed jumps. It counts as confirmed after Wait.
 	Jump time.Duration `json:"jump,omitempty"`

@@ -46,7 +46,8 @@ func (n *testNode) start() {
 	}
 	m := NewMonitor(New(func() time.Time { return time.Now().Add(time.Duration(n.off.Load())) }, last), Options{
 		Edge: n.edge, Peers: n.peers, Read: n.read, Logger: slog.New(slog.DiscardHandler),
-		Save: func(r Reading) error { return Save(n.fs, "", r) },
+		HasQuorum: n.hasQuorum,
+		Save:      func(r Reading) error { return Save(n.fs, "", r) },
 	})
 	n.monitor.Store(m)
 	ctx, cancel := context.WithCancel(n.t.Context())
@@ -63,6 +64,11 @@ func (n *testNode) peers() (ids []wire.NodeID) {
 		}
 	}
 	return ids
+}
+
+func (n *testNode) hasQuorum() bool {
+	down := slices.DeleteFunc(slices.Clone(*n.all), func(o *testNode) bool { return o.monitor.Load() != nil })
+	return 2*len(down) < len(*n.all)
 }
 
 func (n *testNode) read(_ context.Context, id wire.NodeID) (Reading, error) {
@@ -188,19 +194,19 @@ func TestAllClocksJump(t *testing.T) {
 			start(all...)
 			want(t, jump, true, all...)
 		}
-	}, 8*time.Hour, -8*time.Hour, year, -year)
+	}, 10*time.Minute, -10*time.Minute, 8*time.Hour, year, -year)
 }
 
 func TestWaitEndsByItself(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		all := newNodes(t, 1)
 		start(all...)
-		set(time.Minute, all...)
-		want(t, time.Minute, true, all...)
+		set(5*time.Second, all...)
+		want(t, 5*time.Second, true, all...)
 		set(2*time.Hour, all...)
-		time.Sleep(110 * time.Minute)
+		time.Sleep(119 * time.Minute)
 		want(t, 2*time.Hour, false, all...)
-		time.Sleep(10 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		want(t, 2*time.Hour, true, all...)
 	})
 }
@@ -237,16 +243,59 @@ func TestClocksWithoutNTP(t *testing.T) {
 	})
 }
 
-func TestEdgesAndOldNodesHaveNoVote(t *testing.T) {
+func TestEdgesHaveNoVote(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		all := newNodes(t, 4)
-		all[1].old.Store(true)
-		all[2].edge, all[3].edge = true, true
-		set(year, all[2:]...)
-		start(all[0], all[2], all[3])
+		all := newNodes(t, 3)
+		all[1].edge, all[2].edge = true, true
+		set(year, all[1:]...)
+		start(all...)
 		want(t, 0, true, all[0])
-		want(t, 0, false, all[2:]...)
+		want(t, 0, false, all[1:]...)
 	})
+}
+
+func TestWrongClockDoesNotSpreadInAnUpgrade(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		all := newNodes(t, 3)
+		all[1].old.Store(true)
+		all[2].old.Store(true)
+		set(8*time.Hour, all[0])
+		start(all[0])
+		all[1].old.Store(false)
+		start(all[1])
+		want(t, 8*time.Hour, false, all[0])
+		want(t, 0, false, all[1])
+		all[2].old.Store(false)
+		start(all[2])
+		want(t, 0, false, all[0])
+		want(t, 0, true, all[1:]...)
+	})
+}
+
+func TestMinorityDoesNotGuess(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		all := newNodes(t, 5)
+		start(all...)
+		stop(all...)
+		set(8*time.Hour, all[:2]...)
+		start(all[:2]...)
+		start(all[2])
+		want(t, 0, false, all[:3]...)
+	})
+}
+
+func TestClocksCorrectedWhileStopped(t *testing.T) {
+	eachJump(t, func(t *testing.T, jump time.Duration) {
+		all := newNodes(t, 3)
+		start(all...)
+		set(jump, all...)
+		settle()
+		stop(all...)
+		set(0, all...)
+		time.Sleep(5 * time.Minute)
+		start(all...)
+		want(t, 0, true, all...)
+	}, year, -year, 8*time.Hour)
 }
 
 func TestFile(t *testing.T) {

@@ -8,16 +8,12 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-const (
-	// maxStep is the largest jump that needs no confirmation.
-	maxStep = time.Hour
-	// maxDowntime is how long all nodes may have been off before the time needs confirmation.
-	maxDowntime = 24 * time.Hour
-)
+// maxDowntime is how long all nodes may have been off before the time needs confirmation.
+const maxDowntime = 24 * time.Hour
 
 // plausible reports whether the time may move by step without a confirmation, on a running node or over a restart.
 func plausible(step time.Duration, running bool) bool {
-	return step.Abs() < maxStep || !running && step > 0 && step <= maxDowntime
+	return step.Abs() <= MaxSkew || !running && step > 0 && step <= maxDowntime
 }
 
 // sample is another node's reading.
@@ -31,6 +27,7 @@ type sample struct {
 type round struct {
 	samples []sample
 	voters  int  // the storage nodes, whether they have responded or not
+	old     int  // those of them whose version does not compare clocks
 	votes   bool // this node is one of them
 	// guess allows a node that does not know the time to choose one without a majority.
 	guess bool
@@ -48,8 +45,11 @@ func (r *round) align(own Reading, at time.Time) []sample {
 // majority returns the first clock that a majority agrees with. This node's comes first, and the
 // others are in the order of their round trips.
 func (r *round) majority(all []sample) (sample, bool) {
+	if r.voters-r.old <= r.voters/2 {
+		return all[0], true // there can be none, so the node is on its own
+	}
 	voting := all
-	if !r.votes && r.voters > 0 {
+	if !r.votes {
 		voting = all[1:]
 	}
 	for _, candidate := range all {
@@ -77,13 +77,14 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 		if !own.Known || agreed.System.Sub(own.Now).Abs() > agreed.margin { // less is the network's jitter
 			next.Now = agreed.System
 		}
-	case own.Known && !own.Disputed:
+	case own.Known: // a paused virtual machine loses monotonic time, so either side may be wrong
+		next.Disputed = own.Disputed || contradicts(known, own.Now)
+	case r.old > 0: // the others may have been on their own
+		next.Now, next.Disputed = own.System, contradicts(known, own.System)
+		all, known = all[:1], nil
 	case len(known) > 0:
 		earliest := slices.MinFunc(known, compareKnown)
-		if !own.Known || earliest.Now.Sub(own.Now).Abs() > tolerance+earliest.margin {
-			next.Now = earliest.Now
-		}
-		next.Disputed = earliest.Disputed
+		next.Now, next.Disputed = earliest.Now, earliest.Disputed
 	case r.guess:
 		next.Now, next.Disputed = guess(all)
 	default:
@@ -95,6 +96,10 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 	next.Known = true
 	next.Jump, next.Wait = unconfirmed(next.Now, all)
 	return next
+}
+
+func contradicts(known []sample, now time.Time) bool {
+	return slices.ContainsFunc(known, func(s sample) bool { return s.Now.Sub(now).Abs() > MaxSkew })
 }
 
 // compareKnown orders undisputed times first, and then earlier ones, by which less expires.
@@ -109,14 +114,14 @@ func compareKnown(a, b sample) int {
 	}
 }
 
-// guess chooses among clocks without a majority. It takes the median, or the earlier of two, of those
-// that are not behind a time that some node has saved.
+// guess chooses among clocks without a majority. It takes the earliest that is not behind a time that
+// some node has saved. Failing that, it takes the median.
 func guess(all []sample) (now time.Time, disputed bool) {
 	saved := slices.MaxFunc(all, func(a, b sample) int { return a.Now.Compare(b.Now) }).Now
 	sorted := slices.SortedFunc(slices.Values(all), func(a, b sample) int { return a.System.Compare(b.System) })
 	disputed = sorted[len(sorted)-1].System.Sub(sorted[0].System) > MaxSkew
-	if i := slices.IndexFunc(sorted, func(s sample) bool { return saved.Sub(s.System) <= 2*tolerance }); i > 0 {
-		sorted = sorted[i:]
+	if i := slices.IndexFunc(sorted, func(s sample) bool { return saved.Sub(s.System) <= 2*tolerance }); i >= 0 && !saved.IsZero() {
+		return sorted[i].System, disputed
 	}
 	return sorted[(len(sorted)-1)/2].System, disputed
 }
@@ -128,7 +133,7 @@ func unconfirmed(now time.Time, all []sample) (jump, wait time.Duration) {
 	for _, s := range all {
 		switch step := now.Sub(s.Now); {
 		case s.Now.IsZero():
-		case plausible(s.Jump+step, s.Known || s.Jump > 0) && (s.Jump == 0 || step.Abs() > MaxSkew), mutant.On(mutant.JumpTrusted):
+		case plausible(s.Jump+step, s.Known || s.Jump > 0 && step > 0) && (s.Jump == 0 || step.Abs() > MaxSkew), mutant.On(mutant.JumpTrusted):
 			return 0, 0
 		case plausible(step, s.Known):
 			views = append(views, s.Reading)

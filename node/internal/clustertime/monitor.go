@@ -16,13 +16,15 @@ const (
 	startInterval, doubtInterval, interval = 100 * time.Millisecond, time.Second, 5 * time.Second
 	// roundTimeout bounds a comparison, and so the error of a reading.
 	roundTimeout = 2 * time.Second
+	// MaxDelay is how long it can take a node to notice that its time is not the others'.
+	MaxDelay = interval + roundTimeout
 	// guessAfter is how long starting nodes that disagree wait for a further one.
 	guessAfter = 2 * time.Second
 	// saveInterval is how old the saved time may get.
 	saveInterval = time.Minute
 )
 
-// ErrOldNode is the error of a node whose version does not compare clocks. It has no vote.
+// ErrOldNode is the error of a node whose version does not compare clocks. It never agrees.
 var ErrOldNode = errors.New("the node does not compare clocks")
 
 // Options connect a [Monitor] to its node.
@@ -31,6 +33,8 @@ type Options struct {
 	Edge bool
 	// Peers returns the other storage nodes.
 	Peers func() []wire.NodeID
+	// HasQuorum reports whether the nodes that this one reaches could commit. A minority never guesses the time.
+	HasQuorum func() bool
 	// Read returns the [Clock.Read] of one of them.
 	Read   func(context.Context, wire.NodeID) (Reading, error)
 	Save   func(Reading) error
@@ -127,7 +131,7 @@ func (m *Monitor) compare(ctx context.Context) Reading {
 	} else if m.firstResponse.IsZero() {
 		m.firstResponse = time.Now()
 	}
-	r.guess = responses == len(peers) || responses > 0 && time.Since(m.firstResponse) >= guessAfter
+	r.guess = responses == len(peers) || responses > 0 && time.Since(m.firstResponse) >= guessAfter && m.opts.HasQuorum()
 	return m.clock.apply(r)
 }
 
@@ -153,7 +157,7 @@ func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (r
 	for range peers {
 		switch got := <-results; {
 		case errors.Is(got.err, ErrOldNode):
-			r.voters--
+			r.old++
 		case got.err != nil, got.margin > roundTimeout/2: // this process may have been paused
 			continue
 		default:

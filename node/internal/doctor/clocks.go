@@ -15,6 +15,8 @@ const maxSkew = 500 * time.Millisecond
 func (e *examination) checkClock(node wire.NodeID, v *Vitals) {
 	const ntp = "run NTP on all nodes"
 	switch skew := v.Clock.Skew(); {
+	case !v.Clock.Known && !v.Clock.System.IsZero():
+		e.problem("clocks", node, "it has not learned the cluster's time, so its shards accept no commands", "it must reach other storage nodes")
 	case skew.Abs() > clustertime.MaxSkew:
 		e.problem("clocks", node, fmt.Sprintf("its system clock is %s: it uses the cluster's time instead, and gives up its leaderships", offset(skew, "ahead", "behind")), ntp)
 	case v.skew > maxSkew:

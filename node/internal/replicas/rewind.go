@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/clustertime"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
@@ -35,10 +36,11 @@ func (s *Set) DatedInFuture() map[wire.ShardID]time.Duration {
 // runRewinds sets back the time of a shard that is dated in the future, and repairs its rows,
 // while the replica leads.
 func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Options) {
+	var delay rewindDelay
 	r.RunLeaderJob(ctx, r.wakeRewinds, rewindInterval, func(ctx context.Context) (bool, error) {
 		before := r.State.Record()
 		now, needed := needsRewind(&before, opts.Trusted, cluster.KnowsSafeguards(opts.Meta.Table()))
-		if !needed {
+		if !delay.over(before.Stamp > now+kernel.MaxAheadMillis) || !needed {
 			return false, nil
 		}
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
@@ -52,6 +54,18 @@ func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Op
 		}
 		return result.More, err
 	})
+}
+
+// rewindDelay holds a rewind back until the node has compared its clock again. After a pause of its
+// virtual machine, the node is behind and the shard is right.
+type rewindDelay struct{ first, last time.Time } // of the checks in a row that found the shard ahead
+
+func (d *rewindDelay) over(ahead bool) bool {
+	if !ahead || time.Since(d.last) > 3*rewindInterval {
+		d.first = time.Now()
+	}
+	d.last = time.Now()
+	return !ahead || time.Since(d.first) > clustertime.MaxDelay
 }
 
 // needsRewind returns the trusted time in milliseconds, and whether to propose a rewind with it.
