@@ -33,7 +33,6 @@ func TestLiveViews(t *testing.T) {
 	}
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		apple := c.phones()
-		c.settings(`{"messages.retention-grace":"0s"}`)
 		s := &stage{testCluster: c, ctx: t.Context(), api: c.nodes[0].node.web().Plain}
 		succeeded := map[string]int{}
 		required := []string{"send_message", "edit_message", "recall_message", "react", "add_members", "set_profile", "erase user", "expire"}

@@ -12,6 +12,9 @@ import (
 // SettingRetention says for how long an app's conversations keep their messages.
 const SettingRetention = "messages.retention"
 
+// SettingRetentionGrace says for how long a shorter retention can be undone.
+const SettingRetentionGrace = SettingRetention + "-grace"
+
 // SettingIdle says after how long without activity an app's conversations are deleted.
 const SettingIdle = settingPrefix + "idle"
 
@@ -19,8 +22,8 @@ const SettingIdle = settingPrefix + "idle"
 const PendingSuffix = ".pending"
 
 func retentionGrace(at *time.Duration) setting {
-	s := duration("", at, bounds{"24h", 0, 30 * 24 * time.Hour}, "A shorter retention, of the app or of a conversation, and a shorter leanmessage.idle take effect after this time, and can be undone until then. 0: at once.")
-	s.Name = SettingRetention + "-grace"
+	s := duration("", at, bounds{"24h", 0, 30 * 24 * time.Hour}, "A shorter retention, of the app or of a conversation, and a shorter leanmessage.idle take effect after this time, and can be undone until then. 0: at once. The request set_policy waits only if this is set.")
+	s.Name = SettingRetentionGrace
 	return s
 }
 

@@ -3,7 +3,7 @@
 //
 // WEB_SEEDS=n runs n seeds, starting at WEB_SEED. A seed fixes the operations, but not their timing.
 import { codeOf, type Client } from "@quorate/client";
-import { beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { compareStore, compareViews } from "./convergence/compare.js";
 import { draw, weighted } from "./convergence/operations.js";
 import { Run } from "./convergence/run.js";
@@ -21,11 +21,6 @@ const stepsPerRound = 70;
 const rounds = ["send", "retention", "erase"];
 
 const cluster = Cluster.forTests();
-beforeAll(() =>
-  cluster.admin("PATCH", "app", {
-    settings: { "messages.retention-grace": "0s" },
-  }),
-);
 
 /** Waits until a comparison holds for every screen. If it never does, it throws the last difference. */
 async function converges(

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
@@ -16,7 +17,8 @@ import (
 func setPolicy(c *call) kernel.Command {
 	r := c.req.GetSetPolicy()
 	command := &state.SetPolicy{Conversation: c.Conversation(r.GetConversation()), Change: policyChange(&c.Checker, r.GetPolicy())}
-	if command.Change.RetentionMillis != nil {
+	// Released clients expect the change at once, so this request has a grace period only if the app sets one.
+	if app, ok := c.Table().App(c.caller.App); ok && command.Change.RetentionMillis != nil && app.Settings[door.SettingRetentionGrace] != "" {
 		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
 	}
 	return command
