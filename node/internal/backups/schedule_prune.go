@@ -12,7 +12,8 @@ import (
 
 // Both delays are measured on the monotonic clock, and start again with the scheduler.
 const (
-	// shortenDelay is how long a schedule spares the backups of an earlier one that kept them longer.
+	// shortenDelay is how long a schedule spares the backups of an earlier one that kept them longer,
+	// and those made by hand or by a release that did not record its schedule.
 	// A mistyped interval or count can be corrected meanwhile.
 	shortenDelay = 24 * time.Hour
 	// orphanDelay is how long a chunk without a manifest stays. It may be part of a copy in progress.
@@ -50,7 +51,7 @@ func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id strin
 }
 
 func (s *Scheduler) spares(m *backup.Manifest) bool {
-	shortened := m.KeepFor > s.schedule.span() && time.Since(s.started) < shortenDelay
+	shortened := (m.KeepFor == 0 || m.KeepFor > s.schedule.span()) && time.Since(s.started) < shortenDelay
 	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minSparedAge && !mutant.On(mutant.ShortScheduleAtOnce)
 }
 

@@ -110,3 +110,18 @@ func TestScheduleSparesACopyInProgress(t *testing.T) {
 		}
 	})
 }
+
+func TestScheduleSparesAManualBackupForADay(t *testing.T) {
+	withHourly(t, func(t *testing.T, h *hourly) {
+		archive, err := backup.Open(t.Context(), h.place, backup.Options{Wall: time.Now, Make: true, Say: t.Logf})
+		if err == nil {
+			_, err = archive.Create(t.Context(), namedCluster{name: h.cluster})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(2 * time.Hour)
+		h.run(1, 23, 2)
+		h.run(1, 26, 1)
+	})
+}
