@@ -12,7 +12,7 @@ type clusterConfirmTimeCmd struct{ asking }
 
 // Help is what --help adds.
 func (clusterConfirmTimeCmd) Help() string {
-	return `Retention and the pruning of backups wait after most clocks have jumped by an hour or more, and after all nodes were off for more than a day. Check the time that "quorate doctor" shows before you confirm it: what has expired by that time is deleted. The command fails if this machine's time is not the cluster's.`
+	return `Retention and the pruning of backups wait after most clocks have jumped by more than 10 seconds, and after all nodes were off for more than a day. Check the time that "quorate doctor" shows before you confirm it: what has expired by that time is deleted. The command fails if this machine's time is not the cluster's.`
 }
 
 // Run confirms the time.

@@ -30,6 +30,7 @@ type upCmd struct {
 	Backup         string        `placeholder:"LOCATION" help:"Back up the whole cluster daily to this directory or s3://bucket/prefix."`
 	PassphraseFile string        `type:"existingfile" placeholder:"FILE" help:"File with the passphrase of the backups, for --backup and --restore. A schedule needs it on each server, readable by the node."`
 	Dir            string        `type:"path" default:"/var/lib/quorate" help:"The node's directory. With another one, the node runs in the foreground."`
+	UpgradeHold    string        `enum:"on,off" default:"off" env:"QUORATE_UPGRADE_HOLD" help:"As for serve, if the node runs in the foreground."`
 	Foreground     bool          `help:"Run the node in the foreground, even if systemd could run it."`
 	Timeout        time.Duration `default:"3m" help:"How long to wait for the node, and for its certificates."`
 	acmeFlags      `group:"Certificates"`
@@ -83,7 +84,7 @@ func (c *upCmd) Run(ctx context.Context, e *env) error {
 	if c.Dir != usualDir || c.Foreground || !hasService(ctx) {
 		return c.serve(ctx, e, local)
 	}
-	if err := startService(ctx, c.Dir); err != nil {
+	if err := startService(ctx, c.Dir, c.Timeout); err != nil {
 		return err
 	}
 	c.repairOwners(e, local) // the directory may have belonged to root until now
@@ -236,7 +237,7 @@ func (c *upCmd) serve(ctx context.Context, e *env, local *localNode) error {
 			e.say("quorate: %s\nThe setup is incomplete. The node keeps running, so use another terminal to repeat the command.", plain(err))
 		}
 	}()
-	err := (&serveCmd{Dir: c.Dir, LogLevel: "warn"}).Run(ctx, e)
+	err := (&serveCmd{Dir: c.Dir, LogLevel: "warn", UpgradeHold: c.UpgradeHold}).Run(ctx, e)
 	cancel()
 	<-finished
 	return err

@@ -206,6 +206,7 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 	if err == nil {
 		e.say("Restored apps: %d, rows: %d, files: %d, operator keys: %d, audit entries: %d.", len(r.Apps), r.Rows, r.Files, r.OperatorKeys, r.AuditEntries)
 		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
+		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, delete .quorate/owner/APP there, so that this cluster may delete files.`)
 	}
 	return err
 }

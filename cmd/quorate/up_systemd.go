@@ -9,6 +9,7 @@ import (
 	"os/user"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/internal/fileowner"
 )
@@ -40,7 +41,7 @@ func hasService(ctx context.Context) bool {
 }
 
 // startService gives a node's directory to the unit's user, and starts the unit now and at each boot.
-func startService(ctx context.Context, dir string) error {
+func startService(ctx context.Context, dir string, timeout time.Duration) error {
 	name, err := systemctl(ctx, "show", "--value", "--property=User")
 	if err != nil {
 		return err
@@ -57,7 +58,11 @@ func startService(ctx context.Context, dir string) error {
 	if err := (fileowner.Owner{UID: uid, GID: gid}).Give(dir); err != nil {
 		return fmt.Errorf("give %s to the user %s: %w", dir, owner.Username, err)
 	}
-	_, err = systemctl(ctx, "enable", "--now")
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	if _, err = systemctl(ctx, "enable", "--now"); errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return fmt.Errorf(`the node is still starting after %v: see "journalctl -u quorate -n 20", and repeat the command`, timeout)
+	}
 	return err
 }
 

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/node"
 )
@@ -91,7 +92,7 @@ func TestStartService(t *testing.T) {
 	for _, err := range []error{
 		os.WriteFile(script, []byte("#!/bin/sh\necho \"$*\" > \"$0.last\"\necho "+owner.Username+"\n"), 0o700),
 		os.Symlink(script, config+".next"), writeSecret(config, []byte("not through the link")),
-		os.Symlink(script, filepath.Join(dir, "link")), startService(t.Context(), dir),
+		os.Symlink(script, filepath.Join(dir, "link")), startService(t.Context(), dir, time.Minute),
 	} {
 		if err != nil {
 			t.Fatal(err)
