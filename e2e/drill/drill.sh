@@ -145,6 +145,9 @@ upgrade_with_hold() {
 	on 1 sudo quorate cluster rebalance
 	check_hold
 	upload_file during-hold
+	# Without the hold, a shorter retention is stored in a form that release 0.3.0 cannot read.
+	on 1 sudo quorate conversation retention "$(head -1 conversations)" 30d --yes
+	on 1 sudo quorate app set messages.retention=90d >/dev/null
 	on 1 sudo quorate backup create $BACKUPS
 }
 
@@ -192,8 +195,8 @@ restore_cluster() {
 	local n
 	create 1 2 3
 	install_package new 1 2 3
-	on 1 "cp -r /share/saved/. $BACKUPS"
-	set_up_cluster "--restore $BACKUPS"
+	on 1 cp -r /share/saved /mnt/backups
+	set_up_cluster '--restore /mnt/backups'
 	check_data
 	for n in 1 2 3; do on $n cat $PROFILE | jq '{app, key}' | diff <(jq '{app, key}' profile.json) -; done
 	on $CLIENT "QUORATE_OPERATOR_KEY=$(<operator-key) quorate cluster status --server https://chat.example.org:443"
