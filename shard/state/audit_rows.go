@@ -10,4 +10,4 @@ func IsAuditEntry(key []byte) bool {
 	return bytes.Compare(key, firstAuditKey) >= 0 && bytes.Compare(key, auditHeadKey(auditClasses)) < 0
 }
 
-var firstAuditKey = auditKey(0, AuditID{})
+var firstAuditKey = auditKey(0, AuditID{}) //nolint:gochecknoglobals // a constant, compared with every row of a backup

@@ -53,7 +53,7 @@ func (r *Renewer) reviewIfDue(ctx context.Context, account cluster.ACMEAccount, 
 	}
 	r.reviews[d.Certificate.Pair] = time.Now().Add(min(max(cmp.Or(wait, reviewInterval), minReviewInterval), maxReviewInterval))
 	if next == d.Order.Next || ctx.Err() != nil {
-		return nil
+		return nil //nolint:nilerr // stopping is no failure
 	}
 	return r.store(ctx, &cluster.RecordOrder{
 		Directory: account.Directory, Domain: cluster.Domain{Name: d.Name, Version: d.Version, Order: cluster.DomainOrder{Next: next}},

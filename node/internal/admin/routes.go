@@ -75,6 +75,8 @@ type Handlers struct {
 }
 
 // Routes returns the table of the admin API.
+//
+//nolint:funlen // a table
 func (h *Handlers) Routes() []Route {
 	return []Route{
 		{Pattern: "GET /{$}", Access: Anyone, Handle: h.Probes.identify},
