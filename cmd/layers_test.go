@@ -94,7 +94,7 @@ var layers = map[string]int{
 	"node/internal/constraint":        9,
 	"node/internal/disk":              9,
 	"node/internal/divergence":        17,
-	"node/internal/doctor":            16,
+	"node/internal/doctor":            17,
 	"node/internal/edges":             12,
 	"node/internal/erasure":           16,
 	"node/internal/fairqueue":         3,

@@ -72,5 +72,6 @@ func TestUpRestore(t *testing.T) {
 		return strings.Contains(strings.ReplaceAll(s.run(1, "backup list saved", 0, old), old, ""), " q-")
 	})
 	s.run(1, first+" --restore saved", 0, "already restored")
+	s.run(1, first+" --restore saved --cluster another", 2, "restored from cluster "+old)
 	s.run(1, s.up(4, "--domain other.test --restore saved"+agreed), 1, "--cluster "+old)
 }

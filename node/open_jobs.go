@@ -1,6 +1,8 @@
 package node
 
 import (
+	"time"
+
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/backups"
@@ -18,6 +20,9 @@ func (n *Node) newDataJobs() {
 	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
 	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
 	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)
+	n.restorer.AdaptSettings = func(settings map[string]string, saved time.Time) map[string]string {
+		return retention.Restart(settings, saved, n.clock.Now())
+	}
 
 	n.eraser = erasure.NewEraser(n.table, n.planner.World, n.router, n.mux, shards.Objects())
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)

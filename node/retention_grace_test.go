@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/node/backup"
 )
 
 func TestShorterRetentionCanBeUndone(t *testing.T) {
@@ -53,6 +55,36 @@ func TestShorterRetentionCanBeUndone(t *testing.T) {
 		after(40, "1:a,")
 		call("PUT /v1/conversations/tea/retention", `{"keep":"1s","now":true}`, "cannot be undone")
 		after(2, ",")
+	})
+}
+
+// TestRestoreRestartsTheGracePeriod: the only backup has a mistyped retention, whose deadline has passed.
+func TestRestoreRestartsTheGracePeriod(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		want := func(path, body, part string) {
+			t.Helper()
+			if got := c.web(c.nodes[0], http.MethodPost, path, body, testMaster).Body.String(); !strings.Contains(got, part) {
+				t.Errorf("%s lacks %q", got, part)
+			}
+		}
+		c.settings(`{"messages.retention":"forever"}`)
+		time.Sleep(15 * time.Second) // the next scan for new conversations is far off
+		c.teaAndCake()
+		c.say("tom", "a", "tea")
+		want("/v1/conversations/tea/retention/preview", `{"keep":"1s"}`, "back to forever")
+		c.settings(`{"messages.retention":"1s"}`)
+		archive := memoryArchive(t)
+		sure(archive.Create(t.Context(), c.remote(testApp)))
+		c.close()
+		time.Sleep(48 * time.Hour)
+
+		c = newTestCluster(t, 1)
+		defer c.close()
+		c.startAll()
+		sure(archive.Restore(t.Context(), c.remote(testApp), backup.Wanted{}))
+		time.Sleep(30 * time.Second)
+		expect(t, "messages", c.texts("tea"), "1:a")
+		want("/v1/cluster/doctor", "{}", "back to forever")
 	})
 }
 

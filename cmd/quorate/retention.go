@@ -34,7 +34,7 @@ func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
 	case err != nil:
 		return misused("the retention %v", err)
 	case keep > 0 && !c.Yes && !c.DryRun:
-		return misused("this deletes messages older than %s, now and in the future: add --yes to confirm, or --dry-run to count them", c.Keep)
+		return misused("this deletes messages older than %s, existing and future ones: add --yes to confirm, or --dry-run to count them", c.Keep)
 	}
 	r := node.Retention{Keep: c.Keep, Now: c.Now}
 	q := question{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}

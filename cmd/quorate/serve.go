@@ -161,7 +161,7 @@ func (c *serveCmd) configFile(ctx context.Context, e *env) (string, error) {
 	case c.DiskLost:
 		return "", misused(`the certificates were in %s too: add --join TOKEN, from "quorate cluster join-token", and the node's --name and --host. On a server of "quorate up", use "quorate up --disk-lost"`, c.Dir)
 	default:
-		return "", misused(`%s has no node: mount its disk, choose another with --dir or --config, or create one with "quorate cluster init" or "quorate serve --join TOKEN"`, c.Dir)
+		return "", misused(`%s has no node: mount its disk, choose another with --dir or --config, or create one with "quorate cluster init" or "quorate serve --join TOKEN". If "quorate up" made this node and its disk is lost, see --disk-lost in "quorate up --help"`, c.Dir)
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -35,9 +36,10 @@ const restoreFile = "restore.json"
 // restoreProgress lets a repeated command continue with the same backup. It is written before the
 // node's configuration, so a node without it was not created by --restore.
 type restoreProgress struct {
-	Backup string `json:"backup"`
-	Loaded bool   `json:"loaded,omitempty"` // all data is in the cluster
-	Opened bool   `json:"opened,omitempty"` // the apps serve
+	Backup  string `json:"backup"`
+	Cluster string `json:"cluster,omitempty"` // as --cluster gave it, or else the backup's
+	Loaded  bool   `json:"loaded,omitempty"`  // all data is in the cluster
+	Opened  bool   `json:"opened,omitempty"`  // the apps serve
 	// Schedule is the backup's, until the cluster has one.
 	Schedule *node.BackupSchedule `json:"schedule,omitempty"`
 }
@@ -135,7 +137,7 @@ func (c *upCmd) beginRestore(e *env, m *backup.Manifest) (wire.AppID, error) {
 	if m == nil {
 		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // of an attempt that created no node
 	}
-	progress := restoreProgress{Backup: m.ID}
+	progress := restoreProgress{Backup: m.ID, Cluster: cmp.Or(c.Cluster, m.Cluster)}
 	if m.Admin != nil && m.Admin.Schedule != "" {
 		if err := json.Unmarshal([]byte(m.Admin.Schedule), &progress.Schedule); err != nil {
 			return "", fmt.Errorf("read the schedule in backup %s: %w", m.ID, err)
@@ -158,6 +160,8 @@ func (c *upCmd) checkSameRestore() error {
 		return misused("the restore of backup %s is not finished: repeat this command with --restore LOCATION", p.Backup)
 	case c.Restore != "" && p.Backup == "":
 		return misused(`%s already holds a node, and --restore overwrites nothing. To add the backup's apps to its cluster, use "quorate backup restore". To start over, %s`, c.Dir, startOver)
+	case c.Cluster != "" && c.Cluster != p.Cluster:
+		return misused("%s holds a node that was restored from cluster %s. For another cluster, %s", c.Dir, p.Cluster, startOver)
 	case c.BackupID != "" && c.BackupID != p.Backup:
 		return misused("%s holds a node that was created from backup %s. For another backup, %s", c.Dir, p.Backup, startOver)
 	default:
@@ -207,6 +211,11 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 		e.say("Restored apps: %d, rows: %d, files: %d, operator keys: %d, audit entries: %d.", len(r.Apps), r.Rows, r.Files, r.OperatorKeys, r.AuditEntries)
 		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
 		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, delete .quorate/owner/APP there, so that this cluster may delete files.`)
+		for i := range m.Apps {
+			if s := m.Apps[i].Settings; s[door.SettingRetention+door.PendingSuffix]+s[door.SettingIdle+door.PendingSuffix] != "" {
+				e.say(`App %s had its retention shortened before this backup. If that can still be undone, "quorate doctor" says until when.`, m.Apps[i].ID)
+			}
+		}
 	}
 	return err
 }

@@ -16,6 +16,8 @@ type ExpiryQuery struct {
 	// If Conversation is set, the limit is its own retention, as in a [Retain].
 	Conversation wire.ConversationID
 	GraceMillis  int64
+	// Inherited is the app's retention, which a new conversation may not have been given yet.
+	Inherited *int64 `json:",omitempty"`
 }
 
 // Expiry is what a limit would delete of the data that is stored now.
@@ -56,6 +58,9 @@ func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error
 		until := c.graceFor(q.Millis, q.GraceMillis, q.At).Until
 		if e.Grace == nil || e.Grace.Until == 0 && until != 0 {
 			e.Grace = &RetentionGrace{Previous: c.info.retentionAt(q.At), Until: until}
+			if q.Inherited != nil && c.head.flags&headRetains == 0 {
+				e.Grace.Previous = *q.Inherited
+			}
 		}
 		e.addMessages(c, max(q.At, until)-q.Millis)
 	}

@@ -94,6 +94,9 @@ const ownRetention = "retention"
 func (h *Retention) shortening(ctx context.Context, app wire.AppID, c *state.Retain) (*adminapi.Shortening, error) {
 	now := h.wall()
 	query := state.ExpiryQuery{Conversation: c.Conversation, Millis: c.Millis, GraceMillis: c.GraceMillis, At: now.UnixMilli()}
+	if record, ok := h.table().App(app); ok {
+		query.Inherited = retention.Inherited(record.Settings, now)
+	}
 	answer, err := h.shards.AskSlot(ctx, route.Query{App: app, Slot: wire.SlotOf(app, string(c.Conversation))}, expiryRequest(query))
 	if err != nil || answer.Expiry == nil || answer.Expiry.Grace == nil {
 		return nil, err

@@ -89,6 +89,9 @@ func (j *Jobs) Status() (status *adminapi.BackupStatus, interval time.Duration) 
 	return status, interval
 }
 
+// Scheduled reports whether this node has a schedule.
+func (j *Jobs) Scheduled() bool { return len(j.schedulers()) > 0 }
+
 // Serve answers a request of the admin API's node.
 func (j *Jobs) Serve(ctx context.Context, request Request) (response Response) {
 	if request.Check != nil {

@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/backup"
@@ -36,6 +38,9 @@ type MemberReplayer interface {
 // Restorer restores an app, or one conversation, from a backup. During a restore, a cluster setting
 // names the backup, so any node can take the next step.
 type Restorer struct {
+	// AdaptSettings returns what becomes of an app's settings that were saved at a time, which is zero if unknown.
+	AdaptSettings func(settings map[string]string, saved time.Time) map[string]string
+
 	meta    *cluster.Meta
 	router  *route.Router
 	apps    EmptyApps
@@ -159,6 +164,7 @@ func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) (
 			return err
 		}
 	}
+	s.App.Settings = r.AdaptSettings(s.App.Settings, backup.TimeOf(strings.TrimPrefix(s.Name, "backup ")))
 	if cluster.KnowsOperations(r.meta.Table()) {
 		err = propose.Meta(ctx, r.meta, cluster.RestoreApp{App: s.App})
 	} else {

@@ -177,6 +177,7 @@ func (e *examination) checkVersions() {
 func (e *examination) checkBackups() {
 	scheduled := false
 	for i, v := range e.vitals[:len(e.status.Nodes)] {
+		scheduled = scheduled || v != nil && v.Scheduled
 		if v == nil || v.Backup == nil {
 			continue
 		}

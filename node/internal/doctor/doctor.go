@@ -40,6 +40,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
 	e.found = append(e.found, openFindings(d.table().Apps())...)
+	e.checkRetention(d.table().Apps())
 	e.checkEdges(d.table())
 	e.checkACME(acme.Status(d.table()).Domains)
 	policy, _ := cluster.PolicyOf(d.table())

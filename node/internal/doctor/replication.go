@@ -27,7 +27,7 @@ func (e *examination) checkReplicaCount() {
 	if fewest >= cluster.DefaultReplicas {
 		tolerated = "only one failure"
 	}
-	advice := `add nodes: "quorate cluster token"`
+	advice := `add nodes: "quorate cluster join-token"`
 	if len(e.status.Nodes) >= e.replicas {
 		advice = `"quorate cluster rebalance" waits for the copies; if too few nodes are up and have room, ` + advice
 	}

@@ -34,6 +34,7 @@ type Vitals struct {
 	Aside     []string               `json:"aside,omitempty"`   // quarantined directories, each with the reason
 	Alone     bool                   `json:"alone,omitempty"`   // without its disk it would create a new cluster
 	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
+	Scheduled bool                   `json:"scheduled,omitempty"` // it has a backup schedule, even if that has not run yet
 	Fixed     []string               `json:"fixed,omitempty"`
 
 	Clock clustertime.Reading `json:"clock,omitzero"`
@@ -58,7 +59,8 @@ type Probe struct {
 	// Syncs are the sync latencies of the Raft logs.
 	Syncs *histogram.Histogram
 	// Backup is nil unless the node has attempted a scheduled backup.
-	Backup *adminapi.BackupStatus
+	Backup    *adminapi.BackupStatus
+	Scheduled bool
 	// UDP is the socket for QUIC. It is nil in a simulation, which has no machine to check.
 	UDP net.PacketConn
 	// ShardsAhead is reported as [Vitals.ShardsAhead].
@@ -74,7 +76,7 @@ type Probe struct {
 
 // Measure returns the vitals. With fix, it first closes the data directory to other users.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
-	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup}
+	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
 		v.SyncP99 = syncs.At(0.99)
 	}

@@ -17,8 +17,11 @@ import (
 func setPolicy(c *call) kernel.Command {
 	r := c.req.GetSetPolicy()
 	command := &state.SetPolicy{Conversation: c.Conversation(r.GetConversation()), Change: policyChange(&c.Checker, r.GetPolicy())}
+	if command.Change.RetentionMillis == nil {
+		return command
+	}
 	// Released clients expect the change at once, so this request has a grace period only if the app sets one.
-	if app, ok := c.Table().App(c.caller.App); ok && command.Change.RetentionMillis != nil && app.Settings[door.SettingRetentionGrace] != "" {
+	if app, ok := c.Table().App(c.caller.App); ok && app.Settings[door.SettingRetentionGrace] != "" {
 		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
 	}
 	return command

@@ -50,6 +50,26 @@ func Pending(settings map[string]string, now time.Time) (all []Change) {
 	return all
 }
 
+// Restart returns an app's settings with a new grace period for each change that was pending when they
+// were saved. The change may have been undone after that backup.
+func Restart(settings map[string]string, saved, now time.Time) map[string]string {
+	next, effective := maps.Clone(settings), now.Add(door.ParseSettings(settings).RetentionGrace)
+	for _, c := range Pending(settings, saved) {
+		if effective.After(c.Effective) {
+			next[c.Setting+door.PendingSuffix] = fmt.Sprintf(pendingFormat, c.Keep, c.Previous, effective.UnixMilli())
+		}
+	}
+	return next
+}
+
+// Inherited returns the retention in milliseconds that an app gives its conversations, or nil if it gives none.
+func Inherited(settings map[string]string, now time.Time) *int64 {
+	if keep := inForce(settings, door.SettingRetention, now); keep >= 0 {
+		return new(keep.Milliseconds())
+	}
+	return nil
+}
+
 // inForce returns the limit that applies at a time.
 func inForce(settings map[string]string, name string, now time.Time) time.Duration {
 	if c, ok := pending(settings, name, now); ok && !mutant.On(mutant.NoSettingGrace) {
