@@ -86,6 +86,11 @@ var edits = map[string][]edit{
 			new: "const forcePreemptNS = 3600 * 1000 * 1000 * 1000",
 		},
 		{
+			why: "a slow system call, such as the mmap of a shard's caches, keeps the processor",
+			old: "!sysretake && int64(pd.syscalltick) != syst {",
+			new: "thread.gp.bubble != nil || !sysretake && int64(pd.syscalltick) != syst {",
+		},
+		{
 			// Every 61st time, counted from the start of the process.
 			why: "who has called Gosched goes on when all others have run, and not now and then before",
 			old: "if pp.schedtick%61 == 0 && !sched.runq.empty() {",
