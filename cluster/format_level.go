@@ -15,6 +15,12 @@ const safeguardsLevel = 16
 // KnowsSafeguards reports whether every node has reached format level 16.
 func KnowsSafeguards(t *Table) bool { return Knows(t, safeguardsLevel) }
 
+// fanOutLevel is the format level with the fan-out of chat updates, and with compact sends.
+const fanOutLevel = 17
+
+// KnowsFanOut reports whether every node has reached format level 17.
+func KnowsFanOut(t *Table) bool { return Knows(t, fanOutLevel) }
+
 // mergeLevel is the format level with three-way imports, unique indexes and auto-increment columns.
 const mergeLevel = 15
 
@@ -68,7 +74,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 16
+const FormatLevel = 17
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many

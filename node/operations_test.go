@@ -86,6 +86,7 @@ var sampleRequests = map[string]string{
 	"get_unread":           `{"conversations":["C"]}`,
 	"list_chats":           `{"conversations":["C"]}`,
 	"watch_chats":          `{}`,
+	"watch_messages":       `{}`,
 	"set_chats":            `{"conversations":["C"],"pinned":true}`,
 	"set_quiet":            `{"conversation":"C","quiet":true}`,
 	"set_notify":           `{"conversations":["C"],"notify":"NOTIFY_QUIET"}`,

@@ -46,6 +46,10 @@ type head struct {
 	mutes    uint32 // members muted for ever or, where no members are stored, users muted at all
 
 	gaps gaps // of the third version, which is that of a head with some
+
+	// Of the fourth version, from format level 17: see chat_list_update.go.
+	listChanges uint64      // changes for chat lists that have no log entry; 0: the older rules still apply
+	listedSince wire.Offset // the last offset under the older rules
 }
 
 // skip makes the log go on behind the next offsets.
@@ -88,7 +92,7 @@ type Property struct {
 }
 
 const (
-	headVersion = 3
+	headVersion = 4
 	infoVersion = 5
 	// graceVersion precedes the info of a conversation whose retention was shortened.
 	graceVersion = 6
@@ -107,13 +111,18 @@ const (
 //
 //	| asked | bans | mutes | managers |
 //
-// and in the third one the gaps.
+// in the third one the gaps, and in the fourth
+//
+//	| list changes | listed since |
 func appendHead(b []byte, h *head) []byte {
 	version := byte(1)
 	if h.asked != 0 || h.bans != 0 || h.mutes != 0 || h.managers != 0 {
 		version = 2
 	}
 	if len(h.gaps) > 0 {
+		version = 3
+	}
+	if h.listChanges != 0 {
 		version = headVersion
 	}
 	b = append(b, version, h.flags)
@@ -133,7 +142,10 @@ func appendHead(b []byte, h *head) []byte {
 	if version == 2 {
 		return b
 	}
-	return appendGaps(b, h.gaps)
+	if b = appendGaps(b, h.gaps); version == 3 {
+		return b
+	}
+	return bin.AppendUvarint(bin.AppendUvarint(b, h.listChanges), uint64(h.listedSince))
 }
 
 func decodeHead(b []byte) (head, error) {
@@ -151,6 +163,9 @@ func decodeHead(b []byte) (head, error) {
 	}
 	if version > 2 {
 		h.gaps = readGaps(in)
+	}
+	if version > 3 {
+		h.listChanges, h.listedSince = in.Uvarint(), wire.Offset(in.Uvarint())
 	}
 	if err := in.Close(); err != nil {
 		return head{}, fmt.Errorf("decode a conversation's head: %w", err)

@@ -2192,6 +2192,7 @@ type Request struct {
 	//	*Request_SetDisappearing
 	//	*Request_ListChats
 	//	*Request_WatchChats
+	//	*Request_WatchMessages
 	//	*Request_SetChats
 	//	*Request_SetNotify
 	//	*Request_HideMessages
@@ -2809,6 +2810,15 @@ func (x *Request) GetWatchChats() *WatchChats {
 	if x != nil {
 		if x, ok := x.Op.(*Request_WatchChats); ok {
 			return x.WatchChats
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetWatchMessages() *WatchMessages {
+	if x != nil {
+		if x, ok := x.Op.(*Request_WatchMessages); ok {
+			return x.WatchMessages
 		}
 	}
 	return nil
@@ -3541,6 +3551,10 @@ type Request_WatchChats struct {
 	WatchChats *WatchChats `protobuf:"bytes,58,opt,name=watch_chats,json=watchChats,proto3,oneof"`
 }
 
+type Request_WatchMessages struct {
+	WatchMessages *WatchMessages `protobuf:"bytes,170,opt,name=watch_messages,json=watchMessages,proto3,oneof"`
+}
+
 type Request_SetChats struct {
 	SetChats *SetChats `protobuf:"bytes,59,opt,name=set_chats,json=setChats,proto3,oneof"`
 }
@@ -3881,6 +3895,8 @@ func (*Request_SetDisappearing) isRequest_Op() {}
 func (*Request_ListChats) isRequest_Op() {}
 
 func (*Request_WatchChats) isRequest_Op() {}
+
+func (*Request_WatchMessages) isRequest_Op() {}
 
 func (*Request_SetChats) isRequest_Op() {}
 
@@ -9003,6 +9019,7 @@ type Events struct {
 	Receipts      []*Receipt             `protobuf:"bytes,4,rep,name=receipts,proto3" json:"receipts,omitempty"` // of the user's own messages, in conversations that the session follows; may be dropped
 	Chats         *ChatsChanged          `protobuf:"bytes,5,opt,name=chats,proto3" json:"chats,omitempty"`       // see WatchChats
 	People        []*Person              `protobuf:"bytes,6,rep,name=people,proto3" json:"people,omitempty"`     // see WatchPeople
+	Messages      *NewMessages           `protobuf:"bytes,7,opt,name=messages,proto3" json:"messages,omitempty"` // see WatchMessages
 	Pieces        []*Piece               `protobuf:"bytes,60,rep,name=pieces,proto3" json:"pieces,omitempty"`    // in conversations that the session follows; may be dropped
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -9076,6 +9093,13 @@ func (x *Events) GetChats() *ChatsChanged {
 func (x *Events) GetPeople() []*Person {
 	if x != nil {
 		return x.People
+	}
+	return nil
+}
+
+func (x *Events) GetMessages() *NewMessages {
+	if x != nil {
+		return x.Messages
 	}
 	return nil
 }
@@ -16838,6 +16862,7 @@ type Chat struct {
 	DraftMillis   int64                  `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`    // when the draft was saved
 	Folders       []string               `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                // the user's folders that contain it
 	Deleted       bool                   `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                               // the user has deleted it, or it is a direct chat without messages; only with with_deleted
+	PeerVersion   uint32                 `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`    // identifies the title and avatar of a direct chat, for resuming a watch
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -17010,6 +17035,13 @@ func (x *Chat) GetDeleted() bool {
 		return x.Deleted
 	}
 	return false
+}
+
+func (x *Chat) GetPeerVersion() uint32 {
+	if x != nil {
+		return x.PeerVersion
+	}
+	return 0
 }
 
 // Mention is an unread message that mentions the user.
@@ -17280,11 +17312,15 @@ func (x *ChatPage) GetTotals() *Totals {
 	return nil
 }
 
-// WatchChats keeps the session told of the user's chats, beginning with a reset.
+// WatchChats sends the session each change of the user's chats. It begins with a reset, unless it resumes.
 type WatchChats struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Limit         uint32                 `protobuf:"varint,1,opt,name=limit,proto3" json:"limit,omitempty"` // of the page in a reset
-	Stop          bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Limit uint32                 `protobuf:"varint,1,opt,name=limit,proto3" json:"limit,omitempty"` // of the page in a reset
+	Stop  bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
+	// The cursor of the last ChatsChanged that the client has applied. The first event then has only the chats that
+	// have changed since. It is a reset if the cursor is no longer valid, or if too many have changed.
+	Resume        string            `protobuf:"bytes,3,opt,name=resume,proto3" json:"resume,omitempty"`
+	Peers         map[string]uint32 `protobuf:"bytes,4,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // with resume: the peer and peer_version of each direct chat that the client holds, up to 1,000
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -17333,6 +17369,151 @@ func (x *WatchChats) GetStop() bool {
 	return false
 }
 
+func (x *WatchChats) GetResume() string {
+	if x != nil {
+		return x.Resume
+	}
+	return ""
+}
+
+func (x *WatchChats) GetPeers() map[string]uint32 {
+	if x != nil {
+		return x.Peers
+	}
+	return nil
+}
+
+// WatchMessages sends the session the new messages of all the user's chats, including the user's own. It replaces the
+// session's previous stream. The first event is sent even if it has no messages.
+type WatchMessages struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Resume        string                 `protobuf:"bytes,1,opt,name=resume,proto3" json:"resume,omitempty"` // the cursor of the last NewMessages that the client has processed; empty: begin now
+	Stop          bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
+	Stream        uint32                 `protobuf:"varint,3,opt,name=stream,proto3" json:"stream,omitempty"` // repeated in each event, so that the client can ignore those of a replaced stream
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WatchMessages) Reset() {
+	*x = WatchMessages{}
+	mi := &file_wire_quorate_proto_msgTypes[182]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WatchMessages) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WatchMessages) ProtoMessage() {}
+
+func (x *WatchMessages) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[182]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WatchMessages.ProtoReflect.Descriptor instead.
+func (*WatchMessages) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
+}
+
+func (x *WatchMessages) GetResume() string {
+	if x != nil {
+		return x.Resume
+	}
+	return ""
+}
+
+func (x *WatchMessages) GetStop() bool {
+	if x != nil {
+		return x.Stop
+	}
+	return false
+}
+
+func (x *WatchMessages) GetStream() uint32 {
+	if x != nil {
+		return x.Stream
+	}
+	return 0
+}
+
+// NewMessages continues a user's message stream. Each conversation's messages arrive in order, and once.
+type NewMessages struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Messages      []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"` // each names its conversation
+	Cursor        string                 `protobuf:"bytes,2,opt,name=cursor,proto3" json:"cursor,omitempty"`     // the position after these messages, valid on any node and device of the user
+	Gap           bool                   `protobuf:"varint,3,opt,name=gap,proto3" json:"gap,omitempty"`          // the resumed cursor has expired: messages were skipped, and the stream begins now
+	Stream        uint32                 `protobuf:"varint,4,opt,name=stream,proto3" json:"stream,omitempty"`    // from the request
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NewMessages) Reset() {
+	*x = NewMessages{}
+	mi := &file_wire_quorate_proto_msgTypes[183]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NewMessages) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NewMessages) ProtoMessage() {}
+
+func (x *NewMessages) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[183]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NewMessages.ProtoReflect.Descriptor instead.
+func (*NewMessages) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
+}
+
+func (x *NewMessages) GetMessages() []*Message {
+	if x != nil {
+		return x.Messages
+	}
+	return nil
+}
+
+func (x *NewMessages) GetCursor() string {
+	if x != nil {
+		return x.Cursor
+	}
+	return ""
+}
+
+func (x *NewMessages) GetGap() bool {
+	if x != nil {
+		return x.Gap
+	}
+	return false
+}
+
+func (x *NewMessages) GetStream() uint32 {
+	if x != nil {
+		return x.Stream
+	}
+	return 0
+}
+
 // ChatsChanged tells of chats as they are now. It is never older than a page of ListChats for long: so keep what
 // it has said since the last reset over what pages say.
 type ChatsChanged struct {
@@ -17340,15 +17521,16 @@ type ChatsChanged struct {
 	Chats         []*Chat                `protobuf:"bytes,1,rep,name=chats,proto3" json:"chats,omitempty"`
 	Gone          []string               `protobuf:"bytes,2,rep,name=gone,proto3" json:"gone,omitempty"` // left, destroyed or deleted
 	Totals        *Totals                `protobuf:"bytes,3,opt,name=totals,proto3" json:"totals,omitempty"`
-	Reset_        bool                   `protobuf:"varint,4,opt,name=reset,proto3" json:"reset,omitempty"` // forget all: the chats are the first page
-	Next          string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`    // with reset
+	Reset_        bool                   `protobuf:"varint,4,opt,name=reset,proto3" json:"reset,omitempty"`  // forget all: the chats are the first page
+	Next          string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`     // with reset
+	Cursor        string                 `protobuf:"bytes,6,opt,name=cursor,proto3" json:"cursor,omitempty"` // for WatchChats.resume; empty: the watch cannot be resumed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ChatsChanged) Reset() {
 	*x = ChatsChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17360,7 +17542,7 @@ func (x *ChatsChanged) String() string {
 func (*ChatsChanged) ProtoMessage() {}
 
 func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17373,7 +17555,7 @@ func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatsChanged.ProtoReflect.Descriptor instead.
 func (*ChatsChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *ChatsChanged) GetChats() []*Chat {
@@ -17411,6 +17593,13 @@ func (x *ChatsChanged) GetNext() string {
 	return ""
 }
 
+func (x *ChatsChanged) GetCursor() string {
+	if x != nil {
+		return x.Cursor
+	}
+	return ""
+}
+
 // SetChats pins or marks chats, or saves a draft, for all of the user's devices.
 type SetChats struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -17425,7 +17614,7 @@ type SetChats struct {
 
 func (x *SetChats) Reset() {
 	*x = SetChats{}
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17437,7 +17626,7 @@ func (x *SetChats) String() string {
 func (*SetChats) ProtoMessage() {}
 
 func (x *SetChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17450,7 +17639,7 @@ func (x *SetChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetChats.ProtoReflect.Descriptor instead.
 func (*SetChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *SetChats) GetConversations() []string {
@@ -17499,7 +17688,7 @@ type SetNotify struct {
 
 func (x *SetNotify) Reset() {
 	*x = SetNotify{}
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17511,7 +17700,7 @@ func (x *SetNotify) String() string {
 func (*SetNotify) ProtoMessage() {}
 
 func (x *SetNotify) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17524,7 +17713,7 @@ func (x *SetNotify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNotify.ProtoReflect.Descriptor instead.
 func (*SetNotify) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *SetNotify) GetConversations() []string {
@@ -17552,7 +17741,7 @@ type HideMessages struct {
 
 func (x *HideMessages) Reset() {
 	*x = HideMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17564,7 +17753,7 @@ func (x *HideMessages) String() string {
 func (*HideMessages) ProtoMessage() {}
 
 func (x *HideMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17577,7 +17766,7 @@ func (x *HideMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideMessages.ProtoReflect.Descriptor instead.
 func (*HideMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *HideMessages) GetConversation() string {
@@ -17604,7 +17793,7 @@ type Hidden struct {
 
 func (x *Hidden) Reset() {
 	*x = Hidden{}
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17616,7 +17805,7 @@ func (x *Hidden) String() string {
 func (*Hidden) ProtoMessage() {}
 
 func (x *Hidden) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17629,7 +17818,7 @@ func (x *Hidden) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hidden.ProtoReflect.Descriptor instead.
 func (*Hidden) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *Hidden) GetSeqs() []uint64 {
@@ -17650,7 +17839,7 @@ type ClearHistory struct {
 
 func (x *ClearHistory) Reset() {
 	*x = ClearHistory{}
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17662,7 +17851,7 @@ func (x *ClearHistory) String() string {
 func (*ClearHistory) ProtoMessage() {}
 
 func (x *ClearHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17675,7 +17864,7 @@ func (x *ClearHistory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClearHistory.ProtoReflect.Descriptor instead.
 func (*ClearHistory) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *ClearHistory) GetConversation() string {
@@ -17702,7 +17891,7 @@ type Cleared struct {
 
 func (x *Cleared) Reset() {
 	*x = Cleared{}
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17714,7 +17903,7 @@ func (x *Cleared) String() string {
 func (*Cleared) ProtoMessage() {}
 
 func (x *Cleared) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17727,7 +17916,7 @@ func (x *Cleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
 func (*Cleared) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *Cleared) GetUptoSeq() uint64 {
@@ -17747,7 +17936,7 @@ type MarkAllRead struct {
 
 func (x *MarkAllRead) Reset() {
 	*x = MarkAllRead{}
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17759,7 +17948,7 @@ func (x *MarkAllRead) String() string {
 func (*MarkAllRead) ProtoMessage() {}
 
 func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17772,7 +17961,7 @@ func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkAllRead.ProtoReflect.Descriptor instead.
 func (*MarkAllRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *MarkAllRead) GetScope() Scope {
@@ -17798,7 +17987,7 @@ type ChangeLabel struct {
 
 func (x *ChangeLabel) Reset() {
 	*x = ChangeLabel{}
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17810,7 +17999,7 @@ func (x *ChangeLabel) String() string {
 func (*ChangeLabel) ProtoMessage() {}
 
 func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17823,7 +18012,7 @@ func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeLabel.ProtoReflect.Descriptor instead.
 func (*ChangeLabel) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *ChangeLabel) GetShelf() Shelf {
@@ -17884,7 +18073,7 @@ type ListLabels struct {
 
 func (x *ListLabels) Reset() {
 	*x = ListLabels{}
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17896,7 +18085,7 @@ func (x *ListLabels) String() string {
 func (*ListLabels) ProtoMessage() {}
 
 func (x *ListLabels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17909,7 +18098,7 @@ func (x *ListLabels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLabels.ProtoReflect.Descriptor instead.
 func (*ListLabels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
 }
 
 // Labels is the names of a user's folders and lists.
@@ -17923,7 +18112,7 @@ type Labels struct {
 
 func (x *Labels) Reset() {
 	*x = Labels{}
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17935,7 +18124,7 @@ func (x *Labels) String() string {
 func (*Labels) ProtoMessage() {}
 
 func (x *Labels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17948,7 +18137,7 @@ func (x *Labels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Labels.ProtoReflect.Descriptor instead.
 func (*Labels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *Labels) GetFolders() []string {
@@ -17977,7 +18166,7 @@ type OwnChanged struct {
 
 func (x *OwnChanged) Reset() {
 	*x = OwnChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17989,7 +18178,7 @@ func (x *OwnChanged) String() string {
 func (*OwnChanged) ProtoMessage() {}
 
 func (x *OwnChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18002,7 +18191,7 @@ func (x *OwnChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnChanged.ProtoReflect.Descriptor instead.
 func (*OwnChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *OwnChanged) GetFolders() bool {
@@ -18044,7 +18233,7 @@ type SetProfile struct {
 
 func (x *SetProfile) Reset() {
 	*x = SetProfile{}
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18056,7 +18245,7 @@ func (x *SetProfile) String() string {
 func (*SetProfile) ProtoMessage() {}
 
 func (x *SetProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18069,7 +18258,7 @@ func (x *SetProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetProfile.ProtoReflect.Descriptor instead.
 func (*SetProfile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *SetProfile) GetUser() string {
@@ -18144,7 +18333,7 @@ type Profile struct {
 
 func (x *Profile) Reset() {
 	*x = Profile{}
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18156,7 +18345,7 @@ func (x *Profile) String() string {
 func (*Profile) ProtoMessage() {}
 
 func (x *Profile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18169,7 +18358,7 @@ func (x *Profile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Profile.ProtoReflect.Descriptor instead.
 func (*Profile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *Profile) GetName() string {
@@ -18233,7 +18422,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18245,7 +18434,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18258,7 +18447,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *Presence) GetOnline() Online {
@@ -18292,7 +18481,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18304,7 +18493,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18317,7 +18506,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *SetStatus) GetStatus() string {
@@ -18347,7 +18536,7 @@ type Contact struct {
 
 func (x *Contact) Reset() {
 	*x = Contact{}
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18359,7 +18548,7 @@ func (x *Contact) String() string {
 func (*Contact) ProtoMessage() {}
 
 func (x *Contact) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18372,7 +18561,7 @@ func (x *Contact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Contact.ProtoReflect.Descriptor instead.
 func (*Contact) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *Contact) GetUser() string {
@@ -18465,7 +18654,7 @@ type FriendRequest struct {
 
 func (x *FriendRequest) Reset() {
 	*x = FriendRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18477,7 +18666,7 @@ func (x *FriendRequest) String() string {
 func (*FriendRequest) ProtoMessage() {}
 
 func (x *FriendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18490,7 +18679,7 @@ func (x *FriendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FriendRequest.ProtoReflect.Descriptor instead.
 func (*FriendRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *FriendRequest) GetText() string {
@@ -18535,7 +18724,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18547,7 +18736,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18560,7 +18749,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *Person) GetUser() string {
@@ -18609,7 +18798,7 @@ type PeoplePage struct {
 
 func (x *PeoplePage) Reset() {
 	*x = PeoplePage{}
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18621,7 +18810,7 @@ func (x *PeoplePage) String() string {
 func (*PeoplePage) ProtoMessage() {}
 
 func (x *PeoplePage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18634,7 +18823,7 @@ func (x *PeoplePage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeoplePage.ProtoReflect.Descriptor instead.
 func (*PeoplePage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *PeoplePage) GetPeople() []*Person {
@@ -18661,7 +18850,7 @@ type GetPeople struct {
 
 func (x *GetPeople) Reset() {
 	*x = GetPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18673,7 +18862,7 @@ func (x *GetPeople) String() string {
 func (*GetPeople) ProtoMessage() {}
 
 func (x *GetPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18686,7 +18875,7 @@ func (x *GetPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPeople.ProtoReflect.Descriptor instead.
 func (*GetPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *GetPeople) GetUsers() []string {
@@ -18711,7 +18900,7 @@ type WatchPeople struct {
 
 func (x *WatchPeople) Reset() {
 	*x = WatchPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18723,7 +18912,7 @@ func (x *WatchPeople) String() string {
 func (*WatchPeople) ProtoMessage() {}
 
 func (x *WatchPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18736,7 +18925,7 @@ func (x *WatchPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchPeople.ProtoReflect.Descriptor instead.
 func (*WatchPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *WatchPeople) GetAdd() []string {
@@ -18785,7 +18974,7 @@ type OpenPair struct {
 
 func (x *OpenPair) Reset() {
 	*x = OpenPair{}
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18797,7 +18986,7 @@ func (x *OpenPair) String() string {
 func (*OpenPair) ProtoMessage() {}
 
 func (x *OpenPair) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18810,7 +18999,7 @@ func (x *OpenPair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPair.ProtoReflect.Descriptor instead.
 func (*OpenPair) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *OpenPair) GetUser() string {
@@ -18835,7 +19024,7 @@ type AddFriend struct {
 
 func (x *AddFriend) Reset() {
 	*x = AddFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18847,7 +19036,7 @@ func (x *AddFriend) String() string {
 func (*AddFriend) ProtoMessage() {}
 
 func (x *AddFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18860,7 +19049,7 @@ func (x *AddFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddFriend.ProtoReflect.Descriptor instead.
 func (*AddFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *AddFriend) GetUser() string {
@@ -18917,7 +19106,7 @@ type DecideFriend struct {
 
 func (x *DecideFriend) Reset() {
 	*x = DecideFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18929,7 +19118,7 @@ func (x *DecideFriend) String() string {
 func (*DecideFriend) ProtoMessage() {}
 
 func (x *DecideFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18942,7 +19131,7 @@ func (x *DecideFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideFriend.ProtoReflect.Descriptor instead.
 func (*DecideFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *DecideFriend) GetUser() string {
@@ -18977,7 +19166,7 @@ type RemoveFriends struct {
 
 func (x *RemoveFriends) Reset() {
 	*x = RemoveFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18989,7 +19178,7 @@ func (x *RemoveFriends) String() string {
 func (*RemoveFriends) ProtoMessage() {}
 
 func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19002,7 +19191,7 @@ func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveFriends.ProtoReflect.Descriptor instead.
 func (*RemoveFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *RemoveFriends) GetUsers() []string {
@@ -19031,7 +19220,7 @@ type BlockUsers struct {
 
 func (x *BlockUsers) Reset() {
 	*x = BlockUsers{}
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19043,7 +19232,7 @@ func (x *BlockUsers) String() string {
 func (*BlockUsers) ProtoMessage() {}
 
 func (x *BlockUsers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19056,7 +19245,7 @@ func (x *BlockUsers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockUsers.ProtoReflect.Descriptor instead.
 func (*BlockUsers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *BlockUsers) GetUsers() []string {
@@ -19086,7 +19275,7 @@ type SetFriend struct {
 
 func (x *SetFriend) Reset() {
 	*x = SetFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19098,7 +19287,7 @@ func (x *SetFriend) String() string {
 func (*SetFriend) ProtoMessage() {}
 
 func (x *SetFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19111,7 +19300,7 @@ func (x *SetFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetFriend.ProtoReflect.Descriptor instead.
 func (*SetFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *SetFriend) GetUser() string {
@@ -19155,7 +19344,7 @@ type ListContacts struct {
 
 func (x *ListContacts) Reset() {
 	*x = ListContacts{}
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19167,7 +19356,7 @@ func (x *ListContacts) String() string {
 func (*ListContacts) ProtoMessage() {}
 
 func (x *ListContacts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19180,7 +19369,7 @@ func (x *ListContacts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListContacts.ProtoReflect.Descriptor instead.
 func (*ListContacts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *ListContacts) GetRelation() Relation {
@@ -19234,7 +19423,7 @@ type SearchMessages struct {
 
 func (x *SearchMessages) Reset() {
 	*x = SearchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19246,7 +19435,7 @@ func (x *SearchMessages) String() string {
 func (*SearchMessages) ProtoMessage() {}
 
 func (x *SearchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19259,7 +19448,7 @@ func (x *SearchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMessages.ProtoReflect.Descriptor instead.
 func (*SearchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *SearchMessages) GetQuery() string {
@@ -19344,7 +19533,7 @@ type FoundMessages struct {
 
 func (x *FoundMessages) Reset() {
 	*x = FoundMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19356,7 +19545,7 @@ func (x *FoundMessages) String() string {
 func (*FoundMessages) ProtoMessage() {}
 
 func (x *FoundMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19369,7 +19558,7 @@ func (x *FoundMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMessages.ProtoReflect.Descriptor instead.
 func (*FoundMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
 }
 
 func (x *FoundMessages) GetMessages() []*Message {
@@ -19405,7 +19594,7 @@ type MatchCount struct {
 
 func (x *MatchCount) Reset() {
 	*x = MatchCount{}
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19417,7 +19606,7 @@ func (x *MatchCount) String() string {
 func (*MatchCount) ProtoMessage() {}
 
 func (x *MatchCount) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19430,7 +19619,7 @@ func (x *MatchCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCount.ProtoReflect.Descriptor instead.
 func (*MatchCount) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *MatchCount) GetConversation() string {
@@ -19468,7 +19657,7 @@ type SearchFriends struct {
 
 func (x *SearchFriends) Reset() {
 	*x = SearchFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19480,7 +19669,7 @@ func (x *SearchFriends) String() string {
 func (*SearchFriends) ProtoMessage() {}
 
 func (x *SearchFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19493,7 +19682,7 @@ func (x *SearchFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchFriends.ProtoReflect.Descriptor instead.
 func (*SearchFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *SearchFriends) GetQuery() string {
@@ -19545,7 +19734,7 @@ type SearchGroups struct {
 
 func (x *SearchGroups) Reset() {
 	*x = SearchGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19557,7 +19746,7 @@ func (x *SearchGroups) String() string {
 func (*SearchGroups) ProtoMessage() {}
 
 func (x *SearchGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19570,7 +19759,7 @@ func (x *SearchGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchGroups.ProtoReflect.Descriptor instead.
 func (*SearchGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *SearchGroups) GetQuery() string {
@@ -19619,7 +19808,7 @@ type FoundGroups struct {
 
 func (x *FoundGroups) Reset() {
 	*x = FoundGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19631,7 +19820,7 @@ func (x *FoundGroups) String() string {
 func (*FoundGroups) ProtoMessage() {}
 
 func (x *FoundGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19644,7 +19833,7 @@ func (x *FoundGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundGroups.ProtoReflect.Descriptor instead.
 func (*FoundGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *FoundGroups) GetConversations() []*Conversation {
@@ -19676,7 +19865,7 @@ type SearchMembers struct {
 
 func (x *SearchMembers) Reset() {
 	*x = SearchMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19688,7 +19877,7 @@ func (x *SearchMembers) String() string {
 func (*SearchMembers) ProtoMessage() {}
 
 func (x *SearchMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19701,7 +19890,7 @@ func (x *SearchMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMembers.ProtoReflect.Descriptor instead.
 func (*SearchMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *SearchMembers) GetQuery() string {
@@ -19757,7 +19946,7 @@ type FoundMembers struct {
 
 func (x *FoundMembers) Reset() {
 	*x = FoundMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19769,7 +19958,7 @@ func (x *FoundMembers) String() string {
 func (*FoundMembers) ProtoMessage() {}
 
 func (x *FoundMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19782,7 +19971,7 @@ func (x *FoundMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMembers.ProtoReflect.Descriptor instead.
 func (*FoundMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *FoundMembers) GetMembers() []*FoundMember {
@@ -19811,7 +20000,7 @@ type FoundMember struct {
 
 func (x *FoundMember) Reset() {
 	*x = FoundMember{}
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19823,7 +20012,7 @@ func (x *FoundMember) String() string {
 func (*FoundMember) ProtoMessage() {}
 
 func (x *FoundMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19836,7 +20025,7 @@ func (x *FoundMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMember.ProtoReflect.Descriptor instead.
 func (*FoundMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *FoundMember) GetConversation() string {
@@ -19873,7 +20062,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19885,7 +20074,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19898,7 +20087,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *KickUser) GetUser() string {
@@ -19940,7 +20129,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19952,7 +20141,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19965,7 +20154,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *Call) GetId() string {
@@ -20043,7 +20232,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20055,7 +20244,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20068,7 +20257,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *Invitee) GetUser() string {
@@ -20108,7 +20297,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20120,7 +20309,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20133,7 +20322,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -20196,7 +20385,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20208,7 +20397,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20221,7 +20410,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *CallStarted) GetId() string {
@@ -20250,7 +20439,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20262,7 +20451,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20275,7 +20464,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -20311,7 +20500,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20323,7 +20512,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20336,7 +20525,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -20372,7 +20561,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20384,7 +20573,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20397,7 +20586,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -20432,7 +20621,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20444,7 +20633,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20457,7 +20646,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -20485,7 +20674,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20497,7 +20686,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20510,7 +20699,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -20530,7 +20719,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20542,7 +20731,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20555,7 +20744,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -20577,7 +20766,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20589,7 +20778,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20602,7 +20791,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -20632,7 +20821,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20644,7 +20833,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20657,7 +20846,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -20700,7 +20889,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20712,7 +20901,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20725,7 +20914,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -20760,7 +20949,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20772,7 +20961,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20785,7 +20974,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -20812,7 +21001,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20824,7 +21013,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20837,7 +21026,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -20857,7 +21046,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20869,7 +21058,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20882,7 +21071,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -20909,7 +21098,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20921,7 +21110,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20934,7 +21123,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *Device) GetName() string {
@@ -21006,7 +21195,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21018,7 +21207,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21031,7 +21220,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *SignOut) GetUser() string {
@@ -21065,7 +21254,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21077,7 +21266,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21090,7 +21279,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -21111,7 +21300,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21123,7 +21312,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21136,7 +21325,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -21171,7 +21360,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21183,7 +21372,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21196,7 +21385,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -21283,7 +21472,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xcc6\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x917\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -21362,7 +21551,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"list_chats\x189 \x01(\v2\x15.quorate.v1.ListChatsH\x00R\tlistChats\x129\n" +
 	"\vwatch_chats\x18: \x01(\v2\x16.quorate.v1.WatchChatsH\x00R\n" +
-	"watchChats\x123\n" +
+	"watchChats\x12C\n" +
+	"\x0ewatch_messages\x18\xaa\x01 \x01(\v2\x19.quorate.v1.WatchMessagesH\x00R\rwatchMessages\x123\n" +
 	"\tset_chats\x18; \x01(\v2\x14.quorate.v1.SetChatsH\x00R\bsetChats\x126\n" +
 	"\n" +
 	"set_notify\x18< \x01(\v2\x15.quorate.v1.SetNotifyH\x00R\tsetNotify\x12?\n" +
@@ -21862,7 +22052,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x05ended\x18\x04 \x01(\x0e2\x15.quorate.v1.EndReasonR\x05ended\"K\n" +
 	"\aBlocked\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x1c\n" +
-	"\tunblocked\x18\x02 \x01(\bR\tunblocked\"\xd2\x02\n" +
+	"\tunblocked\x18\x02 \x01(\bR\tunblocked\"\x87\x03\n" +
 	"\x06Events\x12(\n" +
 	"\x04logs\x18\x01 \x03(\v2\x14.quorate.v1.LogBatchR\x04logs\x121\n" +
 	"\acursors\x18\x02 \x03(\v2\x17.quorate.v1.CursorMovedR\acursors\x123\n" +
@@ -21871,7 +22061,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"transients\x12/\n" +
 	"\breceipts\x18\x04 \x03(\v2\x13.quorate.v1.ReceiptR\breceipts\x12.\n" +
 	"\x05chats\x18\x05 \x01(\v2\x18.quorate.v1.ChatsChangedR\x05chats\x12*\n" +
-	"\x06people\x18\x06 \x03(\v2\x12.quorate.v1.PersonR\x06people\x12)\n" +
+	"\x06people\x18\x06 \x03(\v2\x12.quorate.v1.PersonR\x06people\x123\n" +
+	"\bmessages\x18\a \x01(\v2\x17.quorate.v1.NewMessagesR\bmessages\x12)\n" +
 	"\x06pieces\x18< \x03(\v2\x11.quorate.v1.PieceR\x06pieces\"\x85\x01\n" +
 	"\vCursorMoved\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
@@ -22474,7 +22665,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\"+\n" +
 	"\x0fDisappearingSet\x12\x18\n" +
-	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xfb\x04\n" +
+	"\aseconds\x18\x01 \x01(\rR\aseconds\"\x9e\x05\n" +
 	"\x04Chat\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12$\n" +
 	"\x04kind\x18\x02 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12*\n" +
@@ -22497,7 +22688,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x05draft\x18\x11 \x01(\tR\x05draft\x12!\n" +
 	"\fdraft_millis\x18\x12 \x01(\x03R\vdraftMillis\x12\x18\n" +
 	"\afolders\x18\x13 \x03(\tR\afolders\x12\x18\n" +
-	"\adeleted\x18\x14 \x01(\bR\adeleted\"C\n" +
+	"\adeleted\x18\x14 \x01(\bR\adeleted\x12!\n" +
+	"\fpeer_version\x18\x15 \x01(\rR\vpeerVersion\"C\n" +
 	"\aMention\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05named\x18\x02 \x01(\bR\x05named\x12\x10\n" +
@@ -22516,17 +22708,33 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bChatPage\x12&\n" +
 	"\x05chats\x18\x01 \x03(\v2\x10.quorate.v1.ChatR\x05chats\x12\x12\n" +
 	"\x04next\x18\x02 \x01(\tR\x04next\x12*\n" +
-	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\"6\n" +
+	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\"\xc1\x01\n" +
 	"\n" +
 	"WatchChats\x12\x14\n" +
 	"\x05limit\x18\x01 \x01(\rR\x05limit\x12\x12\n" +
-	"\x04stop\x18\x02 \x01(\bR\x04stop\"\xa0\x01\n" +
+	"\x04stop\x18\x02 \x01(\bR\x04stop\x12\x16\n" +
+	"\x06resume\x18\x03 \x01(\tR\x06resume\x127\n" +
+	"\x05peers\x18\x04 \x03(\v2!.quorate.v1.WatchChats.PeersEntryR\x05peers\x1a8\n" +
+	"\n" +
+	"PeersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"S\n" +
+	"\rWatchMessages\x12\x16\n" +
+	"\x06resume\x18\x01 \x01(\tR\x06resume\x12\x12\n" +
+	"\x04stop\x18\x02 \x01(\bR\x04stop\x12\x16\n" +
+	"\x06stream\x18\x03 \x01(\rR\x06stream\"\x80\x01\n" +
+	"\vNewMessages\x12/\n" +
+	"\bmessages\x18\x01 \x03(\v2\x13.quorate.v1.MessageR\bmessages\x12\x16\n" +
+	"\x06cursor\x18\x02 \x01(\tR\x06cursor\x12\x10\n" +
+	"\x03gap\x18\x03 \x01(\bR\x03gap\x12\x16\n" +
+	"\x06stream\x18\x04 \x01(\rR\x06stream\"\xb8\x01\n" +
 	"\fChatsChanged\x12&\n" +
 	"\x05chats\x18\x01 \x03(\v2\x10.quorate.v1.ChatR\x05chats\x12\x12\n" +
 	"\x04gone\x18\x02 \x03(\tR\x04gone\x12*\n" +
 	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\x12\x14\n" +
 	"\x05reset\x18\x04 \x01(\bR\x05reset\x12\x12\n" +
-	"\x04next\x18\x05 \x01(\tR\x04next\"\xa9\x01\n" +
+	"\x04next\x18\x05 \x01(\tR\x04next\x12\x16\n" +
+	"\x06cursor\x18\x06 \x01(\tR\x06cursor\"\xa9\x01\n" +
 	"\bSetChats\x12$\n" +
 	"\rconversations\x18\x01 \x03(\tR\rconversations\x12\x1b\n" +
 	"\x06pinned\x18\x02 \x01(\bH\x00R\x06pinned\x88\x01\x01\x12\x12\n" +
@@ -22972,7 +23180,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 20)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 257)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 260)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -23176,81 +23384,84 @@ var file_wire_quorate_proto_goTypes = []any{
 	(*ListChats)(nil),           // 199: quorate.v1.ListChats
 	(*ChatPage)(nil),            // 200: quorate.v1.ChatPage
 	(*WatchChats)(nil),          // 201: quorate.v1.WatchChats
-	(*ChatsChanged)(nil),        // 202: quorate.v1.ChatsChanged
-	(*SetChats)(nil),            // 203: quorate.v1.SetChats
-	(*SetNotify)(nil),           // 204: quorate.v1.SetNotify
-	(*HideMessages)(nil),        // 205: quorate.v1.HideMessages
-	(*Hidden)(nil),              // 206: quorate.v1.Hidden
-	(*ClearHistory)(nil),        // 207: quorate.v1.ClearHistory
-	(*Cleared)(nil),             // 208: quorate.v1.Cleared
-	(*MarkAllRead)(nil),         // 209: quorate.v1.MarkAllRead
-	(*ChangeLabel)(nil),         // 210: quorate.v1.ChangeLabel
-	(*ListLabels)(nil),          // 211: quorate.v1.ListLabels
-	(*Labels)(nil),              // 212: quorate.v1.Labels
-	(*OwnChanged)(nil),          // 213: quorate.v1.OwnChanged
-	(*SetProfile)(nil),          // 214: quorate.v1.SetProfile
-	(*Profile)(nil),             // 215: quorate.v1.Profile
-	(*Presence)(nil),            // 216: quorate.v1.Presence
-	(*SetStatus)(nil),           // 217: quorate.v1.SetStatus
-	(*Contact)(nil),             // 218: quorate.v1.Contact
-	(*FriendRequest)(nil),       // 219: quorate.v1.FriendRequest
-	(*Person)(nil),              // 220: quorate.v1.Person
-	(*PeoplePage)(nil),          // 221: quorate.v1.PeoplePage
-	(*GetPeople)(nil),           // 222: quorate.v1.GetPeople
-	(*WatchPeople)(nil),         // 223: quorate.v1.WatchPeople
-	(*OpenPair)(nil),            // 224: quorate.v1.OpenPair
-	(*AddFriend)(nil),           // 225: quorate.v1.AddFriend
-	(*DecideFriend)(nil),        // 226: quorate.v1.DecideFriend
-	(*RemoveFriends)(nil),       // 227: quorate.v1.RemoveFriends
-	(*BlockUsers)(nil),          // 228: quorate.v1.BlockUsers
-	(*SetFriend)(nil),           // 229: quorate.v1.SetFriend
-	(*ListContacts)(nil),        // 230: quorate.v1.ListContacts
-	(*SearchMessages)(nil),      // 231: quorate.v1.SearchMessages
-	(*FoundMessages)(nil),       // 232: quorate.v1.FoundMessages
-	(*MatchCount)(nil),          // 233: quorate.v1.MatchCount
-	(*SearchFriends)(nil),       // 234: quorate.v1.SearchFriends
-	(*SearchGroups)(nil),        // 235: quorate.v1.SearchGroups
-	(*FoundGroups)(nil),         // 236: quorate.v1.FoundGroups
-	(*SearchMembers)(nil),       // 237: quorate.v1.SearchMembers
-	(*FoundMembers)(nil),        // 238: quorate.v1.FoundMembers
-	(*FoundMember)(nil),         // 239: quorate.v1.FoundMember
-	(*KickUser)(nil),            // 240: quorate.v1.KickUser
-	(*Call)(nil),                // 241: quorate.v1.Call
-	(*Invitee)(nil),             // 242: quorate.v1.Invitee
-	(*StartCall)(nil),           // 243: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 244: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 245: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 246: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 247: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 248: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 249: quorate.v1.ListCalls
-	(*CallList)(nil),            // 250: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 251: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 252: quorate.v1.CallToken
-	(*CallStep)(nil),            // 253: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 254: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 255: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 256: quorate.v1.DeviceList
-	(*Device)(nil),              // 257: quorate.v1.Device
-	(*SignOut)(nil),             // 258: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 259: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 260: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 261: quorate.v1.SetForeground
-	nil,                         // 262: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 263: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 264: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 265: quorate.v1.Member.PropertiesEntry
-	nil,                         // 266: quorate.v1.RoomState.CountersEntry
-	nil,                         // 267: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 268: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 269: quorate.v1.Counters.ValuesEntry
-	nil,                         // 270: quorate.v1.Policy.RolesEntry
-	nil,                         // 271: quorate.v1.SetMember.SetEntry
-	nil,                         // 272: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 273: quorate.v1.SetProfile.SetEntry
-	nil,                         // 274: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 275: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 276: quorate.v1.SetFriend.SetEntry
+	(*WatchMessages)(nil),       // 202: quorate.v1.WatchMessages
+	(*NewMessages)(nil),         // 203: quorate.v1.NewMessages
+	(*ChatsChanged)(nil),        // 204: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 205: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 206: quorate.v1.SetNotify
+	(*HideMessages)(nil),        // 207: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 208: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 209: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 210: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 211: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 212: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 213: quorate.v1.ListLabels
+	(*Labels)(nil),              // 214: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 215: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 216: quorate.v1.SetProfile
+	(*Profile)(nil),             // 217: quorate.v1.Profile
+	(*Presence)(nil),            // 218: quorate.v1.Presence
+	(*SetStatus)(nil),           // 219: quorate.v1.SetStatus
+	(*Contact)(nil),             // 220: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 221: quorate.v1.FriendRequest
+	(*Person)(nil),              // 222: quorate.v1.Person
+	(*PeoplePage)(nil),          // 223: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 224: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 225: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 226: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 227: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 228: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 229: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 230: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 231: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 232: quorate.v1.ListContacts
+	(*SearchMessages)(nil),      // 233: quorate.v1.SearchMessages
+	(*FoundMessages)(nil),       // 234: quorate.v1.FoundMessages
+	(*MatchCount)(nil),          // 235: quorate.v1.MatchCount
+	(*SearchFriends)(nil),       // 236: quorate.v1.SearchFriends
+	(*SearchGroups)(nil),        // 237: quorate.v1.SearchGroups
+	(*FoundGroups)(nil),         // 238: quorate.v1.FoundGroups
+	(*SearchMembers)(nil),       // 239: quorate.v1.SearchMembers
+	(*FoundMembers)(nil),        // 240: quorate.v1.FoundMembers
+	(*FoundMember)(nil),         // 241: quorate.v1.FoundMember
+	(*KickUser)(nil),            // 242: quorate.v1.KickUser
+	(*Call)(nil),                // 243: quorate.v1.Call
+	(*Invitee)(nil),             // 244: quorate.v1.Invitee
+	(*StartCall)(nil),           // 245: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 246: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 247: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 248: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 249: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 250: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 251: quorate.v1.ListCalls
+	(*CallList)(nil),            // 252: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 253: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 254: quorate.v1.CallToken
+	(*CallStep)(nil),            // 255: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 256: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 257: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 258: quorate.v1.DeviceList
+	(*Device)(nil),              // 259: quorate.v1.Device
+	(*SignOut)(nil),             // 260: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 261: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 262: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 263: quorate.v1.SetForeground
+	nil,                         // 264: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 265: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 266: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 267: quorate.v1.Member.PropertiesEntry
+	nil,                         // 268: quorate.v1.RoomState.CountersEntry
+	nil,                         // 269: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 270: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 271: quorate.v1.Counters.ValuesEntry
+	nil,                         // 272: quorate.v1.Policy.RolesEntry
+	nil,                         // 273: quorate.v1.SetMember.SetEntry
+	nil,                         // 274: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 275: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 276: quorate.v1.SetProfile.SetEntry
+	nil,                         // 277: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 278: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 279: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
 	27,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
@@ -23326,324 +23537,328 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	194, // 70: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
 	199, // 71: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
 	201, // 72: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	203, // 73: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	204, // 74: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	205, // 75: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	207, // 76: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	209, // 77: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	210, // 78: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	211, // 79: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	214, // 80: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	222, // 81: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	223, // 82: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	217, // 83: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	224, // 84: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	225, // 85: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	226, // 86: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	227, // 87: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	228, // 88: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	229, // 89: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	230, // 90: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	240, // 91: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	243, // 92: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	245, // 93: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	246, // 94: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	247, // 95: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	248, // 96: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	249, // 97: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	251, // 98: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
-	164, // 99: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	167, // 100: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	168, // 101: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	169, // 102: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	170, // 103: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	171, // 104: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	172, // 105: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	93,  // 106: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	94,  // 107: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	97,  // 108: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	99,  // 109: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	101, // 110: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	104, // 111: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	135, // 112: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	138, // 113: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	231, // 114: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	234, // 115: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	235, // 116: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	237, // 117: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	255, // 118: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	258, // 119: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	259, // 120: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	261, // 121: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	127, // 122: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	129, // 123: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	130, // 124: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	176, // 125: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	178, // 126: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	179, // 127: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	26,  // 128: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	33,  // 129: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	37,  // 130: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	39,  // 131: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	46,  // 132: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	56,  // 133: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	177, // 134: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	180, // 135: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	60,  // 136: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	64,  // 137: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	81,  // 138: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	84,  // 139: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	88,  // 140: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	109, // 141: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	112, // 142: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	115, // 143: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	121, // 144: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	148, // 145: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	151, // 146: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	155, // 147: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	189, // 148: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	192, // 149: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	200, // 150: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	212, // 151: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	221, // 152: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	244, // 153: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	241, // 154: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	250, // 155: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	252, // 156: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	165, // 157: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	173, // 158: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	95,  // 159: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	100, // 160: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	103, // 161: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	137, // 162: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	232, // 163: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	236, // 164: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	238, // 165: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	256, // 166: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	260, // 167: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	128, // 168: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	125, // 169: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	131, // 170: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	34,  // 171: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	26,  // 172: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 173: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	262, // 174: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 175: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 176: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	107, // 177: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 178: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	263, // 179: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 180: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	107, // 181: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	34,  // 182: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	40,  // 183: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	264, // 184: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 185: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	47,  // 186: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 187: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	265, // 188: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 189: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	125, // 190: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 191: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	182, // 192: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	55,  // 193: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	125, // 194: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	61,  // 195: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	125, // 196: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	141, // 197: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	161, // 198: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 199: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	182, // 200: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	183, // 201: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	142, // 202: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	241, // 203: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	145, // 204: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 205: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	62,  // 206: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	62,  // 207: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	65,  // 208: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	61,  // 209: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	61,  // 210: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	61,  // 211: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	68,  // 212: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	68,  // 213: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	69,  // 214: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	37,  // 215: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	37,  // 216: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	71,  // 217: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	70,  // 218: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	70,  // 219: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	119, // 220: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	119, // 221: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	33,  // 222: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	68,  // 223: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	146, // 224: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	151, // 225: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	159, // 226: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	253, // 227: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	162, // 228: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	163, // 229: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	175, // 230: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	98,  // 231: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	100, // 232: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	184, // 233: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	184, // 234: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	195, // 235: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	189, // 236: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	206, // 237: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	208, // 238: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	66,  // 239: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	67,  // 240: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	72,  // 241: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	73,  // 242: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	74,  // 243: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	75,  // 244: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	76,  // 245: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	116, // 246: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	116, // 247: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	218, // 248: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	33,  // 249: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	254, // 250: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	193, // 251: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	213, // 252: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 253: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	19,  // 254: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	64,  // 255: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	78,  // 256: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	61,  // 257: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	156, // 258: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	202, // 259: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	220, // 260: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	181, // 261: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	82,  // 262: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	85,  // 263: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	26,  // 264: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	87,  // 265: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	62,  // 266: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	89,  // 267: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	62,  // 268: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	26,  // 269: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	62,  // 270: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 271: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	96,  // 272: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	266, // 273: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 274: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	96,  // 275: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	96,  // 276: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	267, // 277: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	268, // 278: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	269, // 279: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	102, // 280: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 281: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 282: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 283: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 284: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 285: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 286: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 287: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 288: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 289: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 290: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 291: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 292: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 293: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 294: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 295: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 296: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 297: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	270, // 298: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	37,  // 299: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	34,  // 300: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	107, // 301: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	116, // 302: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	122, // 303: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	271, // 304: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	126, // 305: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	126, // 306: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	126, // 307: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	126, // 308: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	139, // 309: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	140, // 310: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	134, // 311: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	132, // 312: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	34,  // 313: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	133, // 314: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	133, // 315: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	133, // 316: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	136, // 317: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	125, // 318: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 319: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	150, // 320: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	150, // 321: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	156, // 322: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	161, // 323: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	166, // 324: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	61,  // 325: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	272, // 326: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	174, // 327: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	34,  // 328: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	37,  // 329: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	61,  // 330: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 331: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 332: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	61,  // 333: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	183, // 334: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	54,  // 335: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	61,  // 336: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	26,  // 337: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	189, // 338: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 339: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 340: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	61,  // 341: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	197, // 342: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 343: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	10,  // 344: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	196, // 345: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	198, // 346: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	196, // 347: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	198, // 348: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 349: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	10,  // 350: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	11,  // 351: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	273, // 352: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	12,  // 353: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 354: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	274, // 355: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	12,  // 356: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 357: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	14,  // 358: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	219, // 359: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	219, // 360: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	275, // 361: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	215, // 362: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	216, // 363: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	218, // 364: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	220, // 365: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	276, // 366: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	15,  // 367: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	16,  // 368: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	61,  // 369: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	233, // 370: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	61,  // 371: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	17,  // 372: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	17,  // 373: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	37,  // 374: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	17,  // 375: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	239, // 376: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	47,  // 377: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	220, // 378: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	242, // 379: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	18,  // 380: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	55,  // 381: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	241, // 382: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	18,  // 383: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	257, // 384: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	106, // 385: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	386, // [386:386] is the sub-list for method output_type
-	386, // [386:386] is the sub-list for method input_type
-	386, // [386:386] is the sub-list for extension type_name
-	386, // [386:386] is the sub-list for extension extendee
-	0,   // [0:386] is the sub-list for field type_name
+	202, // 73: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
+	205, // 74: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	206, // 75: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	207, // 76: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	209, // 77: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	211, // 78: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	212, // 79: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	213, // 80: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	216, // 81: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	224, // 82: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	225, // 83: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	219, // 84: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	226, // 85: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	227, // 86: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	228, // 87: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	229, // 88: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	230, // 89: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	231, // 90: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	232, // 91: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	242, // 92: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	245, // 93: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	247, // 94: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	248, // 95: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	249, // 96: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	250, // 97: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	251, // 98: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	253, // 99: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	164, // 100: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
+	167, // 101: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	168, // 102: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	169, // 103: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	170, // 104: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	171, // 105: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	172, // 106: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	93,  // 107: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	94,  // 108: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	97,  // 109: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	99,  // 110: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	101, // 111: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	104, // 112: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	135, // 113: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	138, // 114: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	233, // 115: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	236, // 116: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	237, // 117: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	239, // 118: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	257, // 119: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	260, // 120: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	261, // 121: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	263, // 122: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	127, // 123: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	129, // 124: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	130, // 125: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	176, // 126: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	178, // 127: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	179, // 128: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	26,  // 129: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	33,  // 130: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	37,  // 131: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	39,  // 132: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	46,  // 133: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	56,  // 134: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	177, // 135: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	180, // 136: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	60,  // 137: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	64,  // 138: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	81,  // 139: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	84,  // 140: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	88,  // 141: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	109, // 142: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	112, // 143: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	115, // 144: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	121, // 145: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	148, // 146: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	151, // 147: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	155, // 148: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	189, // 149: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	192, // 150: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	200, // 151: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	214, // 152: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	223, // 153: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	246, // 154: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	243, // 155: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	252, // 156: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	254, // 157: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	165, // 158: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	173, // 159: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	95,  // 160: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	100, // 161: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	103, // 162: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	137, // 163: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	234, // 164: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	238, // 165: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	240, // 166: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	258, // 167: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	262, // 168: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	128, // 169: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	125, // 170: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	131, // 171: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	34,  // 172: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	26,  // 173: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 174: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	264, // 175: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 176: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 177: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	107, // 178: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 179: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	265, // 180: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 181: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	107, // 182: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	34,  // 183: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	40,  // 184: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	266, // 185: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 186: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	47,  // 187: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 188: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	267, // 189: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 190: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	125, // 191: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 192: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	182, // 193: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	55,  // 194: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	125, // 195: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	61,  // 196: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	125, // 197: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	141, // 198: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	161, // 199: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 200: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	182, // 201: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	183, // 202: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	142, // 203: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	243, // 204: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	145, // 205: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 206: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	62,  // 207: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	62,  // 208: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	65,  // 209: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	61,  // 210: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	61,  // 211: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	61,  // 212: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	68,  // 213: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	68,  // 214: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	69,  // 215: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	37,  // 216: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	37,  // 217: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	71,  // 218: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	70,  // 219: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	70,  // 220: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	119, // 221: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	119, // 222: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	33,  // 223: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	68,  // 224: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	146, // 225: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	151, // 226: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	159, // 227: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	255, // 228: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	162, // 229: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	163, // 230: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	175, // 231: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	98,  // 232: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	100, // 233: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	184, // 234: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	184, // 235: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	195, // 236: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	189, // 237: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	208, // 238: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	210, // 239: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	66,  // 240: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	67,  // 241: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	72,  // 242: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	73,  // 243: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	74,  // 244: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	75,  // 245: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	76,  // 246: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	116, // 247: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	116, // 248: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	220, // 249: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	33,  // 250: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	256, // 251: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	193, // 252: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	215, // 253: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 254: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	19,  // 255: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	64,  // 256: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	78,  // 257: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	61,  // 258: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	156, // 259: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	204, // 260: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	222, // 261: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	203, // 262: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	181, // 263: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	82,  // 264: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	85,  // 265: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	26,  // 266: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	87,  // 267: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	62,  // 268: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	89,  // 269: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	62,  // 270: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	26,  // 271: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	62,  // 272: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 273: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	96,  // 274: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	268, // 275: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 276: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	96,  // 277: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	96,  // 278: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	269, // 279: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	270, // 280: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	271, // 281: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	102, // 282: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 283: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 284: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 285: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 286: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 287: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 288: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 289: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 290: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 291: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 292: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 293: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 294: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 295: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 296: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 297: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 298: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 299: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	272, // 300: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	37,  // 301: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	34,  // 302: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	107, // 303: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	116, // 304: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	122, // 305: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	273, // 306: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	126, // 307: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	126, // 308: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	126, // 309: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	126, // 310: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	139, // 311: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	140, // 312: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	134, // 313: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	132, // 314: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	34,  // 315: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	133, // 316: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	133, // 317: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	133, // 318: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	136, // 319: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	125, // 320: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 321: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	150, // 322: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	150, // 323: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	156, // 324: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	161, // 325: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	166, // 326: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	61,  // 327: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	274, // 328: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	174, // 329: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	34,  // 330: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	37,  // 331: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	61,  // 332: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 333: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 334: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	61,  // 335: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	183, // 336: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	54,  // 337: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	61,  // 338: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	26,  // 339: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	189, // 340: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 341: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 342: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	61,  // 343: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	197, // 344: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 345: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	10,  // 346: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	196, // 347: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	198, // 348: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	275, // 349: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	61,  // 350: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	196, // 351: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	198, // 352: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 353: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	10,  // 354: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	11,  // 355: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	276, // 356: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	12,  // 357: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	13,  // 358: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	277, // 359: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	12,  // 360: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	13,  // 361: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	14,  // 362: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	221, // 363: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	221, // 364: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	278, // 365: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	217, // 366: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	218, // 367: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	220, // 368: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	222, // 369: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	279, // 370: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	15,  // 371: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	16,  // 372: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	61,  // 373: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	235, // 374: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	61,  // 375: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	17,  // 376: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	17,  // 377: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	37,  // 378: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	17,  // 379: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	241, // 380: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	47,  // 381: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	222, // 382: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	244, // 383: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	18,  // 384: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	55,  // 385: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	243, // 386: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	18,  // 387: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	259, // 388: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	106, // 389: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	390, // [390:390] is the sub-list for method output_type
+	390, // [390:390] is the sub-list for method input_type
+	390, // [390:390] is the sub-list for extension type_name
+	390, // [390:390] is the sub-list for extension extendee
+	0,   // [0:390] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -23724,6 +23939,7 @@ func file_wire_quorate_proto_init() {
 		(*Request_SetDisappearing)(nil),
 		(*Request_ListChats)(nil),
 		(*Request_WatchChats)(nil),
+		(*Request_WatchMessages)(nil),
 		(*Request_SetChats)(nil),
 		(*Request_SetNotify)(nil),
 		(*Request_HideMessages)(nil),
@@ -23891,17 +24107,17 @@ func file_wire_quorate_proto_init() {
 	file_wire_quorate_proto_msgTypes[156].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[157].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[160].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[183].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[194].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[203].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[209].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[185].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[196].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[205].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[211].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      20,
-			NumMessages:   257,
+			NumMessages:   260,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -167,6 +167,7 @@ var table = []*Operation{
 	// The chat list.
 	{Name: "list_chats", Response: "chats", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
 	{Name: "watch_chats", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Handle: watch},
+	{Name: "watch_messages", Level: 17, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Handle: watch},
 	{Name: "set_chats", Level: 8, Callers: UsersOnly, Rate: Writes, Command: setChats},
 	{Name: "set_quiet", Label: "member.set_quiet", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: setQuiet},
 	{Name: "set_notify", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Handle: viaChat(chat.Client.SetNotify)},
