@@ -1,6 +1,8 @@
 package shard
 
 import (
+	"time"
+
 	"github.com/quorate/quorate/shard/kernel"
 )
 
@@ -33,7 +35,9 @@ type queue struct {
 	waiting      []call // from head on
 	head         int
 	waitingBytes int
-	pending      share // waiting and in flight
+	foreground   int       // waiting calls that are not background commands
+	due          time.Time // when waiting background commands start a round of their own
+	pending      share     // waiting and in flight
 	byKey        map[uint64]share
 }
 
@@ -66,6 +70,11 @@ func (q *queue) push(c call) error {
 	q.pending.calls++
 	q.pending.bytes += size
 	q.waitingBytes += size
+	if !IsBackground(c.key) {
+		q.foreground++
+	} else if q.len() == q.foreground {
+		q.due = time.Now().Add(backgroundDelay)
+	}
 	q.waiting = append(q.waiting, c)
 	return nil
 }
@@ -76,6 +85,14 @@ func (q *queue) len() int { return len(q.waiting) - q.head }
 // full tells whether what waits fills an entry.
 func (q *queue) full() bool { return q.len() >= q.packCalls || q.waitingBytes >= q.packBytes }
 
+// delay returns how much longer the waiting calls can do without a round of their own.
+func (q *queue) delay() time.Duration {
+	if q.foreground > 0 || q.full() {
+		return 0
+	}
+	return time.Until(q.due)
+}
+
 // take appends the next entry's worth of calls to batch, in order.
 func (q *queue) take(batch []call) []call {
 	size := 0
@@ -85,6 +102,9 @@ func (q *queue) take(batch []call) []call {
 			break
 		}
 		q.waitingBytes -= len(c.cmd)
+		if !IsBackground(c.key) {
+			q.foreground--
+		}
 		batch = append(batch, *c)
 		*c = call{}
 		q.head++

@@ -47,6 +47,7 @@ func newSlowRaft(beat *Beat, takes time.Duration) *slowRaft {
 }
 
 // TestBeat gives commands to two shards, one each millisecond. H holds shard b, as a transfer does.
+// A is a background command for shard a.
 func TestBeat(t *testing.T) {
 	for name, c := range map[string]struct {
 		calm     bool
@@ -61,6 +62,10 @@ func TestBeat(t *testing.T) {
 		"a held shard holds up nobody":               {false, 5 * time.Millisecond, "abH...a", "a: 1 at 0s, 1 at 6ms, b:"},
 		"no rest follows a lone command":             {false, 5 * time.Millisecond, "aa", "a: 1 at 0s, 1 at 5ms, b:"},
 		"a full entry goes at once":                  {false, time.Second, "abbbbbbbb", "a: 1 at 0s, b: 8 at 8ms,"},
+
+		"a background command joins the next entry":    {true, 5 * time.Millisecond, "A.b..a", "a: 2 at 5ms, b: 1 at 2ms,"},
+		"the oldest background command sets the delay": {true, 5 * time.Millisecond, "aA.......A", "a: 1 at 0s, 2 at 101ms, b:"},
+		"a full entry of background commands":          {true, 5 * time.Millisecond, "AAAAAAAAA", "a: 8 at 7ms, 1 at 108ms, b:"},
 	} {
 		virtual.Test(t, func(t *testing.T) {
 			beat := NewBeat(1)
@@ -71,6 +76,9 @@ func TestBeat(t *testing.T) {
 			for _, to := range c.commands {
 				if r := shards[to]; r != nil {
 					_ = r.submit(call{cmd: []byte("x"), done: func(Outcome) {}}) // the rounds tell
+				}
+				if to == 'A' {
+					_ = shards['a'].submit(call{key: BackgroundKey("job"), cmd: []byte("x"), done: func(Outcome) {}})
 				}
 				if to == 'H' {
 					shards['b'].hold()

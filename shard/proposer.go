@@ -44,8 +44,9 @@ type proposer struct {
 	batches chan *batch   // cap maxInFlight: proposed, not yet answered
 	free    chan *batch   // batches for use again
 
-	stamp      int64     // of the last entry proposed below level 16; of the proposing goroutine
-	transferAt time.Time // since when raft refuses because of a transfer; of the answering goroutine
+	timer      *time.Timer // wakes the proposing goroutine when background commands are due
+	stamp      int64       // of the last entry proposed below level 16; of the proposing goroutine
+	transferAt time.Time   // since when raft refuses because of a transfer; of the answering goroutine
 	counters   counters
 }
 
@@ -93,7 +94,7 @@ func (p *proposer) submit(c call) error {
 		p.counters.refused.Add(1)
 		return err
 	}
-	if p.mu.resting {
+	if p.mu.resting && !IsBackground(c.key) {
 		p.beat.grow(&p.seat)
 	}
 	// The goroutine need not be woken for each call: only when it may act.
@@ -141,6 +142,8 @@ func (p *proposer) close() {
 // It owns the channel of batches and closes it.
 func (p *proposer) run() {
 	defer close(p.batches)
+	p.timer = time.AfterFunc(backgroundDelay, p.signal)
+	defer p.timer.Stop()
 	for {
 		b, more := p.next()
 		if !more {
@@ -169,18 +172,14 @@ func (p *proposer) next() (_ *batch, more bool) {
 	if p.mu.closed {
 		refusal = ErrClosed
 	}
-	switch {
-	case p.mu.closed && q.len() == 0:
-		return nil, false
-	case q.len() == 0, p.mu.inFlight >= maxInFlight:
-		return nil, true
-	case p.mu.held > 0 && !p.mu.closed:
-		p.beat.leave(&p.seat)
-		return nil, true
-	case p.mu.inFlight > 0 && !q.full() && refusal == nil:
+	if q.len() == 0 {
+		return nil, !p.mu.closed
+	}
+	urgent := q.full() || refusal != nil
+	if p.waitsLocked(urgent) {
 		return nil, true
 	}
-	number, now := p.beat.join(&p.seat, q.len(), q.full() || refusal != nil)
+	number, now := p.beat.join(&p.seat, q.foreground, urgent)
 	if !now {
 		p.mu.resting = true
 		return nil, true
@@ -190,6 +189,26 @@ func (p *proposer) next() (_ *batch, more bool) {
 	b.beat, b.err = number, refusal
 	p.mu.inFlight++
 	return b, true
+}
+
+// waitsLocked reports whether the queued commands must wait, whatever the other shards do.
+func (p *proposer) waitsLocked(urgent bool) bool {
+	switch {
+	case p.mu.inFlight >= maxInFlight:
+		return true
+	case p.mu.held > 0 && !p.mu.closed:
+		p.beat.leave(&p.seat)
+		return true
+	case urgent:
+		return false
+	case p.mu.inFlight > 0:
+		return true
+	}
+	delay := p.mu.queue.delay()
+	if delay > 0 {
+		p.timer.Reset(delay)
+	}
+	return delay > 0
 }
 
 func (p *proposer) batch() *batch {

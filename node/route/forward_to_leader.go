@@ -78,7 +78,7 @@ type Router struct {
 	commands, queries histogram.Histogram // what they took
 }
 
-// Took is what commands and queries that began here have taken.
+// Took is what commands and queries that began here have taken, without background commands.
 type Took struct{ Commands, Queries histogram.Counts }
 
 // Took returns what they have taken since the router was made.
@@ -109,7 +109,7 @@ func (r *Router) Close() {
 // Command is a command on its way to its shard's leader.
 type Command struct {
 	Slot     wire.Slot
-	Key      uint64 // whom it counts for in the leader's queue, by shard.KeyOf
+	Key      uint64 // whom it counts for in the leader's queue, by shard.KeyOf or shard.BackgroundKey
 	Encoded  []byte // by state.EncodeCommand; not changed after Submit
 	Deadline time.Time
 	// Done is called once, from any goroutine, and must not block. The error
@@ -120,7 +120,10 @@ type Command struct {
 // Submit sends a command to its shard's leader and returns.
 func (r *Router) Submit(c Command) {
 	r.pending.Add(1)
-	t := &trip{Command: c, router: r, began: time.Now(), admission: r.admissionOf(c.Slot)}
+	t := &trip{Command: c, router: r, began: time.Now()}
+	if !shard.IsBackground(c.Key) { // its delay is no sign of a queue
+		t.admission = r.admissionOf(c.Slot)
+	}
 	if t.admission != nil {
 		t.admission.pending.Add(1)
 	}
@@ -158,7 +161,7 @@ type trip struct {
 	Command
 
 	router    *Router
-	admission *admission // of the first shard that was asked; nil: the slot map was unknown
+	admission *admission // of the first shard that was asked; nil: the slot map was unknown, or it is a background command
 	began     time.Time
 	asked     wire.NodeID // by the present attempt
 	stale     bool        // it has met a shard that is split, merged or moved
@@ -275,7 +278,9 @@ func (r *Router) done() {
 func (t *trip) end(result kernel.Result, err *wire.Error) {
 	defer t.router.done()
 	now := time.Now()
-	t.router.commands.Record(now.Sub(t.began))
+	if !shard.IsBackground(t.Key) {
+		t.router.commands.Record(now.Sub(t.began))
+	}
 	t.router.opts.Tracer.Sent(t.Encoded, t.began, t.pauses, &result, err)
 	if a := t.admission; a != nil {
 		if err == nil && t.pauses == 0 { // the wait for an election is no queue

@@ -34,11 +34,33 @@ func Internal(ctx context.Context, router *route.Router, job string, c kernel.Co
 
 // As is Internal for a command about the app and actor in h.
 func As(ctx context.Context, router *route.Router, h kernel.Header, job string, c kernel.Command) (kernel.Result, error) {
+	return submit(ctx, router, h, queue{job, shard.KeyOf("", job)}, c)
+}
+
+// Background is Internal for a command that no user waits for. The command joins its shard's next
+// Raft entry, and starts a round of its own only after 100 ms or when the entry is full. A job that
+// proposes one such command after another may therefore get only ten a second.
+func Background(ctx context.Context, router *route.Router, job string, c kernel.Command) (kernel.Result, error) {
+	return BackgroundAs(ctx, router, kernel.Header{}, job, c)
+}
+
+// BackgroundAs is Background for a command about the app and actor in h.
+func BackgroundAs(ctx context.Context, router *route.Router, h kernel.Header, job string, c kernel.Command) (kernel.Result, error) {
+	return submit(ctx, router, h, queue{job, shard.BackgroundKey(job)}, c)
+}
+
+// queue is a job's share of the leader's fair queue.
+type queue struct {
+	job string
+	key uint64
+}
+
+func submit(ctx context.Context, router *route.Router, h kernel.Header, q queue, c kernel.Command) (kernel.Result, error) {
 	encoded := kernel.EncodeCommand(nil, h, c)
 	if err := state.CheckCommand(encoded); err != nil {
-		return kernel.Result{}, wire.Errorf(wire.CodeInvalid, "", "%s: %v", job, err)
+		return kernel.Result{}, wire.Errorf(wire.CodeInvalid, "", "%s: %v", q.job, err)
 	}
-	result, err := router.Propose(ctx, kernel.CommandSlot(h, c), shard.KeyOf("", job), encoded)
+	result, err := router.Propose(ctx, kernel.CommandSlot(h, c), q.key, encoded)
 	if err == nil && result.Refusal != kernel.None {
 		err = &kernel.RefusedError{Refusal: result.Refusal, Text: result.Text}
 	}
