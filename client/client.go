@@ -69,6 +69,7 @@ func Dial(ctx context.Context, opts Options) (*Client, error) {
 	c.node.Store(first.node())
 	life, stop := context.WithCancel(context.WithoutCancel(ctx))
 	c.stop = stop
+	l.begin(first) // before any call, or a watch that starts at once would be sent twice
 	c.running.Go(func() { keeper{c, conn}.run(life, first) })
 	return c, nil
 }

@@ -3,7 +3,8 @@
 // [Dial] signs one user in at any node of a cluster and returns a [Client].
 // From it come [Conversation] handles, whose methods are what a user can do in
 // a conversation, and [Subscription]s, which follow a conversation's log, or
-// the user's own, entry by entry.
+// the user's own, entry by entry. [Client.Messages] opens one stream of the new
+// messages of all the user's conversations.
 //
 // The connection looks after itself. It learns the cluster's nodes when it
 // signs in, so when its node dies or goes away it goes on at another; what had

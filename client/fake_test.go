@@ -49,6 +49,8 @@ type cluster struct {
 	void bool
 	// maxInFlight is told in the welcome.
 	maxInFlight uint32
+	// chatPage is the response to list_chats.
+	chatPage []*pb.Chat
 }
 
 // fate is what happens to a request.

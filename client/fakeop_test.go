@@ -24,6 +24,8 @@ func (s *nodeSession) doLocked(r *pb.Request) *pb.Response {
 		}}}
 	case *pb.Request_SendMessage:
 		return s.sendLocked(op.SendMessage)
+	case *pb.Request_ListChats:
+		return &pb.Response{Result: &pb.Response_Chats{Chats: &pb.ChatPage{Chats: c.chatPage}}}
 	case *pb.Request_ReadLog:
 		return s.readLocked(op.ReadLog)
 	case *pb.Request_History:

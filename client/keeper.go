@@ -20,7 +20,9 @@ type keeper struct {
 func (c keeper) run(ctx context.Context, s *session) {
 	var err error
 	for err == nil {
-		s, err = c.attend(ctx, s)
+		if s, err = c.attend(ctx, s); err == nil {
+			c.link.begin(s)
+		}
 	}
 	c.link.end(err)
 	if c.link.opts.HTTP == nil {
@@ -28,11 +30,10 @@ func (c keeper) run(ctx context.Context, s *session) {
 	}
 }
 
-// attend looks after one session. It returns the one after it, or why there is
+// attend looks after one session that the link has begun. It returns the one after it, or why there is
 // none.
 func (c keeper) attend(ctx context.Context, s *session) (*session, error) {
 	c.link.web.follow(s)
-	c.link.begin(s)
 	c.running.Go(s.read)
 	c.running.Go(s.write)
 	c.node.Store(s.node())

@@ -55,6 +55,7 @@ type link struct {
 		following  following
 		rooms      map[string]bool // entered, and entered again by each session
 		watching   watching
+		messages   messageWatch
 		err        error // why the client has ended
 	}
 }
@@ -69,6 +70,7 @@ func newLink(opts Options) *link {
 	l.mu.lanes = map[string]*lane{}
 	l.mu.gate.free = opts.MaxPending
 	l.mu.following = following{link: l, subs: map[string]*Subscription{}}
+	l.mu.messages.link = l
 	l.mu.rooms = map[string]bool{}
 	return l
 }
@@ -300,7 +302,7 @@ func (l *link) groundLocked(c *call) {
 	if c.lane != nil {
 		c.lane.flight--
 	}
-	if l.mu.queue.len() > 0 || l.mu.following.waitsLocked() {
+	if l.mu.queue.len() > 0 || l.mu.following.waitsLocked() || l.mu.messages.due {
 		l.kickLocked()
 	}
 }
@@ -329,6 +331,7 @@ func (l *link) answer(s *session, resp *pb.Response) {
 	}
 	l.mu.succeeded = now
 	l.mu.congestion.answered()
+	l.mu.watching.resume.add(resp.GetChats().GetChats()) // here, so that no reconnect comes between
 	if ln := c.lane; ln != nil {
 		ln.refusals = 0
 		if ln.probe == c {
@@ -440,6 +443,7 @@ func (l *link) begin(s *session) {
 	}
 	forgetUnnamedLocked(l)
 	watchAgainLocked(l)
+	l.mu.messages.beginLocked()
 	l.kickLocked()
 }
 

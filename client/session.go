@@ -119,6 +119,7 @@ func (s *session) take(f *pb.ServerFrame) error {
 	case *pb.ServerFrame_Response:
 		s.link.answer(s, body.Response)
 	case *pb.ServerFrame_Events:
+		noteResumable(s, body.Events)
 		s.link.mu.following.events(body.Events)
 	case *pb.ServerFrame_Ping:
 		s.link.pong(s, body.Ping.GetNonce())

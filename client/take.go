@@ -34,6 +34,7 @@ func (l *link) take(s *session, now time.Time) (paused time.Time) {
 	}
 	s.pongs = s.pongs[:0]
 	l.mu.following.takeLocked(s, now)
+	l.mu.messages.takeLocked(s, now)
 	l.takeCallsLocked(s, now)
 	if len(s.out.ends) == 0 {
 		s.idle = true
@@ -41,7 +42,8 @@ func (l *link) take(s *session, now time.Time) (paused time.Time) {
 	if len(l.mu.paused) > 0 {
 		paused = l.mu.paused[0].due
 	}
-	s.owed, s.follows = len(l.mu.flight) > 0, len(l.mu.following.subs) > 0 || l.mu.watching.chats != nil || l.mu.watching.people != nil
+	s.owed = len(l.mu.flight) > 0
+	s.follows = len(l.mu.following.subs) > 0 || l.mu.watching.chats != nil || l.mu.watching.people != nil || l.mu.messages.stream != nil
 	return paused
 }
 

@@ -17,6 +17,7 @@ import (
 // lock guards it.
 type watching struct {
 	chats   *pb.WatchChats
+	resume  chatResume
 	people  map[wire.UserID]bool // nil: not even the user's own
 	friends bool
 	known   map[wire.UserID]Person // the watched people, as last told
@@ -32,15 +33,16 @@ type ChatsChanged struct {
 }
 
 // Watch has [Handlers.Chats] told of the user's chats from now on, whichever node the client is
-// at. It begins with a reset, whose page has up to limit chats.
+// at. It begins with a reset, whose page has up to limit chats. After a reconnect it continues
+// with the chats that have changed, or with another reset.
 func (c Chats) Watch(ctx context.Context, limit int) error {
 	op := &pb.WatchChats{Limit: limitOf(limit)}
-	return watch(ctx, c.link, op, func(w *watching) { w.chats = op })
+	return watch(ctx, c.link, op, func(w *watching) { w.chats, w.resume = op, chatResume{} })
 }
 
 // Unwatch ends that.
 func (c Chats) Unwatch(ctx context.Context) error {
-	return watch(ctx, c.link, &pb.WatchChats{Stop: true}, func(w *watching) { w.chats = nil })
+	return watch(ctx, c.link, &pb.WatchChats{Stop: true}, func(w *watching) { w.chats, w.resume = nil, chatResume{} })
 }
 
 // Watch has [Handlers.Person] told of users: first as they are, then whenever they are otherwise.
@@ -79,6 +81,27 @@ func (p People) Watched() map[wire.UserID]Person {
 	p.link.mu.Lock()
 	defer p.link.mu.Unlock()
 	return maps.Clone(p.link.mu.watching.known)
+}
+
+// noteResumable takes the events that move a cursor. It removes the chats from the events of a lost
+// session: they could overwrite newer ones, and the next session resumes from before them.
+func noteResumable(s *session, e *pb.Events) {
+	if e.GetChats() == nil && e.GetMessages() == nil {
+		return
+	}
+	l := s.link
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.mu.session != s {
+		e.Chats = nil
+		return
+	}
+	if e.GetChats() != nil {
+		l.mu.watching.resume.noteEvent(e.GetChats())
+	}
+	if e.GetMessages() != nil {
+		l.mu.messages.receiveLocked(e.GetMessages())
+	}
 }
 
 // notePeople keeps what a node says of watched people.
@@ -159,7 +182,7 @@ func watchAgainLocked(l *link) {
 	w, s := &l.mu.watching, l.mu.session
 	var ops []proto.Message
 	if w.chats != nil {
-		ops = append(ops, w.chats)
+		ops = append(ops, w.resume.request(w.chats))
 	}
 	if w.people != nil {
 		ops = append(ops, &pb.WatchPeople{Friends: &w.friends})
