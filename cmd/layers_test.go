@@ -128,6 +128,7 @@ var layers = map[string]int{
 	"node/internal/protocol":          8,
 	"node/internal/proxy":             1,
 	"node/internal/pushes":            17,
+	"node/internal/query":             8,
 	"node/internal/rebalance":         17,
 	"node/internal/recovery":          9,
 	"node/internal/replicas":          15,

@@ -12,12 +12,15 @@ import (
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/presence"
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -30,9 +33,25 @@ const (
 	chatQueriesPerProcessor = 4
 )
 
+// queryTable returns every kind of query to a shard, with its rules and its handler.
+func (n *Node) queryTable() *query.Table[*replicas.Replica] {
+	chats := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors)))}
+	return query.NewTable(
+		query.Handle(chat.GeneralQuery, chats, fromState(chat.AnswerGeneral)),
+	)
+}
+
+// fromState adapts a handler that reads only the replica's state.
+func fromState[Request, Response any](answer func(*state.State, query.Header, Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
+	return func(_ context.Context, r *replicas.Replica, h query.Header, request Request) (Response, error) {
+		return answer(r.State, h, request)
+	}
+}
+
 // shardQueries returns the function with which the router answers queries from this node's replicas.
 func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) ([]byte, bool, error) {
 	loginAttempts := people.NewCounter(n.env.Wall.Millis)
+	table := n.queryTable()
 	handlers := map[byte]queryHandler{
 		peer.QueryUser: func(_ context.Context, r *replicas.Replica, q route.Query) ([]byte, error) {
 			return sessions.AnswerUser(r.State, q.App, q.User, string(q.Request))
@@ -55,9 +74,6 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		peer.QueryLoginAttempts: func(_ context.Context, _ *replicas.Replica, q route.Query) ([]byte, error) {
 			return loginAttempts.Answer(q.Request)
 		},
-		peer.QueryChat: limitQueries(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors), func(r *replicas.Replica, q route.Query) ([]byte, error) {
-			return chat.Execute(r.State, q.App, q.User, q.Request)
-		}),
 		peer.QueryAudit: limitQueries(1, func(r *replicas.Replica, q route.Query) ([]byte, error) {
 			return audit.Answer(r.State, q.Request)
 		}),
@@ -73,6 +89,10 @@ func (n *Node) shardQueries() func(context.Context, wire.ShardID, route.Query) (
 		}
 		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // it may have missed deletions and removals for a long time
 			return nil, false, replicas.NotLeader(r)
+		}
+		if len(q.Request) == 0 || q.Request[0] != peer.QueryNative && handlers[q.Request[0]] == nil {
+			response, enough, err := table.Serve(ctx, r, q)
+			return response, enough, protocol.FromRefusal("", err)
 		}
 		response, enough, err := answerQuery(ctx, handlers, r, q)
 		if r.Ended() { // its rows may have been deleted during the query

@@ -3,11 +3,11 @@ package chat
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
@@ -117,23 +117,15 @@ func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipp
 	return skipped, nil
 }
 
-// byShard does work for parts of some ids, each of which is of one shard and has at most so many.
+// grouping has [query.Each] make groups of at most size ids.
+func (c Client) grouping(size int) query.Grouping {
+	return query.Grouping{Shards: c.Host, App: c.App, Size: size, Parallel: atOnce}
+}
+
+// byShard is [query.Each] without the group's context, so it regroups only commands. Queries need
+// query.Each(ctx, c.grouping(most), ids, work).
 func byShard[S ~string](c Client, ids []S, most int, work func(part []S) error) error {
-	roots := make([]string, len(ids))
-	for i, id := range ids {
-		roots[i] = string(id)
-	}
-	var parts [][]S
-	for _, shard := range c.Host.Divide(c.App, roots) {
-		for chunk := range slices.Chunk(shard, most) {
-			part := make([]S, len(chunk))
-			for i, root := range chunk {
-				part[i] = S(root)
-			}
-			parts = append(parts, part)
-		}
-	}
-	return errors.Join(together(parts, func(_ int, part []S) error { return work(part) })...)
+	return query.Each(context.Background(), c.grouping(most), ids, func(_ context.Context, part []S) error { return work(part) })
 }
 
 func done(skipped []*pb.Skipped, err error) (*pb.Response, error) {

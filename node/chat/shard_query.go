@@ -3,11 +3,10 @@ package chat
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -27,14 +26,29 @@ type question struct {
 	Widest  state.Audience `json:",omitempty"`
 }
 
+// GeneralQuery carries any question. Its response is the answer itself from a local replica, and a
+// json.RawMessage from another node.
+var GeneralQuery = &query.Kind[question, any]{Name: "chat", Formats: []query.Format[question, any]{{ //nolint:gochecknoglobals // a kind of query
+	Number: query.ChatJSON, Request: query.JSON[question](),
+	Response: query.Codec[any]{Append: query.JSON[any]().Append, Decode: func(b []byte) (any, error) { return json.RawMessage(b), nil }},
+}}}
+
 // Execute answers an encoded question of a user from a shard's state.
 func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) ([]byte, error) {
 	var q question
-	var answer any
-	err := json.Unmarshal(encoded, &q)
-	switch {
-	case err != nil:
-		err = wire.Errorf(wire.CodeInvalid, "", "decode a question: %v", err)
+	if err := json.Unmarshal(encoded, &q); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a question: %v", err)
+	}
+	answer, err := AnswerGeneral(st, query.Header{App: app, User: user}, q)
+	if err != nil {
+		return nil, protocol.FromRefusal("", err)
+	}
+	return json.Marshal(answer)
+}
+
+// AnswerGeneral is the handler of [GeneralQuery].
+func AnswerGeneral(st *state.State, h query.Header, q question) (answer any, err error) {
+	switch app, user := h.App, h.User; {
 	case q.Desk != nil:
 		answer, err = st.Chats.Desk(app, user, q.Desk)
 	case q.Labels:
@@ -52,23 +66,35 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) 
 	default:
 		err = wire.Errorf(wire.CodeInvalid, "", "this node does not know the question")
 	}
-	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
-		return nil, protocol.Refused("", refused.Refusal, refused.Text)
-	} else if err != nil {
-		return nil, err
-	}
-	return json.Marshal(answer)
+	return answer, err
 }
 
-// ask asks the shard of a conversation or user.
-func ask[A any, S ~string](ctx context.Context, c Client, root S, q *question) (answer A, _ error) {
-	encoded, err := json.Marshal(q)
+// typedHost is a [Host] that runs typed queries, as a node does.
+type typedHost interface{ Queries() query.Client }
+
+// queryShard sends a query to the shard of a conversation or user. A host without typed queries gets
+// the kind's first format, which must be a question in JSON: {Number: query.ChatJSON, Borrowed: true}.
+func queryShard[Request, Response any, S ~string](ctx context.Context, c Client, kind *query.Kind[Request, Response], root S, request Request) (none Response, _ error) {
+	if host, ok := c.Host.(typedHost); ok {
+		return query.One(ctx, host.Queries(), kind, query.To(c.App, c.User, root), request)
+	}
+	encoded, err := kind.Formats[0].Request.Append(nil, request)
 	if err == nil {
 		encoded, err = c.Host.Question(ctx, c.App, c.User, string(root), encoded)
 	}
 	if err != nil {
-		return answer, err
+		return none, err
 	}
+	return kind.Formats[0].Response.Decode(encoded)
+}
+
+// ask sends a [GeneralQuery]. A must be the very type that [AnswerGeneral] returns for the question.
+func ask[A any, S ~string](ctx context.Context, c Client, root S, q *question) (answer A, _ error) {
+	response, err := queryShard(ctx, c, GeneralQuery, root, *q)
+	if local, ok := response.(A); ok || err != nil {
+		return local, err
+	}
+	encoded, _ := response.(json.RawMessage)
 	if err := json.Unmarshal(encoded, &answer); err != nil {
 		return answer, fmt.Errorf("decode the answer to a question: %w", err)
 	}

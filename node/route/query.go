@@ -2,6 +2,7 @@ package route
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -18,7 +19,20 @@ type Query struct {
 	User    wire.UserID
 	Request []byte      // the encoded request
 	AtLeast wire.Offset // the answer must know the log up to here; 0: a strong read
+
+	// Typed replaces Request. [Execute] gets it as it is, and it is encoded only for another node.
+	Typed TypedRequest
+	// Span covers the slots of a request that names several. If they are not all in one shard, the
+	// query fails at once with [wire.CodeStaleRoute]. It does not travel: the epoch does.
+	Span wire.SlotRange
 }
+
+// TypedRequest is a request that has not been encoded.
+type TypedRequest interface {
+	Encode() ([]byte, error)
+}
+
+var errSplit = wire.Errorf(wire.CodeStaleRoute, "", "the ids of the query are no longer in one shard")
 
 // Query answers from the node's own replica when that has applied the asked
 // offset, and else at the leader. The error is a *wire.Error. It gives up when
@@ -29,6 +43,9 @@ func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 		answer, err := r.query(ctx, q, pauses)
 		if err == nil {
 			return answer, nil
+		}
+		if errors.Is(err, errSplit) {
+			return nil, err
 		}
 		switch err.Code {
 		case wire.CodeNotLeader, wire.CodeUnavailable, wire.CodeStaleRoute, wire.CodeClosed:
@@ -45,6 +62,9 @@ func (r *Router) query(ctx context.Context, q Query, pauses int) ([]byte, *wire.
 	route, ok := r.routes(q.Slot)
 	if !ok {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet")
+	}
+	if err := r.checkSpan(route, q.Span); err != nil {
+		return nil, err
 	}
 	if mutant.On(mutant.EarlyFollower) && q.AtLeast > 0 { // a planted bug, see package mutant
 		q.AtLeast = 1
@@ -66,11 +86,31 @@ func (r *Router) query(ctx context.Context, q Query, pauses int) ([]byte, *wire.
 	return answer, err
 }
 
+// checkSpan fails unless the shard of a route has all slots of a span in the route's epoch. A replica
+// that has lost slots since then refuses that epoch.
+func (r *Router) checkSpan(route cluster.Route, span wire.SlotRange) *wire.Error {
+	if span.First == span.Last {
+		return nil
+	}
+	for _, slot := range []wire.Slot{span.First, span.Last} {
+		if owner, _ := r.routes(slot); owner.Shard != route.Shard || owner.Since != route.Since {
+			return errSplit
+		}
+	}
+	return nil
+}
+
 func (r *Router) ask(ctx context.Context, to wire.NodeID, route cluster.Route, q Query) ([]byte, *wire.Error) {
 	m := query{shard: route.Shard, epoch: route.Epoch, strong: q.AtLeast == 0, Query: q}
 	if to == r.self {
 		answer, err := r.answer(ctx, m)
 		return answer, failure(err)
+	}
+	if q.Typed != nil {
+		var err error
+		if m.Request, err = q.Typed.Encode(); err != nil {
+			return nil, failure(err)
+		}
 	}
 	if deadline, ok := ctx.Deadline(); ok {
 		m.within = max(time.Until(deadline), time.Millisecond)

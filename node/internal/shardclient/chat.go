@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -26,6 +27,13 @@ func (h chatHost) Change(ctx context.Context, header kernel.Header, c kernel.Com
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
 	return h.Client.Change(ctx, header, c)
+}
+
+// Queries lets package chat send typed queries.
+func (h chatHost) Queries() query.Client {
+	queries := h.Client.Queries()
+	queries.Timeout = RequestTimeout
+	return queries
 }
 
 func (h chatHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, request []byte) ([]byte, error) {

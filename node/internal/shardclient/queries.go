@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -82,19 +83,12 @@ func (c *Client) AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*a
 
 // Divide implements [door.Log].
 func (c *Client) Divide(app wire.AppID, roots []string) [][]string {
-	table := c.opts.Table()
-	index := map[wire.Slot]int{}
-	var parts [][]string
-	for _, root := range roots {
-		r, _ := table.Route(wire.SlotOf(app, root)) // without a slot map, all go into one part, which finds no shard
-		i, ok := index[r.Part]
-		if !ok {
-			i = len(parts)
-			index[r.Part], parts = i, append(parts, nil)
-		}
-		parts[i] = append(parts[i], root)
-	}
-	return parts
+	return c.Queries().Divide(app, roots)
+}
+
+// Queries returns the client for typed queries.
+func (c *Client) Queries() query.Client {
+	return query.Client{Router: c.opts.Router, Table: c.opts.Table}
 }
 
 // The response to a query of kind peer.QueryJSON is

@@ -1,0 +1,83 @@
+package query
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// Router takes a query to a replica. [route.Router] is one.
+type Router interface {
+	Query(ctx context.Context, q route.Query) ([]byte, error)
+}
+
+// Client is what a node sends queries with.
+type Client struct {
+	Router Router
+	Table  func() *cluster.Table
+	// Timeout bounds each query. 0: only its context does.
+	Timeout time.Duration
+}
+
+// Header says where a query goes, and for whom.
+type Header struct {
+	Slot    wire.Slot
+	App     wire.AppID
+	User    wire.UserID // empty: the app
+	AtLeast wire.Offset // any replica that has this offset may answer; 0: a strong read
+}
+
+// To returns the header of a strong read at the shard of a conversation or user.
+func To[S ~string](app wire.AppID, user wire.UserID, root S) Header {
+	return Header{Slot: wire.SlotOf(app, string(root)), App: app, User: user}
+}
+
+// One sends a query to one shard. The error is a *wire.Error.
+func One[Request, Response any](ctx context.Context, c Client, kind *Kind[Request, Response], h Header, request Request) (none Response, _ error) {
+	if c.Timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, c.Timeout)
+		defer cancel()
+	}
+	pending := &call[Request, Response]{kind: kind, table: c.Table, request: request}
+	encoded, err := c.Router.Query(ctx, route.Query{Slot: h.Slot, App: h.App, User: h.User, AtLeast: h.AtLeast, Span: spanOf(ctx, h.Slot), Typed: pending})
+	if err != nil {
+		return none, err
+	}
+	if pending.sentAs == nil {
+		return pending.response, nil
+	}
+	response, err := pending.sentAs.Response.Decode(encoded)
+	if err != nil {
+		return none, &wire.Error{Code: wire.CodeInternal, Text: "a malformed response from another node to the query " + kind.Name, Err: err}
+	}
+	return response, nil
+}
+
+// call is a query in flight. The router may try it on this node and on others, in any order.
+type call[Request, Response any] struct {
+	kind    *Kind[Request, Response]
+	table   func() *cluster.Table
+	request Request
+
+	sentAs   *Format[Request, Response] // by the last attempt; nil: that was local
+	response Response                   // of a local attempt
+}
+
+// localCall is a [call] of any kind.
+type localCall interface{ kindOf() any }
+
+func (c *call[Request, Response]) kindOf() any { return c.kind }
+
+// Encode implements [route.TypedRequest].
+func (c *call[Request, Response]) Encode() ([]byte, error) {
+	c.sentAs = c.kind.formatAt(c.table().Level())
+	encoded, err := c.sentAs.Request.Append(append(make([]byte, 0, 128), c.sentAs.Number), c.request)
+	if err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "encode the query %s: %v", c.kind.Name, err)
+	}
+	return encoded, nil
+}

@@ -1,0 +1,19 @@
+package query
+
+// The numbers of the formats. Nodes of other releases rely on them: never reuse one.
+const (
+	Native        byte = 1  // a request of the native protocol
+	User          byte = 2  // a user's ban, sign-out, tag and profile
+	AskJSON       byte = 3  // a request of package ask
+	Presence      byte = 4  // who is online, and with which devices
+	LoginAttempts byte = 5  // failed logins, which a shard's leader counts in memory
+	ChatJSON      byte = 6  // any query of package chat
+	UserDevices   byte = 7  // as User, and the user's devices
+	Search        byte = 8  // messages or names in some conversations
+	FilesJSON     byte = 9  // the files that a user may see
+	Viewers       byte = 13 // the viewers of a room
+	Audit         byte = 16 // a page of the audit log
+)
+
+// BinaryLevel is the format level from which nodes know the numbers from 17 on.
+const BinaryLevel = 17
