@@ -98,6 +98,7 @@ var layers = map[string]int{
 	"node/internal/edges":             12,
 	"node/internal/erasure":           16,
 	"node/internal/fairqueue":         3,
+	"node/internal/fanout":            9,
 	"node/internal/filestore":         16,
 	"node/internal/forward":           11,
 	"node/internal/clustertime":       5,

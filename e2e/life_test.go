@@ -271,16 +271,24 @@ func TestRollingUpgrade(t *testing.T) {
 	c.binary = binary(t)
 	load := c.steady()
 	defer load.stop()
+	lists := c.watchLists()
 	for i := range c.Nodes {
-		if _, err := c.Try([]string{c.HTTP(0)}, "shard", "merge", "1", "2"); err == nil {
-			t.Fatal("shards are merged beside an old node")
+		if lists == nil {
+			if _, err := c.Try([]string{c.HTTP(0)}, "shard", "merge", "1", "2"); err == nil {
+				t.Fatal("shards are merged beside an old node")
+			}
 		}
+		lists.talk()
 		_ = syscall.Kill(c.Nodes[i].PID, syscall.SIGTERM)
 		c.Restart(i)
 		c.awaitHealth(t)
+		lists.talk()
 		load.quiet()
+		lists.check()
 	}
+	lists.talk()
 	c.Run(nil, "shard", "merge", "1", "2")
+	lists.check()
 	load.check(c.Nodes[0])
 	agree(t, c)
 }

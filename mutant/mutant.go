@@ -133,6 +133,15 @@ const (
 	AnyRenewalWindow     Mutant = 205 // a renewal window outside the certificate's lifetime is followed
 )
 
+// The mutants of the fan-out to chat lists.
+const (
+	NewerMarkCleared    Mutant = 210 // a chat's dirty mark is cleared although it has changed again
+	MarksNotScanned     Mutant = 211 // a new leader ignores the dirty marks of chats
+	UpdatesNotRecovered Mutant = 212 // a new leader trusts chat rows that are about to change
+	LostUpdateIgnored   Mutant = 213 // a watch ignores a stored change whose update it has missed
+	InboxEntrySkipped   Mutant = 214 // a message stream skips an inbox entry whose messages it has missed
+)
+
 // catalog says what each mutant is, for those who run them.
 //
 //nolint:gochecknoglobals // a table
@@ -258,6 +267,11 @@ var catalog = []struct {
 	{SlowDiskFlaps, "SlowDiskFlaps", "a disk that is slow again and again always recovers in a minute"},
 	{SkewedNodeOrders, "SkewedNodeOrders", "a node with a skewed clock orders public certificates"},
 	{AnyRenewalWindow, "AnyRenewalWindow", "a renewal window outside the certificate's lifetime is followed"},
+	{NewerMarkCleared, "NewerMarkCleared", "a chat's dirty mark is cleared although it has changed again"},
+	{MarksNotScanned, "MarksNotScanned", "a new leader ignores the dirty marks of chats"},
+	{UpdatesNotRecovered, "UpdatesNotRecovered", "a new leader trusts chat rows that are about to change"},
+	{LostUpdateIgnored, "LostUpdateIgnored", "a watch ignores a stored change whose update it has missed"},
+	{InboxEntrySkipped, "InboxEntrySkipped", "a message stream skips an inbox entry whose messages it has missed"},
 }
 
 // All returns every mutant, by number.

@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/erasure"
+	"github.com/quorate/quorate/node/internal/fanout"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/node/internal/health"
 	"github.com/quorate/quorate/node/internal/interceptors"
@@ -70,6 +71,7 @@ type Node struct {
 	tables tableSource
 	shards *replicas.Set
 	router *route.Router
+	fanOut *fanout.Service
 	edge   *tail.Edge
 
 	disk      *disk.Guard

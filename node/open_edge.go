@@ -34,6 +34,7 @@ func (n *Node) openEdge(context.Context) error {
 		return nil
 	})
 	n.openAudit()
+	n.openFanOut()
 	incarnation := sessions.NewIncarnation(n.cfg.Node)
 	n.openTails(incarnation)
 

@@ -88,6 +88,12 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 			n.diskWatch.Wake()
 			reply(nil, nil)
 		}},
+		route.MethodChatUpdates: {Handle: func(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+			return nil, n.fanOut.ServeUpdates(body)
+		}},
+		route.MethodChatRecovery: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+			return n.fanOut.ServeRecovery(ctx, body)
+		}},
 		route.MethodIsThere: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return n.sessions.ServeProbe(ctx, body)
 		}},

@@ -37,8 +37,20 @@ const (
 func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 	chats := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors)))}
 	return query.NewTable(
-		query.Handle(chat.GeneralQuery, chats, fromState(chat.AnswerGeneral)),
+		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
+		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),
+		query.Handle(chat.PreviewsQuery, chats, fromChats(chat.Source.Previews)),
+		query.Handle(chat.MessagesQuery, chats, fromChats(chat.Source.Messages)),
+		query.Handle(chat.PersonsQuery, chats, fromChats(chat.Source.Persons)),
+		query.Handle(chat.ContactsQuery, chats, fromChats(chat.Source.Contacts)),
 	)
+}
+
+// fromChats adapts a handler of package chat.
+func fromChats[Request, Response any](answer func(chat.Source, context.Context, query.Header, Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
+	return func(ctx context.Context, r *replicas.Replica, h query.Header, request Request) (Response, error) {
+		return answer(chat.Source{State: r.State, FanOut: r.FanOut}, ctx, h, request)
+	}
 }
 
 // fromState adapts a handler that reads only the replica's state.

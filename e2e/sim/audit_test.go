@@ -37,12 +37,12 @@ func auditTrail(s *stage) {
 	for _, e := range page.Entries {
 		name := strings.TrimPrefix(e.Target, "name=")
 		if entries[name]++; e.Outcome == "ok" && !slices.ContainsFunc(list.Apps, func(a node.AppInfo) bool { return a.Name == name }) {
-			s.problem("A32: the audit log says that app %s was created, which does not exist", name)
+			s.problem("A33: the audit log says that app %s was created, which does not exist", name)
 		}
 	}
 	for _, app := range list.Apps {
 		if strings.HasPrefix(app.Name, "audited-") && entries[app.Name] != 1 {
-			s.problem("A32: the creation of app %s has %d entries in the audit log", app.Name, entries[app.Name])
+			s.problem("A33: the creation of app %s has %d entries in the audit log", app.Name, entries[app.Name])
 		}
 	}
 	s.t.Logf("%d apps, %d entries", len(list.Apps), len(page.Entries))

@@ -128,8 +128,12 @@ func (m *moment) replay(ctx context.Context, s *Shard) error {
 
 func endsDelivery(command []byte) bool {
 	_, c, _ := state.DecodeCommand(command) // apply tells
-	_, ends := c.(*kernel.AckOutbox)
-	return ends
+	switch c.(type) {
+	case *kernel.AckOutbox, *state.ClearDirty:
+		return true
+	default:
+		return false
+	}
 }
 
 func (m *moment) rows(f func(key, value []byte) error) error {

@@ -8,29 +8,95 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// show translates a chat with a full glance.
+// A chat is what the user's slot and the conversation's say of it together.
+type chat struct {
+	row     state.ChatRow
+	preview state.ChatPreview
+	full    bool // the preview is
+
+	// Of the peer in a direct chat, with a full preview.
+	face   versionedFace
+	remark string
+}
+
+func chatsOf(rows []state.ChatRow) []*chat {
+	chats := make([]*chat, len(rows))
+	for i := range rows {
+		chats[i] = &chat{row: rows[i]}
+	}
+	return chats
+}
+
+func (c *chat) hasPreview() bool { return c.preview.Conversation != "" }
+
+// gone reports whether the user is not in the conversation any more.
+func (c *chat) gone() bool { return c.preview.Refusal != kernel.None }
+
+// standing returns the newest position and counts. A chat never moves down.
+func (c *chat) standing() state.Standing {
+	if !c.hasPreview() {
+		return c.row.Standing
+	}
+	s := c.preview.Standing
+	s.Active = max(s.Active, c.row.Active)
+	return s
+}
+
+// current returns the row as it would be stored now.
+func (c *chat) current() state.ChatRow {
+	row := c.row
+	row.Standing = c.standing()
+	return row
+}
+
+func (c *chat) position() string {
+	row := c.current()
+	return row.Place()
+}
+
+func (c *chat) isUnsettled() bool { return c.row.Joined != 0 && !c.row.Settled() && !c.gone() }
+
+// isFollowed reports whether a watch has to subscribe to the chat's log.
+func (c *chat) isFollowed() bool { return c.isUnsettled() && !c.preview.Pushed }
+
+// isAhead reports whether a preview that was read has something that the row lacks.
+func (c *chat) isAhead() bool {
+	unstored := c.preview.Dirty && c.preview.Revision() > c.row.Revision
+	return c.row.Joined != 0 && (unstored || !c.row.Settled() || c.standing() != c.row.Standing)
+}
+
+// covers reports whether the preview has all of a stored change.
+func (c *chat) covers(stored *state.ListChange) bool {
+	return c.preview.Pushed && stored.Cold == c.row.Joined && stored.Revision <= c.preview.Revision()
+}
+
+// show translates a chat with a full preview.
 func (c *chat) show(labels *state.Labels) *pb.Chat {
-	g := &c.glance
+	g, row := &c.preview, c.current()
 	out := &pb.Chat{
-		Conversation: string(c.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
-		Title:  cmp.Or(titleOf(c.peer.Person), g.Name, string(c.Conversation)),
-		Avatar: c.peer.GetProfile().GetAvatar(), Unread: c.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
-		ActiveMillis: max(c.Active, c.Drafted), Notify: pb.Notify_NOTIFY_ALL, Pinned: c.Pinned, Marks: c.Marks, Folders: labels.Names(c.Labels), Deleted: c.Absent,
+		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
+		Title:  cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, string(row.Conversation)),
+		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
+		ActiveMillis: max(row.Active, row.Drafted), Notify: pb.Notify_NOTIFY_ALL, Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.Absent,
+	}
+	if g.Peer != "" {
+		out.PeerVersion = peerVersion(g.Peer, c.face.Face, c.remark)
 	}
 	if g.Avatar != nil {
 		_ = json.Unmarshal(g.Avatar, &out.Avatar) // an app may keep what it likes under that name
 	}
-	if c.Draft != "" {
-		out.Draft, out.DraftMillis = c.Draft, c.Drafted
+	if row.Draft != "" {
+		out.Draft, out.DraftMillis = row.Draft, row.Drafted
 	}
 	if g.Ignored {
 		out.Notify = pb.Notify_NOTIFY_NOTHING
-	} else if c.Quiet {
+	} else if row.Quiet {
 		out.Notify = pb.Notify_NOTIFY_QUIET
 	}
 	if g.Last != nil {
@@ -42,28 +108,31 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 	return out
 }
 
-// titleOf returns the title of the direct chat with a person.
-func titleOf(p *pb.Person) string {
-	return cmp.Or(p.GetContact().GetRemark(), p.GetProfile().GetName(), p.GetUser())
-}
-
 // showAll translates as many chats as fit into a frame, and tells whether it has cut others off.
 func showAll(chats []*chat, labels *state.Labels) (shown []*pb.Chat, cut bool) {
 	size := 0
 	for _, one := range chats {
+		if len(shown) > 0 {
+			size += proto.Size(shown[len(shown)-1])
+		}
 		if size > wire.MaxPageBytes/2 {
 			return shown, true
 		}
 		shown = append(shown, one.show(labels))
-		size += proto.Size(shown[len(shown)-1])
 	}
 	return shown, false
 }
 
-// totals adds the warm chats to the totals of the settled ones.
-func totals(all state.Totals, warm iter.Seq[*chat]) *pb.Totals {
-	for one := range warm {
-		all.Add(one.Standing)
+// totals corrects the stored totals by the previews of some chats.
+func totals(stored state.Totals, chats iter.Seq[*chat]) *pb.Totals {
+	var replaced state.Totals
+	for one := range chats {
+		if one.row.Joined != 0 {
+			stored.Add(one.standing())
+		}
+		if one.row.Settled() {
+			replaced.Add(one.row.Standing)
+		}
 	}
-	return &pb.Totals{Unread: all.Unread, Loud: all.Loud}
+	return &pb.Totals{Unread: stored.Unread - replaced.Unread, Loud: stored.Loud - replaced.Loud}
 }

@@ -117,15 +117,8 @@ func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipp
 	return skipped, nil
 }
 
-// grouping has [query.Each] make groups of at most size ids.
-func (c Client) grouping(size int) query.Grouping {
-	return query.Grouping{Shards: c.Host, App: c.App, Size: size, Parallel: atOnce}
-}
-
-// byShard is [query.Each] without the group's context, so it regroups only commands. Queries need
-// query.Each(ctx, c.grouping(most), ids, work).
-func byShard[S ~string](c Client, ids []S, most int, work func(part []S) error) error {
-	return query.Each(context.Background(), c.grouping(most), ids, func(_ context.Context, part []S) error { return work(part) })
+func (c Client) grouping() query.Grouping {
+	return query.Grouping{Shards: c.Host, App: c.App, Size: perQuery, Parallel: atOnce}
 }
 
 func done(skipped []*pb.Skipped, err error) (*pb.Response, error) {

@@ -5,9 +5,11 @@
 //
 //   - Whose word counts is asked: a conversation's shard for what a member sees of it, a
 //     user's for who may see their presence.
-//   - A page of chats costs what is on it, and what is warm: see shard/state/chat_list_update.go.
-//   - A watch follows first and reads then, so no change falls between the two. Whenever it
-//     may have missed something it reads again, and says "reset" if it cannot tell what.
+//   - A page of chats costs what is on it, what is warm, and what has changed in the last seconds: see
+//     docs/design/chat-list.md.
+//   - A watch subscribes first and reads then, so no change falls between the two. Whenever it
+//     may have missed something it reads what has changed, and sends a reset if it cannot tell what.
+//   - A message stream sends each message once, in the order of its conversation, also across a resume.
 //   - Once nothing changes any more, what a watch has sent equals a fresh read.
 //   - A watch has a goroutine only while it has something to do.
 package chat

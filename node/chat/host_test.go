@@ -2,13 +2,19 @@ package chat
 
 import (
 	"context"
+	"encoding/json"
 	"io"
+	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/fanout"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -16,13 +22,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// testHost is one shard with a real state, hub and edge, and without Raft. It counts queries.
+// testHost is one shard with a real state, fan-out, hub and edge, and without Raft. It counts queries.
 type testHost struct {
 	Host
+	fanout.Cluster
 	t     *testing.T
 	hub   *tail.Hub
 	edge  *tail.Edge
 	tasks sync.WaitGroup
+
+	fanOut       *fanout.Shard
+	watches      Watches
+	losesUpdates atomic.Bool
+	latency      atomic.Int64 // of a query's response, in milliseconds
 
 	mu           sync.Mutex
 	st           *statetest.State
@@ -36,7 +48,18 @@ func newTestHost(t *testing.T) *testHost {
 	h.hub = tail.NewHub(func(log state.LogKey, user wire.UserID) (tail.Grant, error) {
 		return tail.GrantOf(&h.st.Queries, log, user)
 	})
-	h.st = statetest.Open(t, state.Options{Applied: h.hub.Applied})
+	h.st = statetest.Open(t, state.Options{Applied: func(a state.Applied) {
+		h.hub.Applied(a)
+		h.fanOut.Applied(a.Dirty)
+	}})
+	h.fanOut = fanout.NewShard(h.st.State, h.hub)
+	h.fanOut.Lead(true)
+	h.Go(func(ctx context.Context) { fanout.New("n1", h, slog.New(slog.DiscardHandler)).Run(ctx, h.fanOut) })
+	h.Go(func(ctx context.Context) {
+		for clock.Sleep(ctx, 70*time.Millisecond) == nil {
+			h.runJobs()
+		}
+	})
 	h.hub.Lead(true)
 	h.edge = tail.NewEdge(h, tail.Options{})
 	t.Cleanup(func() {
@@ -53,24 +76,48 @@ func (h *testHost) Change(_ context.Context, header kernel.Header, c kernel.Comm
 	return h.st.Do(time.Now().UnixMilli(), header, c)
 }
 
-func (h *testHost) do(actor wire.UserID, c kernel.Command) {
-	if r, err := h.Change(h.t.Context(), kernel.Header{App: "app", Actor: actor}, c); err != nil || r.Refusal != kernel.None {
+func (h *testHost) do(actor wire.UserID, c kernel.Command) kernel.Result {
+	r, err := h.Change(h.t.Context(), kernel.Header{App: "app", Actor: actor}, c)
+	if err != nil || r.Refusal != kernel.None {
 		h.t.Errorf("%T: %v, %v", c, r.Refusal, err)
 	}
+	return r
+}
+
+func (h *testHost) setLevel(level uint32) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.st.Level = level
+}
+
+func (*testHost) Leader(wire.Slot) (wire.ShardID, wire.NodeID, bool) { return 1, "n1", true }
+func (*testHost) Publishers() []wire.NodeID                          { return []wire.NodeID{"n1"} }
+func (h *testHost) AllLocal() []*fanout.Shard                        { return []*fanout.Shard{h.fanOut} }
+
+func (h *testHost) Local(wire.ShardID) *fanout.Shard {
+	if h.losesUpdates.Load() {
+		return nil
+	}
+	return h.fanOut
+}
+
+func (h *testHost) Propose(_ context.Context, c kernel.Command) error {
+	h.do("", c)
+	return nil
 }
 
 // runJobs does what a leader does for timers and the outbox.
 func (h *testHost) runJobs() {
 	due, err := h.st.DueTimers(time.Now().UnixMilli(), 100)
 	if err != nil {
-		h.t.Fatal(err)
+		h.t.Error(err)
 	}
 	if len(due) > 0 {
 		h.do("", &kernel.Sweep{Timers: due})
 	}
-	batches, err := h.st.OutboxBatches(100, func(wire.Slot) bool { return false })
+	batches, err := h.st.OutboxBatches(10_000, func(wire.Slot) bool { return false })
 	if err != nil {
-		h.t.Fatal(err)
+		h.t.Error(err)
 	}
 	for _, b := range batches {
 		h.do("", &kernel.DeliverOutbox{Rows: b.Rows})
@@ -80,11 +127,20 @@ func (h *testHost) runJobs() {
 	}
 }
 
-func (h *testHost) Question(_ context.Context, app wire.AppID, user wire.UserID, _ string, question []byte) ([]byte, error) {
+func (h *testHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, _ string, encoded []byte) ([]byte, error) {
 	h.mu.Lock()
-	defer h.mu.Unlock()
 	h.queries++
-	return Execute(h.st.State, app, user, question)
+	h.mu.Unlock()
+	defer time.Sleep(time.Duration(h.latency.Load()) * time.Millisecond) // virtual time
+	var q question
+	if err := json.Unmarshal(encoded, &q); err != nil {
+		return nil, err
+	}
+	answer, err := Source{h.st.State, h.fanOut}.General(ctx, query.Header{App: app, User: user}, q)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(answer)
 }
 
 func (h *testHost) takeQueries() (n int) {

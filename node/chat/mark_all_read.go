@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -28,11 +29,11 @@ func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 	}
 	ends := map[wire.ConversationID]wire.Seq{}
 	for _, one := range chats {
-		if g := &one.glance; g.Seq > g.Read && (!noted.Again || g.Sent <= noted.Timestamp) {
-			ends[one.Conversation] = g.Seq
+		if g := &one.preview; g.Seq > g.Read && (!noted.Again || g.Sent <= noted.Timestamp) {
+			ends[g.Conversation] = g.Seq
 		}
 	}
-	return done(nil, byShard(c, slices.Sorted(maps.Keys(ends)), perQuestion, func(part []wire.ConversationID) error {
+	return done(nil, query.Each(ctx, c.grouping(), slices.Sorted(maps.Keys(ends)), func(ctx context.Context, part []wire.ConversationID) error {
 		moves := &state.MoveCursors{}
 		for _, id := range part {
 			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: ends[id]})
@@ -44,15 +45,15 @@ func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 	}))
 }
 
-// unreadChats returns the chats that may have unread messages, each with a glance.
+// unreadChats returns the chats that may have unread messages, each with a preview.
 func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat, error) {
 	scope.Absent = true
-	q := &state.DeskQuery{Filter: scope, Limit: math.MaxInt}
+	q := &state.ChatListQuery{Filter: scope, Limit: math.MaxInt}
 	q.Filter.Unread = true
-	d, err := desk(ctx, c, q)
+	d, err := readRows(ctx, c, q)
 	if err != nil {
 		return nil, err
 	}
-	chats := slices.DeleteFunc(chatsOf(append(d.Settled, d.Warm...)), func(one *chat) bool { return !scope.Wants(&one.ChatRow, &d.Labels) })
-	return chats, glance(ctx, c, chats, false)
+	chats := slices.DeleteFunc(chatsOf(slices.Concat(d.Settled, d.Warm, d.Pending)), func(one *chat) bool { return !scope.Wants(&one.row, &d.Labels) })
+	return chats, readPreviews(ctx, c, chats, false)
 }

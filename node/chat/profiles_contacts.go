@@ -6,30 +6,30 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// person is a user as clients see them.
-type person struct {
-	*pb.Person
-	nextPulse wire.Offset // see [state.Person]
-}
-
-// persons asks users' shards what the client may see of them.
-func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]person, error) {
+// readPersons asks users' shards what the client may see of them, and calls take for one at a time.
+func readPersons(ctx context.Context, c Client, users []wire.UserID, take func(*state.Person)) error {
 	var mu sync.Mutex
-	found := make(map[wire.UserID]person, len(users))
-	return found, byShard(c, users, perQuestion, func(part []wire.UserID) error {
-		all, err := ask[[]state.Person](ctx, c, part[0], &question{Persons: part, Widest: c.Host.Settings(c.App).Presence})
+	return query.Each(ctx, c.grouping(), users, func(ctx context.Context, part []wire.UserID) error {
+		all, err := queryShard(ctx, c, PersonsQuery, part[0], PersonRequest{part, c.Host.Settings(c.App).Presence})
 		mu.Lock()
 		defer mu.Unlock()
 		for i := range all {
-			found[all[i].User] = person{showPerson(&all[i], c.User), all[i].NextPulse}
+			take(&all[i])
 		}
 		return err
 	})
+}
+
+// persons returns users as the client sees them.
+func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+	found := make(map[wire.UserID]*pb.Person, len(users))
+	return found, readPersons(ctx, c, users, func(p *state.Person) { found[p.User] = showPerson(p, c.User) })
 }
 
 // Visible leaves out the users whose presence is not for the client's.
@@ -60,7 +60,7 @@ func showPerson(p *state.Person, reader wire.UserID) *pb.Person {
 }
 
 func contacts(ctx context.Context, c Client, q *state.ContactQuery) (state.Contacts, error) {
-	return ask[state.Contacts](ctx, c, c.User, &question{Contacts: q})
+	return queryShard(ctx, c, ContactsQuery, c.User, *q)
 }
 
 // showContact translates a contact; nil: the two have nothing to do with each other.
@@ -81,7 +81,7 @@ func showContact(c *state.Contact, all *state.Contacts) *pb.Contact {
 }
 
 // people is persons, with what the client has to do with each.
-func people(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]person, error) {
+func people(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found, err := persons(ctx, c, users)
 	if err != nil || c.User == "" {
 		return found, err
@@ -102,7 +102,7 @@ func (c Client) GetPeople(ctx context.Context, req *pb.Request) (*pb.Response, e
 	found, err := people(ctx, c, users)
 	out := &pb.PeoplePage{}
 	for _, user := range users {
-		out.People = append(out.People, found[user].Person)
+		out.People = append(out.People, found[user])
 	}
 	return &pb.Response{Result: &pb.Response_People{People: out}}, err
 }
@@ -133,7 +133,7 @@ func (c Client) ListContacts(ctx context.Context, req *pb.Request) (*pb.Response
 	out := &pb.PeoplePage{}
 	for i, user := range users {
 		found[user].Contact = showContact(&own.Page[i], &own)
-		out.People = append(out.People, found[user].Person)
+		out.People = append(out.People, found[user])
 	}
 	if own.More {
 		out.Next = string(users[len(users)-1])

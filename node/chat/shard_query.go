@@ -11,19 +11,50 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// question goes to one shard, in JSON. One of its parts is set.
+// question is the request of a [GeneralQuery]. One of its parts is set. Released nodes rely on its JSON keys.
 type question struct {
-	Desk      *state.DeskQuery    `json:",omitempty"`
-	Labels    bool                `json:",omitempty"`
-	Approvals bool                `json:",omitempty"`
-	Calls     *callQuery          `json:",omitempty"`
-	Contacts  *state.ContactQuery `json:",omitempty"`
+	Labels    bool       `json:",omitempty"`
+	Approvals bool       `json:",omitempty"`
+	Calls     *callQuery `json:",omitempty"`
 
-	Glances []wire.ConversationID `json:",omitempty"`
-	Full    bool                  `json:",omitempty"`
+	// From format level 17, these have kinds of their own.
+	List     *state.ChatListQuery `json:"Desk,omitempty"`
+	Contacts *state.ContactQuery  `json:",omitempty"`
+	Messages []state.LogRange     `json:",omitempty"`
+	PreviewRequest
+	PersonRequest
+}
 
+// PreviewRequest asks for the user's previews of some conversations.
+type PreviewRequest struct {
+	Previews []wire.ConversationID `json:"Glances,omitempty"`
+	Full     bool                  `json:",omitempty"`
+}
+
+// PersonRequest asks for some users, as the user may see them.
+type PersonRequest struct {
 	Persons []wire.UserID  `json:",omitempty"`
 	Widest  state.Audience `json:",omitempty"`
+}
+
+// The queries behind chat lists and message streams. [Source] has their handlers.
+//
+//nolint:gochecknoglobals // kinds of queries
+var (
+	ListQuery     = newKind[state.ChatRows]("chat_list", query.ChatList, func(r state.ChatListQuery) question { return question{List: &r} })
+	PreviewsQuery = newKind[[]state.ChatPreview]("chat_previews", query.ChatPreviews, func(r PreviewRequest) question { return question{PreviewRequest: r} })
+	PersonsQuery  = newKind[[]state.Person]("persons", query.Persons, func(r PersonRequest) question { return question{PersonRequest: r} })
+	ContactsQuery = newKind[state.Contacts]("contacts", query.Contacts, func(r state.ContactQuery) question { return question{Contacts: &r} })
+	MessagesQuery = newKind[[]state.MessagePage]("new_messages", query.NewMessages, func(r []state.LogRange) question { return question{Messages: r} })
+)
+
+// newKind returns a kind that is sent as a [GeneralQuery] below format level 17.
+func newKind[Response, Request any](name string, number byte, general func(Request) question) *query.Kind[Request, Response] {
+	asGeneral := query.Codec[Request]{Append: func(b []byte, r Request) ([]byte, error) { return query.JSON[question]().Append(b, general(r)) }}
+	return &query.Kind[Request, Response]{Name: name, Formats: []query.Format[Request, Response]{
+		{Number: query.ChatJSON, Borrowed: true, Request: asGeneral, Response: query.JSON[Response]()},
+		{Number: number, Level: query.BinaryLevel, Request: query.Binary[Request](), Response: query.Binary[Response]()},
+	}}
 }
 
 // GeneralQuery carries any question. Its response is the answer itself from a local replica, and a
@@ -39,34 +70,11 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) 
 	if err := json.Unmarshal(encoded, &q); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a question: %v", err)
 	}
-	answer, err := AnswerGeneral(st, query.Header{App: app, User: user}, q)
+	answer, err := Source{State: st}.General(context.Background(), query.Header{App: app, User: user}, q)
 	if err != nil {
 		return nil, protocol.FromRefusal("", err)
 	}
 	return json.Marshal(answer)
-}
-
-// AnswerGeneral is the handler of [GeneralQuery].
-func AnswerGeneral(st *state.State, h query.Header, q question) (answer any, err error) {
-	switch app, user := h.App, h.User; {
-	case q.Desk != nil:
-		answer, err = st.Chats.Desk(app, user, q.Desk)
-	case q.Labels:
-		answer, err = st.Chats.Labels(app, user)
-	case q.Calls != nil:
-		answer, err = q.Calls.answer(st, app, user)
-	case q.Approvals:
-		answer, err = st.Groups.Approvals(app, user)
-	case q.Contacts != nil:
-		answer, err = st.People.Contacts(app, user, q.Contacts)
-	case q.Glances != nil:
-		answer, err = st.Chats.Glances(app, user, q.Glances, q.Full)
-	case q.Persons != nil:
-		answer, err = st.People.Persons(app, user, q.Persons, q.Widest)
-	default:
-		err = wire.Errorf(wire.CodeInvalid, "", "this node does not know the question")
-	}
-	return answer, err
 }
 
 // typedHost is a [Host] that runs typed queries, as a node does.
@@ -88,7 +96,7 @@ func queryShard[Request, Response any, S ~string](ctx context.Context, c Client,
 	return kind.Formats[0].Response.Decode(encoded)
 }
 
-// ask sends a [GeneralQuery]. A must be the very type that [AnswerGeneral] returns for the question.
+// ask sends a [GeneralQuery]. A must be the very type that [Source.General] returns for the question.
 func ask[A any, S ~string](ctx context.Context, c Client, root S, q *question) (answer A, _ error) {
 	response, err := queryShard(ctx, c, GeneralQuery, root, *q)
 	if local, ok := response.(A); ok || err != nil {

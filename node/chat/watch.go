@@ -1,14 +1,9 @@
 package chat
 
 import (
-	"context"
-	"errors"
 	"sync"
-	"sync/atomic"
 
 	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/tail"
-	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -20,13 +15,16 @@ type Pusher interface {
 
 // Watches are those of a node's sessions. The zero value has none.
 type Watches struct {
-	mu     sync.Mutex
-	steps  *stepLimit
-	chats  map[uint64]*chatWatch
-	people map[uint64]*peopleWatch
+	profiles profileCache
+
+	mu      sync.Mutex
+	steps   *stepLimit
+	chats   map[uint64]*chatWatch
+	people  map[uint64]*peopleWatch
+	streams map[uint64]*messageStream
 }
 
-// Change does a session's request to watch chats or people.
+// Change does a session's request to watch chats, messages or people.
 func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) error {
 	if c.User == "" {
 		return protocol.NeedsUser(req.ChatName())
@@ -34,10 +32,12 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.chats == nil {
-		w.steps, w.chats, w.people = newStepLimit(), map[uint64]*chatWatch{}, map[uint64]*peopleWatch{}
+		w.steps, w.chats, w.people, w.streams = newStepLimit(), map[uint64]*chatWatch{}, map[uint64]*peopleWatch{}, map[uint64]*messageStream{}
 	}
 	r := req.GetWatchChats()
 	switch had := w.chats[session]; {
+	case req.GetWatchMessages() != nil:
+		return named(req.ChatName(), w.replaceStreamLocked(c, session, to, req.GetWatchMessages()))
 	case r == nil:
 		if w.people[session] == nil {
 			w.people[session] = newPeopleWatch(c, to, w.steps)
@@ -48,9 +48,24 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 		delete(w.chats, session)
 	case !r.GetStop():
 		if had == nil {
-			w.chats[session] = newChatWatch(c, to, w.steps)
+			w.chats[session] = newChatWatch(c, to, w.steps, &w.profiles)
 		}
-		w.chats[session].restart(limitOf(r.GetLimit(), defaultChats))
+		w.chats[session].restart(r)
+	}
+	return nil
+}
+
+func (w *Watches) replaceStreamLocked(c Client, session uint64, to Pusher, r *pb.WatchMessages) error {
+	s, err := newMessageStream(c, to, w.steps, r)
+	if err != nil {
+		return err
+	}
+	if had := w.streams[session]; had != nil {
+		had.end()
+	}
+	if delete(w.streams, session); !r.GetStop() {
+		w.streams[session] = s
+		s.notify(func() {})
 	}
 	return nil
 }
@@ -60,7 +75,7 @@ func (w *Watches) Listed(session uint64, chats []*pb.Chat) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if one := w.chats[session]; one != nil {
-		one.peers.listed(chats)
+		one.listed(chats)
 	}
 }
 
@@ -83,84 +98,10 @@ func (w *Watches) End(session uint64) {
 	if one := w.people[session]; one != nil {
 		one.end()
 	}
+	if one := w.streams[session]; one != nil {
+		one.end()
+	}
+	delete(w.streams, session)
 	delete(w.chats, session)
 	delete(w.people, session)
 }
-
-var errFull = errors.New("chat: the session's queue is full")
-
-func (w *worker) push(e *pb.Events) error {
-	frame, err := protocol.EncodeEvents(e)
-	if err != nil {
-		return err
-	}
-	w.mu.Lock()
-	ended := w.ended
-	w.mu.Unlock()
-	if !ended && !w.to.Push(frame, false) {
-		return errFull
-	}
-	return nil
-}
-
-// tap follows one log for a watch.
-type tap struct {
-	host  Host
-	set   tail.Set
-	heard func(b *tail.Batch) // nil: something may have changed; without entries: they are withheld
-	read  func(wire.Seq)      // of a conversation: the user's cursors have moved
-	ended atomic.Bool
-}
-
-// follow connects a new tap to a log. If granted says so then, something may have changed.
-func (w *worker) follow(r tail.Request, t *tap, granted func(tail.Started) bool) (*tap, error) {
-	t.host = w.Host
-	r.User, r.Sink, r.Set = w.User, t, &t.set
-	r.Done = func(at tail.Started, err error) {
-		if t.ended.Store(err != nil); err != nil || granted(at) {
-			t.heard(nil)
-		}
-	}
-	if _, err := w.Host.Follow(r); err != nil {
-		return nil, err
-	}
-	return t, nil
-}
-
-func always(tail.Started) bool { return true }
-
-// lives tells whether there is a tap, and it is still told something. That of a conversation ends
-// with the membership. That of a pulse never does: it is not refused, and begins at the end.
-func (t *tap) lives() bool { return t != nil && !t.ended.Load() }
-
-func (t *tap) close() {
-	if t != nil {
-		t.set.Close()
-	}
-}
-
-// Deliver implements tail.Sink.
-func (t *tap) Deliver(b *tail.Batch) bool {
-	if t.ended.Store(b.Ended); b.Ended || b.Behind {
-		b = nil
-	}
-	t.heard(b)
-	return true
-}
-
-// DeliverCursor implements tail.Sink.
-func (t *tap) DeliverCursor(c tail.Cursor) bool {
-	if c.User == t.set.User() && t.read != nil {
-		t.read(c.Read)
-	}
-	return true
-}
-
-// MembershipChanged implements tail.MembershipSink.
-func (t *tap) MembershipChanged() { t.heard(&tail.Batch{}) }
-
-// DeliverTransient implements tail.Sink.
-func (*tap) DeliverTransient(*tail.Transient) {}
-
-// Late implements tail.Sink.
-func (t *tap) Late() { t.host.Go(func(context.Context) { t.set.CatchUp() }) }

@@ -1,12 +1,11 @@
 package chat
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
-	"time"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
@@ -14,276 +13,226 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// chatWatch follows the pulse of a user's list, and the logs of the chats that are warm. A
-// message is added to its chat here, so that one to 10,000 members is not 10,000 questions.
-// So is a read cursor that reaches the last message. After any other entry, of whatever kind, the chat is read again.
+const (
+	// listBurst is how many events a list sends without a pause.
+	listBurst = 5
+	// maxListPositions bounds the chats that a list's cursor names. A resumed list sends the others again.
+	maxListPositions = 100
+)
+
+// chatWatch keeps a session's chat list current. It follows the feed of the user's stored list, which also
+// brings the updates of small conversations, and the logs of the warm ones. It reads a chat only after a
+// change that came without its data.
 type chatWatch struct {
 	worker
+	peers peerWatch
+	warm  warmChats
 
 	// Guarded by the worker's lock.
-	limit int
-	news  map[wire.ConversationID]*news
-	reset bool
+	queue   eventQueue
+	request *pb.WatchChats // nil: there is no new one
 
 	// The steps' own.
-	pulse *tap
-	taps  map[wire.ConversationID]*tap
-	warm  map[wire.ConversationID]*chat
-	desk  state.Desk                          // without its chats
-	due   map[wire.ConversationID]*time.Timer // reads that wait, see [chatWatch.postpone]
-
-	peers *peerWatch
+	feed    *subscription
+	limit   int
+	sent    cursor      // that of the last event; zero: the client needs a reset
+	seen    wire.Offset // the client has all changes of the stored list up to here
+	version state.ListVersion
+	totals  state.Totals // stored, as of version, like the rows of ahead
+	labels  state.Labels
+	ahead   map[wire.ConversationID]*chat // the chats whose rows are out of date
+	stale   map[wire.ConversationID]bool  // those that have to be read and sent
 }
 
-// news is what has become known of a chat since the last step.
-type news struct {
-	stale    bool // it has to be read
-	outdated bool // it has to be read, but that can wait
-	messages []*state.Message
-	read     wire.Seq // the user's read cursor; 0: it has not moved
-	pulses   int      // changes of the chat in the user's slot
-}
-
-// maxNews is how many messages of a chat wait for a step; beyond it the chat is read.
-const maxNews = 256
-
-func newChatWatch(c Client, to Pusher, steps *stepLimit) *chatWatch {
-	w := &chatWatch{taps: map[wire.ConversationID]*tap{}, due: map[wire.ConversationID]*time.Timer{}}
-	w.peers = newPeerWatch(&w.worker)
+func newChatWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *chatWatch {
+	w := &chatWatch{stale: map[wire.ConversationID]bool{}}
+	w.peers = peerWatch{worker: &w.worker, cache: profiles, shown: map[wire.UserID]uint32{}}
+	w.warm = warmChats{worker: &w.worker, following: map[wire.ConversationID]*warmChat{}}
 	w.Client, w.to, w.steps, w.step = c, to, steps, w.takeStep
+	w.interval, w.burst = gatherFor, listBurst
 	w.leave = func() {
-		w.pulse.close()
-		w.warm = nil
-		w.untap()
+		w.feed.close()
+		w.warm.keepOnly(nil)
 		w.peers.clear()
 	}
 	return w
 }
 
-func (w *chatWatch) restart(limit int) { w.tell(func() { w.limit, w.reset = limit, true }) }
+func (w *chatWatch) restart(r *pb.WatchChats) { w.notify(func() { w.request = r }) }
 
-func (w *chatWatch) newsOf(id wire.ConversationID) *news {
-	if w.news == nil {
-		w.news = map[wire.ConversationID]*news{}
-	}
-	if w.news[id] == nil {
-		w.news[id] = &news{}
-	}
-	return w.news[id]
-}
-
-func (w *chatWatch) pulsed(b *tail.Batch) {
-	w.tell(func() {
-		if w.reset = w.reset || b == nil || len(w.news) > protocol.MaxIDs; w.reset {
-			return
+// listed takes a page that the client has read.
+func (w *chatWatch) listed(chats []*pb.Chat) {
+	w.notify(func() {
+		for _, c := range chats {
+			w.peers.holdLocked(c.GetPeer(), c.GetPeerVersion())
 		}
-		for _, e := range b.Entries {
-			w.reset = w.reset || e.Conversation == ""
-			w.newsOf(e.Conversation).pulses++
-		}
-	})
-}
-
-// heard takes what a warm chat's log tells.
-func (w *chatWatch) heard(id wire.ConversationID, b *tail.Batch) {
-	w.tell(func() {
-		n := w.newsOf(id)
-		if n.stale = n.stale || b == nil; n.stale {
-			return
-		}
-		n.outdated = n.outdated || len(b.Entries) == 0
-		for _, e := range b.Entries {
-			switch {
-			case e.Kind == state.EntryMessage && e.Message.Brought == 0 && len(n.messages) < maxNews:
-				n.messages = append(n.messages, e.Message)
-			case urgent(e):
-				n.stale = true
-			default:
-				n.outdated = true
-			}
-		}
-	})
-}
-
-func (w *chatWatch) cursorMoved(id wire.ConversationID, read wire.Seq) {
-	w.tell(func() {
-		n := w.newsOf(id)
-		n.read = max(n.read, read)
 	})
 }
 
 func (w *chatWatch) takeStep(ctx context.Context) (err error) {
-	if w.pulse == nil { // once it is granted, all is read
-		w.pulse, err = w.follow(tail.Request{Log: state.LogKey{App: w.App, User: w.User, Pulse: state.PulseChats}, FromEnd: true}, &tap{heard: w.pulsed}, always)
+	if w.feed == nil {
+		w.feed, err = w.followList(&w.queue)
 		return err
 	}
-	return w.catchUp(ctx)
-}
-
-func (w *chatWatch) catchUp(ctx context.Context) error {
-	renamed, err := w.peers.changed(ctx)
 	w.mu.Lock()
-	for _, id := range renamed {
-		w.newsOf(id).stale = true
+	open, request := w.queue.open, w.request
+	events, missed := w.queue.take()
+	if w.request = nil; request != nil {
+		w.limit = limitOf(request.GetLimit(), defaultChats)
+		w.sent, _ = w.decodeCursor(listCursor, request.GetResume())
+		for user, version := range request.GetPeers() {
+			w.peers.holdLocked(user, version)
+		}
 	}
-	heard, reset, limit := w.news, w.reset || err != nil || len(w.news) > protocol.MaxIDs, w.limit
-	w.news, w.reset = nil, false
 	w.mu.Unlock()
-	if !reset && len(heard) > 0 {
-		reset, err = w.update(ctx, heard)
-	}
-	if reset {
-		err = w.readAll(ctx, limit)
-	}
-	if err == nil {
-		err = cmp.Or(w.tap(), w.peers.follow())
+	switch {
+	case !open: // the grant starts the next step
+		return nil
+	case missed, request != nil, w.failed:
+		err = w.query(ctx, w.resume)
+	default:
+		err = w.update(ctx, events)
 	}
 	if err != nil {
-		w.mu.Lock()
-		w.reset = true
-		w.mu.Unlock()
+		return err
+	}
+	return w.warm.follow(w.ahead)
+}
+
+// update sends the chats that have changed since the last step.
+func (w *chatWatch) update(ctx context.Context, events []event) error {
+	changed := map[wire.ConversationID]*chat{}
+	for _, e := range events {
+		if e.stored != nil {
+			w.takeStored(e.stored)
+		} else if one := w.takeUpdate(e.update); one != nil {
+			changed[one.row.Conversation] = one
+		}
+	}
+	w.warm.advance(w.ahead, changed, w.stale)
+	if err := w.findRenamed(ctx); err != nil {
+		return err
+	}
+	if w.needsReset() {
+		return w.query(ctx, w.reset)
+	}
+	var chats []*chat
+	for id, one := range changed {
+		if !w.stale[id] {
+			chats = append(chats, one)
+		}
+	}
+	err := addFaces(ctx, chats, w.peers.faces)
+	if err == nil && len(w.stale) > 0 {
+		return w.query(ctx, func(ctx context.Context) error { return w.readStale(ctx, chats) })
+	}
+	if err != nil || len(chats) == 0 {
+		return err
+	}
+	return w.send(ctx, chats)
+}
+
+func (w *chatWatch) needsReset() bool { return w.stale[""] || len(w.stale) > protocol.MaxIDs }
+
+func (w *chatWatch) findRenamed(ctx context.Context) error {
+	renamed, err := w.peers.renamed(ctx)
+	for _, id := range renamed {
+		w.stale[id] = true
 	}
 	return err
 }
 
-func (w *chatWatch) readAll(ctx context.Context, limit int) error {
-	l, err := list(ctx, w.Client, &state.DeskQuery{Limit: limit})
-	if err != nil {
-		return err
-	}
-	w.warm, w.desk = make(map[wire.ConversationID]*chat, len(l.warm)), state.Desk{Totals: l.desk.Totals, Labels: l.desk.Labels}
-	for _, one := range l.warm {
-		w.warm[one.Conversation] = one
-	}
-	for id := range w.due {
-		w.cancel(id)
-	}
-	page := l.shown()
-	w.peers.clear()
-	w.peers.sent(page.GetChats(), l.page)
-	return w.push(&pb.Events{Chats: &pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext(), Totals: page.GetTotals()}})
-}
-
-// update tells of the chats that there is news of, or says that they are too many.
-func (w *chatWatch) update(ctx context.Context, heard map[wire.ConversationID]*news) (reset bool, _ error) {
-	var stale []wire.ConversationID
-	var changed []*chat
-	for _, id := range slices.Sorted(maps.Keys(heard)) {
-		if advanced, ok := w.advance(w.warm[id], heard[id]); !ok {
-			w.cancel(id)
-			stale = append(stale, id)
-		} else if advanced {
-			changed = append(changed, w.warm[id])
-		}
-	}
-	if len(stale)+len(changed) == 0 {
-		return false, nil
-	}
-	if len(stale) > 0 {
-		read, err := w.read(ctx, stale, heard)
-		if err != nil {
-			return false, err
-		}
-		changed = append(changed, read...)
-	}
-	out := &pb.ChatsChanged{Totals: totals(w.desk.Totals, maps.Values(w.warm))}
-	changed = slices.DeleteFunc(changed, func(one *chat) bool {
-		gone := one.gone() || one.Absent
-		if gone {
-			out.Gone = append(out.Gone, string(one.Conversation))
-		}
-		return gone
-	})
-	if out.Chats, reset = showAll(changed, &w.desk.Labels); reset {
-		return true, nil
-	}
-	w.peers.sent(out.GetChats(), changed)
-	return false, w.push(&pb.Events{Chats: out})
-}
-
-// advance applies news to a warm chat without a query. It is not ok if the chat has to be read.
-func (w *chatWatch) advance(one *chat, n *news) (changed, ok bool) {
-	if n.stale || n.pulses > 0 || one == nil || !one.full || n.outdated && !w.postpone(one) {
-		return false, false
-	}
-	changed = len(n.messages) > 0 || n.read > one.glance.Read
-	ok = one.glance.MarkRead(n.read)
-	for _, m := range n.messages {
-		if m.Offset > one.glance.Offset {
-			one.glance.Add(m, w.User)
-			ok = one.glance.MarkRead(n.read)
-		}
-	}
-	one.stand()
-	return changed, ok
-}
-
-// keepPeers saves the queries for the peers of chats that have only become cold. A new remark has a pulse
-// of its own. If the one pulse so far was that one, the other follows, and then the peer is read.
-func (w *chatWatch) keepPeers(read []*chat, heard map[wire.ConversationID]*news) {
-	for _, one := range read {
-		if had, n := w.warm[one.Conversation], heard[one.Conversation]; had != nil && one.Settled() && n.pulses == 1 && !n.stale && w.peers.isCurrent(had.peer) {
-			one.peer = had.peer
-		}
-	}
-}
-
-// read reads chats anew, and with them which are warm.
-func (w *chatWatch) read(ctx context.Context, ids []wire.ConversationID, heard map[wire.ConversationID]*news) ([]*chat, error) {
-	d, err := desk(ctx, w.Client, &state.DeskQuery{Named: ids})
-	if err != nil {
-		return nil, err
-	}
-	read, warm := chatsOf(d.Named), make(map[wire.ConversationID]*chat, len(d.Warm))
-	w.keepPeers(read, heard)
-	var came, unnamed []*chat // the pulses of those are on their way, but the totals want them now
-	for _, one := range chatsOf(d.Warm) {
-		had := w.warm[one.Conversation]
-		if i, named := slices.BinarySearch(ids, one.Conversation); named {
-			one = read[i]
-		} else if had != nil {
-			one = had
-		} else {
-			unnamed = append(unnamed, one)
-		}
-		if warm[one.Conversation] = one; had == nil {
-			came = append(came, one)
-		}
-	}
-	if err := cmp.Or(glance(ctx, w.Client, read, true), glance(ctx, w.Client, unnamed, false)); err != nil {
-		return nil, err
-	}
-	enlist(w.Client, came)
-	w.warm, w.desk = warm, state.Desk{Totals: d.Totals, Labels: d.Labels}
-	return read, nil
-}
-
-// tap follows the logs of the warm chats, each from where it was read, and no others.
-func (w *chatWatch) tap() error {
-	w.untap()
-	for _, id := range slices.Sorted(maps.Keys(w.warm)) {
-		one := w.warm[id]
-		if w.taps[id].lives() || one.gone() {
-			continue
-		}
-		read := one.glance.Read
-		t, err := w.follow(tail.Request{Log: state.LogKey{App: w.App, Conversation: id}, After: one.glance.Offset},
-			&tap{heard: func(b *tail.Batch) { w.heard(id, b) }, read: func(seq wire.Seq) { w.cursorMoved(id, seq) }},
-			func(at tail.Started) bool { return at.Read > read })
-		if err != nil {
-			return err
-		}
-		w.taps[id] = t
+// takeUpdate returns the chat if the update is new and complete.
+func (w *chatWatch) takeUpdate(u *tail.ChatUpdate) *chat {
+	id, row, revision := u.Preview.Conversation, &u.Stored.Row, u.Preview.Revision()
+	switch had := w.ahead[id]; {
+	case row.Joined != u.Preview.Joined, revision <= row.Revision: // the feed reports both
+	case had != nil && revision <= had.preview.Revision():
+	case u.Stored.Version != w.version: // the row and the totals may not belong together
+		w.stale[id] = true
+	default:
+		w.ahead[id] = &chat{row: *row, preview: u.Preview, full: true, remark: u.Stored.Remark}
+		return w.ahead[id]
 	}
 	return nil
 }
 
-func (w *chatWatch) untap() {
-	for id, t := range w.taps {
-		if w.warm[id] == nil {
-			t.close()
-			delete(w.taps, id)
-			w.cancel(id)
+// takeStored takes a change of the stored list. Usually the client has had it as an update.
+func (w *chatWatch) takeStored(e *state.Entry) {
+	if e.Offset <= w.seen {
+		return
+	}
+	w.seen = e.Offset
+	one, c := w.ahead[e.Conversation], e.List
+	if c != nil && one == nil && mutant.On(mutant.LostUpdateIgnored) { // a planted bug, see package mutant
+		return
+	}
+	if c == nil || one == nil || !one.covers(c) || e.Offset > w.version.Offset+1 {
+		w.stale[e.Conversation] = true
+		return
+	}
+	if e.Offset > w.version.Offset {
+		row := one.row
+		row.Standing, row.Cold, row.Revision = c.Standing, c.Cold, c.Revision
+		w.version.Offset, w.totals = e.Offset, c.Totals
+		w.setRow(one, &row)
+	}
+	if c.Revision == one.preview.Revision() {
+		delete(w.ahead, e.Conversation)
+	}
+}
+
+// setRow replaces a chat's row. A chat never moves down, so an older note can still move it up.
+func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
+	before := one.standing()
+	if one.row = *row; one.standing() != before {
+		w.stale[row.Conversation] = true
+	}
+}
+
+// send sends chats that have full previews, or a reset if they do not fit into a frame.
+func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
+	out := &pb.ChatsChanged{}
+	chats = slices.DeleteFunc(chats, func(one *chat) bool {
+		gone := one.gone() || one.preview.Absent
+		if gone {
+			out.Gone = append(out.Gone, string(one.row.Conversation))
+		}
+		return gone
+	})
+	var cut bool
+	if out.Chats, cut = showAll(chats, &w.labels); cut {
+		return w.query(ctx, w.reset)
+	}
+	return w.sendEvent(out, chats)
+}
+
+// sendEvent adds the totals and the cursor to an event that was made of some chats, and pushes it.
+func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
+	at := cursor{epoch: w.version.Epoch, position: uint64(w.seen)}
+	for id, one := range w.ahead {
+		if len(at.ahead) < maxListPositions && !w.warm.isOutdated(id) {
+			at.ahead = append(at.ahead, chatPosition{hashChat(id), one.preview.Revision()})
 		}
 	}
+	if out.Totals = totals(w.totals, maps.Values(w.ahead)); w.version.Offset == 0 {
+		at = cursor{} // the list's leader is of an older release
+	} else {
+		out.Cursor = w.encodeCursor(listCursor, at)
+	}
+	if err := w.push(&pb.Events{Chats: out}); err != nil {
+		return err
+	}
+	w.sent = cursor{}
+	for _, one := range chats {
+		if err := w.peers.sent(one); err != nil {
+			return err
+		}
+		if one.preview.Pushed {
+			one.preview.Last, one.full = nil, false // the next update replaces it
+		}
+	}
+	w.sent = at
+	clear(w.stale)
+	return nil
 }

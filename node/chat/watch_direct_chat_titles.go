@@ -1,14 +1,15 @@
 package chat
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 
-	"github.com/quorate/quorate/node/tail"
+	"github.com/cespare/xxhash/v2"
+
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
-	"github.com/quorate/quorate/wire/pb"
 )
 
 // peerWatch finds out when a direct chat that the client holds has a new title or avatar. Both come
@@ -16,122 +17,159 @@ import (
 // [wire.MaxWatched] users, and runs in the steps of a chat watch.
 type peerWatch struct {
 	worker *worker
+	cache  *profileCache
 
 	// Guarded by the worker's lock.
-	pages  map[wire.UserID]*peer // from pages that the client has read since the last step
-	pulsed map[wire.UserID]bool
+	held     map[wire.UserID]uint32 // the versions of peers that the client has got from elsewhere
+	suspects map[wire.UserID]bool
 
-	peers map[wire.UserID]*peer // the steps' own
+	shown map[wire.UserID]uint32 // the steps' own
 }
 
-// peer is the other user of a direct chat, as the client has them.
-type peer struct {
-	tap           *tap
-	chat          wire.ConversationID
-	title, avatar string
-	nextPulse     wire.Offset // of their profile when it was first read; 0: unknown
+// peerTitle returns the title of the direct chat with a user.
+func peerTitle(user wire.UserID, face state.Face, remark string) string {
+	return cmp.Or(remark, face.Name, string(user))
 }
 
-func peerOf(c *pb.Chat) *peer {
-	return &peer{chat: wire.ConversationID(c.GetConversation()), title: c.GetTitle(), avatar: c.GetAvatar()}
+// peerVersion identifies a title and an avatar. It is never 0.
+func peerVersion(user wire.UserID, face state.Face, remark string) uint32 {
+	return max(1, uint32(xxhash.Sum64String(peerTitle(user, face, remark)+"\x00"+face.Avatar))) //nolint:gosec // a hash
 }
 
-func newPeerWatch(w *worker) *peerWatch {
-	return &peerWatch{worker: w, pages: map[wire.UserID]*peer{}, pulsed: map[wire.UserID]bool{}, peers: map[wire.UserID]*peer{}}
+func (p *peerWatch) key(user wire.UserID) profileKey { return profileKey{p.worker.App, user} }
+
+// holdLocked takes a peer from a page that the client has read, or from a resumed list.
+func (p *peerWatch) holdLocked(user string, version uint32) {
+	if p.held == nil {
+		p.held = map[wire.UserID]uint32{}
+	}
+	if wire.ValidID(user) == nil && p.held[wire.UserID(user)] == 0 && len(p.held) < wire.MaxWatched {
+		p.held[wire.UserID(user)] = version
+	}
 }
 
-// listed takes a page that the client has read. Any goroutine may call it.
-func (p *peerWatch) listed(chats []*pb.Chat) {
-	p.worker.tell(func() {
-		for _, c := range chats {
-			if user := wire.UserID(c.GetPeer()); user != "" && p.pages[user] == nil && len(p.pages) < wire.MaxWatched {
-				p.pages[user] = peerOf(c)
-			}
+// suspect has a peer compared in the next step. Any goroutine may call it.
+func (p *peerWatch) suspect(user wire.UserID) {
+	p.worker.notify(func() {
+		if p.suspects == nil {
+			p.suspects = map[wire.UserID]bool{}
 		}
+		p.suspects[user] = true
 	})
 }
 
-// sent takes chats that the watch sends, and in the same order what they were made from.
-func (p *peerWatch) sent(chats []*pb.Chat, from []*chat) {
-	for i, c := range chats {
-		user := wire.UserID(c.GetPeer())
-		if had := p.peers[user]; had != nil {
-			had.title, had.avatar = c.GetTitle(), c.GetAvatar()
-		} else if user != "" && len(p.peers) < wire.MaxWatched {
-			p.peers[user] = peerOf(c)
-			p.peers[user].nextPulse = from[i].peer.nextPulse
+// faces returns names and avatars, and reads those that the node does not have.
+func (p *peerWatch) faces(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
+	faces := make(map[wire.UserID]versionedFace, len(users))
+	var missing []wire.UserID
+	for _, user := range users {
+		var ok bool
+		if faces[user], ok = p.cache.get(p.key(user)); !ok {
+			missing = append(missing, user)
 		}
 	}
-}
-
-// isCurrent reports whether a person that was read earlier is as the watch knows them. That is never
-// certain with a remark, which the end of a friendship removes without a pulse of the chat.
-func (p *peerWatch) isCurrent(one person) bool {
-	had := p.peers[wire.UserID(one.GetUser())]
-	return had != nil && had.shows(one) && one.GetContact().GetRemark() == ""
-}
-
-func (p *peer) shows(one person) bool {
-	return p.title == titleOf(one.Person) && p.avatar == one.GetProfile().GetAvatar()
-}
-
-// follow subscribes to the profiles of new peers. Each is compared once that is granted, unless it is known
-// to be unchanged.
-func (p *peerWatch) follow() (err error) {
-	w := p.worker
-	w.mu.Lock()
-	for user, one := range p.pages {
-		if p.peers[user] == nil && len(p.peers) < wire.MaxWatched {
-			p.peers[user] = one
-		}
+	if len(missing) == 0 {
+		return faces, nil
 	}
-	clear(p.pages)
-	w.mu.Unlock()
-	var added []wire.UserID
-	for user, one := range p.peers {
-		if one.tap == nil {
-			added = append(added, user)
-		}
-	}
-	slices.Sort(added)
-	for _, user := range added {
-		pulsed := func(*tail.Batch) { w.tell(func() { p.pulsed[user] = true }) }
-		log := state.LogKey{App: w.App, User: user, Pulse: state.PulseCard}
-		one := p.peers[user]
-		changed := func(at tail.Started) bool { return at.Last+1 != one.nextPulse }
-		if one.tap, err = w.follow(tail.Request{Log: log, FromEnd: true}, &tap{heard: pulsed}, changed); err != nil {
-			return err
-		}
+	return faces, p.worker.query(ctx, func(ctx context.Context) error {
+		read, err := readFaces(ctx, p.worker.Client, missing)
+		maps.Copy(faces, read)
+		return err
+	})
+}
+
+// sent takes a chat that the watch has sent.
+func (p *peerWatch) sent(one *chat) error {
+	if user := one.preview.Peer; user != "" {
+		return p.follow(user, peerVersion(user, one.face.Face, one.remark), one.face)
 	}
 	return nil
 }
 
-// changed returns the chats whose title or avatar is out of date.
-func (p *peerWatch) changed(ctx context.Context) (chats []wire.ConversationID, _ error) {
-	w := p.worker
-	w.mu.Lock()
-	users := slices.DeleteFunc(slices.Sorted(maps.Keys(p.pulsed)), func(user wire.UserID) bool { return p.peers[user] == nil })
-	clear(p.pulsed)
-	w.mu.Unlock()
-	if len(users) == 0 {
+// follow records the version that the client shows of a peer, and the face that was compared with it.
+func (p *peerWatch) follow(user wire.UserID, version uint32, face versionedFace) error {
+	switch _, had := p.shown[user]; {
+	case had:
+		p.cache.put(p.key(user), face)
+	case len(p.shown) >= wire.MaxWatched:
+		return nil
+	default:
+		if err := p.cache.watch(p.key(user), p, face); err != nil {
+			p.cache.unwatch(p.key(user), p)
+			return err
+		}
+		if _, current := p.cache.get(p.key(user)); !current {
+			p.suspect(user)
+		}
+	}
+	p.shown[user] = version
+	if now, ok := p.cache.get(p.key(user)); ok && now.Face != face.Face {
+		p.suspect(user)
+	}
+	return nil
+}
+
+// renamed returns the chats whose title or avatar is out of date.
+func (p *peerWatch) renamed(ctx context.Context) (chats []wire.ConversationID, err error) {
+	p.worker.mu.Lock()
+	held, suspects := p.held, p.suspects
+	p.held, p.suspects = nil, nil
+	p.worker.mu.Unlock()
+	if len(held)+len(suspects) == 0 {
 		return nil, nil
 	}
-	found, err := people(ctx, w.Client, users)
+	versions := map[wire.UserID]uint32{}
+	maps.Copy(versions, held)
+	for user := range suspects {
+		if version, ok := p.shown[user]; ok {
+			versions[user] = version
+		}
+	}
+	if chats, err = p.compare(ctx, versions); err != nil {
+		p.worker.mu.Lock()
+		defer p.worker.mu.Unlock()
+		for user, version := range versions {
+			p.holdLocked(string(user), version)
+		}
+	}
+	return chats, err
+}
+
+func (p *peerWatch) compare(ctx context.Context, versions map[wire.UserID]uint32) (chats []wire.ConversationID, _ error) {
+	users := slices.Sorted(maps.Keys(versions))
+	faces, err := p.faces(ctx, users)
 	if err != nil {
 		return nil, err
 	}
+	var differ []wire.UserID // unless a remark explains it
 	for _, user := range users {
-		if had := p.peers[user]; !had.shows(found[user]) {
-			chats = append(chats, had.chat)
+		versions[user] = cmp.Or(p.shown[user], versions[user]) // a client keeps an event over a page
+		if err := p.follow(user, versions[user], faces[user]); err != nil {
+			return nil, err
+		}
+		if versions[user] != peerVersion(user, faces[user].Face, "") {
+			differ = append(differ, user)
 		}
 	}
-	return chats, nil
+	if len(differ) == 0 {
+		return nil, nil
+	}
+	err = p.worker.query(ctx, func(ctx context.Context) error {
+		own, err := contacts(ctx, p.worker.Client, &state.ContactQuery{Named: differ})
+		for i := range own.Named {
+			if c := &own.Named[i]; versions[c.User] != peerVersion(c.User, faces[c.User].Face, c.Remark) {
+				chats = append(chats, state.PairOf(p.worker.User, c.User))
+			}
+		}
+		return err
+	})
+	return chats, err
 }
 
 // clear forgets all peers, as the client does at a reset.
 func (p *peerWatch) clear() {
-	for _, one := range p.peers {
-		one.tap.close()
+	for user := range p.shown {
+		p.cache.unwatch(p.key(user), p)
 	}
-	clear(p.peers)
+	clear(p.shown)
 }

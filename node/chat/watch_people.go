@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// peopleWatch follows the pulses of users' cards. It tells only what has changed for its user:
-// so a pulse betrays nothing.
+// peopleWatch follows users' profile feeds. It sends only what has changed for its user, so that it does not
+// reveal hidden presence.
 type peopleWatch struct {
 	worker
 
@@ -36,14 +36,16 @@ type peopleWatch struct {
 }
 
 type watched struct {
-	*tap
+	*subscription
 	told  uint64 // a hash of what was
 	named bool   // else they are watched as a friend
 }
 
 func newPeopleWatch(c Client, to Pusher, steps *stepLimit) *peopleWatch {
 	w := &peopleWatch{asked: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
-	w.Client, w.to, w.steps, w.step = c, to, steps, w.takeStep
+	w.Client, w.to, w.steps = c, to, steps
+	w.step = func(ctx context.Context) error { return w.query(ctx, w.takeStep) }
+	w.interval, w.burst = gatherFor, 2 // a new user takes one step to subscribe, and one to read
 	w.dropped, w.widest = map[wire.UserID]bool{}, c.Host.Settings(c.App).Presence
 	w.leave = func() { w.keep(nil, false) }
 	return w
@@ -55,7 +57,7 @@ func (w *peopleWatch) change(r *pb.WatchPeople) (err error) {
 			return wire.Errorf(wire.CodeInvalid, "", "user %v", err)
 		}
 	}
-	w.tell(func() {
+	w.notify(func() {
 		asked := maps.Clone(w.asked)
 		if r.GetClear() {
 			clear(asked)
@@ -88,7 +90,7 @@ func (w *peopleWatch) checkAudience() {
 	same := now == w.widest
 	w.mu.Unlock()
 	if !same {
-		w.tell(func() { w.widest, w.reread = now, true })
+		w.notify(func() { w.widest, w.reread = now, true })
 	}
 }
 
@@ -103,7 +105,7 @@ func (w *peopleWatch) takeStep(ctx context.Context) error {
 	w.changed, w.reread, w.stale = false, false, map[wire.UserID]bool{}
 	w.mu.Unlock()
 	var err error
-	if _, own := stale[w.User]; changed || own && friends { // the own card pulses with each contact
+	if _, own := stale[w.User]; changed || own && friends { // the user's own feed reports each change of a contact
 		err = w.arrange(ctx, maps.Clone(asked), friends)
 	}
 	if err == nil {
@@ -143,18 +145,18 @@ func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, 
 			one.named = wanted[user]
 			continue
 		}
-		pulsed := func(*tail.Batch) {
-			w.tell(func() {
+		changed := func(*tail.Batch) {
+			w.notify(func() {
 				if !w.stale[user] {
 					w.stale[user] = false
 				}
 			})
 		}
-		t, err := w.follow(tail.Request{Log: state.LogKey{App: w.App, User: user, Pulse: state.PulseCard}, FromEnd: true}, &tap{heard: pulsed}, always)
+		sub, err := w.subscribe(w.feed(user, state.FeedProfile), &subscription{onBatch: changed}, always)
 		if err != nil {
 			return err
 		}
-		w.watched[user] = &watched{tap: t, named: wanted[user]}
+		w.watched[user] = &watched{subscription: sub, named: wanted[user]}
 	}
 	return nil
 }
@@ -203,8 +205,8 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 		}
 		out := &pb.Events{}
 		for _, user := range part {
-			if stale[user] || hashOf(found[user].Person) != w.watched[user].told {
-				out.People = append(out.People, found[user].Person)
+			if stale[user] || hashOf(found[user]) != w.watched[user].told {
+				out.People = append(out.People, found[user])
 			}
 		}
 		if len(out.People) > 0 {
@@ -213,7 +215,7 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 			}
 		}
 		for _, user := range part {
-			w.watched[user].told = hashOf(found[user].Person)
+			w.watched[user].told = hashOf(found[user])
 			delete(stale, user)
 		}
 	}

@@ -52,6 +52,12 @@ const (
 	MethodAppSessions uint8 = 43 // the number of an app's sessions
 )
 
+// The methods of the fan-out to chat lists, from format level 17.
+const (
+	MethodChatUpdates  uint8 = 44 // updates for users whose slots the node leads
+	MethodChatRecovery uint8 = 45 // a new leader asks which updates for its slots are not stored yet
+)
+
 const (
 	// messageVersion is the first byte of every request and answer, but of a query.
 	messageVersion = 1

@@ -26,7 +26,7 @@ type Access func(log state.LogKey, user wire.UserID) (Grant, error)
 // its user follows a user log; the empty user is the app.
 func GrantOf(st *state.Queries, log state.LogKey, user wire.UserID) (Grant, error) {
 	if log.Conversation == "" {
-		if user != log.User && log.Pulse != state.PulseCard { // that tells only when to ask again
+		if user != log.User && log.Pulse != state.FeedProfile { // it carries only the public name and avatar
 			return Grant{Refusal: kernel.Forbidden}, nil
 		}
 		at, err := st.Last(log)

@@ -53,6 +53,7 @@ type Hub struct {
 		online    map[wire.AppID]int // in how many user logs there is interest
 		visited   map[string]bool    // places that had a stream since Places was called
 		wills     keptWills
+		scratch   []byte
 		moved     map[state.LogKey]time.Time // users who may have come or gone, and when last: online_offline.go
 	}
 }

@@ -53,7 +53,7 @@ func (h *Hub) movedLocked(user state.LogKey) {
 // command of an earlier leader can come late, and be wrong by then.
 func (h *Hub) doubtCardsLocked(appended []state.Appended) {
 	for i := range appended {
-		if log := &appended[i].Log; log.Pulse == state.PulseCard {
+		if log := &appended[i].Log; log.Pulse == state.FeedProfile {
 			h.doubtLocked(state.LogKey{App: log.App, User: log.User})
 		}
 	}

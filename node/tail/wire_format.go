@@ -43,6 +43,7 @@ const (
 //	tally     | 6 | log | sender | id | sequence | read | audience |
 //	revoke    | 12 | log | user |   the user has left the community of this topic
 //	piece     | 7 | log | id | sequence | offset | readers | at | text |   since format level 13
+//	chat      | 8 | log | length, update | length, stored chat |           since format level 17
 //
 // where asked is | id | sequence | from | timestamp | read, 1 |.
 const (
@@ -54,6 +55,7 @@ const (
 	recordTally     byte = 6
 	recordRevoke    byte = 12
 	recordPiece     byte = 7
+	recordChat      byte = 8
 
 	// flagLost says that records were dropped before this message, because the
 	// edge did not read: it registers everything anew.
@@ -63,7 +65,7 @@ const (
 // A log is written as | app | kind, 1 | id |, strings with their lengths.
 const (
 	logConversation byte = 0
-	logUser         byte = 1 // and above it those of the pulses
+	logUser         byte = 1 // and above it those of the change feeds
 )
 
 const (
@@ -110,8 +112,8 @@ func readLog(r *bin.Reader) state.LogKey {
 	switch kind := r.Byte(); {
 	case kind == logConversation:
 		log.Conversation = wire.ConversationID(readID(r))
-	case kind < logUser+byte(state.PulseEnd):
-		log.User, log.Pulse = wire.UserID(readID(r)), state.Pulse(kind-logUser)
+	case kind < logUser+byte(state.FeedEnd):
+		log.User, log.Pulse = wire.UserID(readID(r)), state.ChangeFeed(kind-logUser)
 	default:
 		r.Fail(errBadMessage)
 	}
@@ -373,6 +375,7 @@ type receiver interface {
 	tallied(state.Tally)
 	revoked(state.LogKey, wire.UserID)
 	piece(*Piece)
+	chatUpdated(state.LogKey, *ChatUpdate)
 }
 
 func readHead(r *bin.Reader) head {
@@ -416,6 +419,8 @@ func readRecords(r *bin.Reader, to receiver) error {
 			}
 		case recordPiece:
 			readPiece(r, to)
+		case recordChat:
+			readChatUpdate(r, to)
 		case recordWill:
 			if w := readWill(r); r.Err() == nil {
 				to.willed(w)

@@ -239,3 +239,5 @@ func TestGoldenMessages(t *testing.T) {
 	got := fmt.Sprintf("open %x\nwishes %x\nhub %x\n", EncodeOpen(12, "n1/a"), wishMessage(), hubMessage())
 	golden.Check(t, "messages", got)
 }
+
+func (*records) chatUpdated(state.LogKey, *ChatUpdate) {}

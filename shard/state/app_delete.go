@@ -117,8 +117,8 @@ func IsData(key, value []byte) bool {
 	case tableCard:
 		var card Card
 		return decodeRow(value, &card) != nil || card.Updated != 0 || card.Barred || card.Status != ""
-	case tableDesk:
-		return len(o.rest) != 1 || o.rest[0] != deskHead
+	case tableLists:
+		return len(o.rest) != 1 || o.rest[0] != listHead
 	case tableUserEntry, tableUserToken, tableUserRandomToken, tableDevices, tableBroadcast, tableActiveUsers:
 		return false
 	default:

@@ -43,7 +43,8 @@ func newReport(pool *sync.Pool, index uint64, stamp int64) *report {
 func (r *report) release(pool *sync.Pool) {
 	clear(r.sent)
 	clear(r.Appended)
-	*r = report{Applied: Applied{Appended: r.Appended[:0]}, sent: r.sent[:0]}
+	clear(r.Dirty)
+	*r = report{Applied: Applied{Appended: r.Appended[:0], Dirty: r.Dirty[:0]}, sent: r.sent[:0]}
 	pool.Put(r)
 }
 
@@ -63,7 +64,7 @@ func (t *txn) newMessage() *Message {
 }
 
 // Applied is what one entry of the raft log changed that edges and sweepers
-// want to know. It and what it points to must not be changed. The list Appended, and its
+// want to know. It and what it points to must not be changed. The lists Appended and Dirty, and
 // entries of the kind [EntryMessage], are valid only until the hook returns.
 type Applied struct {
 	Index    uint64
@@ -74,6 +75,7 @@ type Applied struct {
 	Tallies  []Tally
 	Revoked  []Revocation
 	Pieces   []Piece
+	Dirty    []DirtyChat // a conversation may come twice
 
 	Documents []document.Key // that are others now, or gone; one may come twice
 	Events    []document.Key // that have got an event for an after-hook

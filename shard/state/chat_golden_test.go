@@ -14,7 +14,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "desk.scope", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary"}
+var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -71,6 +71,7 @@ func chatCommands() []kernel.Command {
 		full(&AppendMessage{}), full(&StopMessage{}), &SendMessage{Conversation: "tea", Body: []byte("a"), Push: []byte("p"), More: &SendMore{Carried: Carried{Traits: TraitStreamed}, Stream: *full(&StreamStart{})}},
 		full(&Vote{}), full(&ClosePoll{}), full(&Schedule{}), full(&CancelScheduled{}), full(&SendScheduled{}), full(&SetDisappearing{}),
 		full(&CreateImported{}), full(&MergeConversation{}), full(&MergeUsers{}), full(&MergeBlock{}),
+		full(&ClearDirty{}), full(&AdvanceInbox{}),
 	}
 }
 
@@ -80,13 +81,14 @@ func chatRows() []formed {
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		full(&Call{}), full(&userCalls{}), &MessageMore{Carried: Carried{Traits: TraitCall}, Call: full(&Call{})},
 		full(&roomSettings{}), full(&countersRow{}),
-		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&desk{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
+		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
 		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),
 		full(&replyRow{}), full(&threadRow{}), full(&ThreadCursor{}), &topicRow{Marked: 7}, full(&TopicEvent{}), full(&topicSettings{}), full(&joinMark{}),
 		&MessageMore{Carried: Carried{Traits: TraitThreadReply | TraitThreadRoot, Thread: "root"}, ThreadSeq: 7, Summary: ThreadSummary{1, 2, 3}},
 		full(&Stream{}), full(&streamChunk{}), &MessageMore{Carried: Carried{Traits: TraitStreamed}, StreamEnd: StreamStopped},
 		full(&Scheduled{}), &Carried{Traits: TraitPoll | TraitDisappearing, Poll: full(&Poll{}), Lifetime: 7},
 		full(&importRecord{}), full(&blockMarker{}), full(&replacedRow{}),
+		full(&dirtyRow{}), full(&LogRange{}), &chatNote{Revision: 1, Offset: 2}, &ChatRow{Revision: 1, Offset: 2, Noted: 3, Edited: 4}, &chatList{Epoch: 1, Tracked: 2, Inbox: 3},
 	}
 }
 

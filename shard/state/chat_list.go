@@ -9,20 +9,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// What a user keeps in tableDesk.
+// What a user keeps in tableLists.
 const (
-	deskHead    byte = 1 // -                                          totals of the settled chats
-	deskChat    byte = 2 // | conversation |                           a [ChatRow]
-	deskOrder   byte = 3 // | class, 1 | active, 8 | conversation |    settled chats, the first one last
-	deskWarm    byte = 4 // | conversation |                           chats that are not settled, and not in the head
-	deskLabels  byte = 5 // -                                          folders and lists of friends
-	deskApplied byte = 6 // | conversation |                           requests to join wait for the user's decision
-	deskRead    byte = 7 // -                                          until when they have seen requests
-	deskContact byte = 8 // | user |                                   a [Contact]
+	listHead    byte = 1 // -                                          totals of the settled chats
+	listChat    byte = 2 // | conversation |                           a [ChatRow]
+	listOrder   byte = 3 // | class, 1 | active, 8 | conversation |    settled chats, the first one last
+	listWarm    byte = 4 // | conversation |                           chats that are not settled, and not in the head
+	listLabels  byte = 5 // -                                          folders and lists of friends
+	listApplied byte = 6 // | conversation |                           requests to join wait for the user's decision
+	listRead    byte = 7 // -                                          until when they have seen requests
+	listContact byte = 8 // | user |                                   a [Contact]
+	listInbox   byte = 9 // | number, 8 |                              a [LogRange] with new entries: user_inbox.go
 )
 
-func deskKey[S ~string](s kernel.Scope, what byte, rest S) []byte {
-	return append(append(s.Key(nil, tableDesk), what), rest...)
+func listKey[S ~string](s kernel.Scope, what byte, rest S) []byte {
+	return append(append(s.Key(nil, tableLists), what), rest...)
 }
 
 func appendSeq(b []byte, seq wire.Seq) []byte {
@@ -37,11 +38,21 @@ type ChatRow struct {
 	Cold         wire.Offset         `json:",omitempty"` // of which membership that note has told the standing; 0: it has not
 	Standing
 	ChatSettings
+
+	// From format level 17.
+	Revision uint64      `json:",omitempty"` // of the last note, see [ChatPreview.Revision]
+	Offset   wire.Offset `json:",omitempty"` // of the conversation's log: the inbox covers it up to here
+	Noted    uint64      `json:"-"`          // the list's change that stored the last note
+	Edited   uint64      `json:"-"`          // and its last other change of this chat
 }
+
+func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted|c.Edited != 0 }
 
 func (c *ChatRow) fields(f *form) {
 	f.of(&c.Joined, &c.Version, &c.Cold, &c.Standing, &c.Pinned, &c.Marks, &c.Draft, &c.Drafted)
-	several(f, &c.Labels)
+	if several(f, &c.Labels); f.extended {
+		f.of(&c.Revision, &c.Offset, &c.Noted, &c.Edited)
+	}
 }
 
 // Settled tells whether the standing holds; else the conversation has to be asked.
@@ -82,58 +93,82 @@ func (t *Totals) Add(s Standing) {
 	}
 }
 
-// desk is a user's list of chats. Only those have one who have looked at it, or whom a listed
+// chatList is the head of a user's chat list. Only those have one who have looked at it, or whom a listed
 // conversation has told something.
-type desk struct {
+type chatList struct {
 	scope kernel.Scope
 
-	Pulse  uint64
-	Totals Totals      // of the settled chats
-	Before wire.Offset // memberships that the user log told before this entry have no chats yet; 0: all have
-	Strays uint32
+	Changes uint64      // the number of the last change in [FeedChats]
+	Totals  Totals      // of the settled chats
+	Before  wire.Offset // memberships that the user log told before this entry have no chats yet; 0: all have
+	Strays  uint32
 
 	// The chats that are not settled. The first few stand here, in order: a scan for their rows
 	// would pass those of all that were warm lately, which are deleted and not compacted yet.
 	Warm    []wire.ConversationID
 	Spilled uint32 // so many more have rows
+
+	// From format level 17.
+	Epoch   uint64 // differs after an erasure or a restore, which invalidates clients' cursors
+	Tracked uint64 // the rows show all changes after this one; 0: none
+	Inbox   uint64 // the number of the inbox's next entry; 0: the user has no inbox
 }
+
+func (d *chatList) isExtended() bool { return d.Epoch|d.Tracked|d.Inbox != 0 }
 
 const maxWarmInHead = 32
 
-func (d *desk) fields(f *form) {
-	f.of(&d.Pulse, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
-	several(f, &d.Warm)
+func (d *chatList) fields(f *form) {
+	f.of(&d.Changes, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
+	if several(f, &d.Warm); f.extended {
+		f.of(&d.Epoch, &d.Tracked, &d.Inbox)
+	}
 }
 
-func loadDesk(r kernel.Reader, s kernel.Scope) (*desk, bool) {
-	d := &desk{scope: s}
-	return d, loadRow(r, deskKey(s, deskHead, ""), d)
+func loadChatList(r kernel.Reader, s kernel.Scope) (*chatList, bool) {
+	d := &chatList{scope: s}
+	return d, loadRow(r, listKey(s, listHead, ""), d)
 }
 
-// openDesk returns a user's desk, which is made if there is none. The caller closes it.
-func openDesk(t *txn, s kernel.Scope) *desk {
-	d, ok := loadDesk(t, s)
+// openChatList returns a user's list, which is made if there is none. The caller closes it.
+func openChatList(t *txn, s kernel.Scope) *chatList {
+	d, ok := loadChatList(t, s)
 	if !ok {
 		d.Before = loadUserHead(t, s).Last + 1
-		d.fill(t)
+		if d.fill(t); t.AtLevel(fanOutLevel) {
+			d.Epoch, d.Changes = t.Monotonic(), t.Monotonic()
+		}
 	}
 	return d
 }
 
-// close writes the desk, and tells those who watch it of the chats that have changed; an empty
-// one: of all.
-func (d *desk) close(t *txn, changed ...wire.ConversationID) {
-	for _, id := range changed {
-		pulse(t, d.scope, PulseChats, &d.Pulse, id)
+// track reports whether rows record their changes, which begins at format level 17.
+func (d *chatList) track(t *txn) bool {
+	if d.Tracked == 0 && t.AtLevel(fanOutLevel) {
+		d.Tracked = nextChange(t, d.Changes) - 1
 	}
-	t.Put(deskKey(d.scope, deskHead, ""), encodeRow(d))
+	return d.Tracked != 0
+}
+
+// close writes the head, and notifies watchers of the chats that have changed. An empty id stands for all.
+func (d *chatList) close(t *txn, changed ...wire.ConversationID) {
+	for _, id := range changed {
+		tracked := d.track(t)
+		notifyFeed(t, d.scope, FeedChats, &d.Changes, &Entry{Conversation: id})
+		if tracked && id == "" {
+			d.Tracked = d.Changes
+		} else if tracked {
+			d.change(t, id, func(c *ChatRow) { c.Edited = d.Changes })
+		}
+	}
+	t.Put(listKey(d.scope, listHead, ""), encodeRow(d))
 }
 
 // filledAtOnce is how many memberships get their chats in one command.
 const filledAtOnce = 1000
 
-// fill gives memberships from before the desk their chats.
-func (d *desk) fill(t *txn) {
+// fill gives memberships from before the list their chats.
+func (d *chatList) fill(t *txn) {
 	var ids []wire.ConversationID
 	prefix, upto := d.scope.Key(nil, tableMembershipOrder), d.Before
 	t.ScanBack(prefix, d.scope.Number(nil, tableMembershipOrder, uint64(upto)), func(key, _ []byte) bool {
@@ -156,18 +191,22 @@ func (d *desk) fill(t *txn) {
 
 func loadChat(r kernel.Reader, s kernel.Scope, id wire.ConversationID) ChatRow {
 	c := ChatRow{Conversation: id}
-	loadRow(r, deskKey(s, deskChat, id), &c)
+	loadRow(r, listKey(s, listChat, id), &c)
 	return c
 }
 
 // change changes a chat, and with it its place and the totals.
-func (d *desk) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
+func (d *chatList) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 	c := loadChat(t, d.scope, id)
-	was, wasWarm := d.count(&c, false), c.warm()
-	if how(&c); c.warm() != wasWarm {
+	d.changeLoaded(t, &c, how)
+}
+
+func (d *chatList) changeLoaded(t *txn, c *ChatRow, how func(*ChatRow)) {
+	id, was, wasWarm := c.Conversation, d.count(c, false), c.warm()
+	if how(c); c.warm() != wasWarm {
 		d.setWarm(t, id, c.warm())
 	}
-	if now := d.count(&c, true); !slices.Equal(was, now) {
+	if now := d.count(c, true); !slices.Equal(was, now) {
 		if was != nil {
 			t.Delete(was)
 		}
@@ -175,33 +214,33 @@ func (d *desk) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 			t.Put(now, marker())
 		}
 	}
-	if key := deskKey(d.scope, deskChat, id); c.Joined == 0 && c.Version == 0 && !c.stray() {
+	if key := listKey(d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.stray() {
 		t.Delete(key) // else ids that a client makes up would fill the disk
 	} else {
-		t.Put(key, encodeRow(&c))
+		t.Put(key, encodeRow(c))
 	}
 }
 
-func (d *desk) setWarm(t *txn, id wire.ConversationID, warm bool) {
+func (d *chatList) setWarm(t *txn, id wire.ConversationID, warm bool) {
 	switch i, inHead := slices.BinarySearch(d.Warm, id); {
 	case inHead:
 		d.Warm = slices.Delete(d.Warm, i, i+1)
 	case !warm:
 		d.Spilled--
-		t.Delete(deskKey(d.scope, deskWarm, id))
+		t.Delete(listKey(d.scope, listWarm, id))
 	case len(d.Warm) < maxWarmInHead:
 		d.Warm = slices.Insert(d.Warm, i, id)
 	default:
 		d.Spilled++
-		t.Put(deskKey(d.scope, deskWarm, id), marker())
+		t.Put(listKey(d.scope, listWarm, id), marker())
 	}
 }
 
 // warm returns the chats that are not settled.
-func (d *desk) warm(r kernel.Reader) []wire.ConversationID {
+func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 	ids := slices.Clone(d.Warm)
 	if d.Spilled > 0 {
-		scanAfter(r, deskKey(d.scope, deskWarm, ""), "", func(id wire.ConversationID, _ []byte) bool {
+		scanAfter(r, listKey(d.scope, listWarm, ""), "", func(id wire.ConversationID, _ []byte) bool {
 			ids = append(ids, id)
 			return len(ids) < len(d.Warm)+int(d.Spilled)
 		})
@@ -210,7 +249,7 @@ func (d *desk) warm(r kernel.Reader) []wire.ConversationID {
 }
 
 // count counts a chat in or out, and returns its key in the order; nil: none.
-func (d *desk) count(c *ChatRow, in bool) []byte {
+func (d *chatList) count(c *ChatRow, in bool) []byte {
 	step := uint64(1)
 	if !in {
 		step = -step
@@ -218,46 +257,29 @@ func (d *desk) count(c *ChatRow, in bool) []byte {
 	switch {
 	case c.Settled():
 		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet})
-		return deskKey(d.scope, deskOrder, c.Place())
+		return listKey(d.scope, listOrder, c.Place())
 	case c.stray():
 		d.Strays += uint32(step)
 	}
 	return nil
 }
 
-// joinedAt tells the user's desk, if they have one, of a membership; 0: it has ended.
+// joinedAt tells the user's list, if they have one, of a membership; 0: it has ended.
 func joinedAt(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
-	d, ok := loadDesk(t, s)
+	d, ok := loadChatList(t, s)
 	if !ok {
 		return
 	}
 	d.change(t, id, func(c *ChatRow) {
+		if joined == 0 && c.Joined != 0 && d.track(t) {
+			c.Version = max(c.Version, 1) // keeps the row, for clients that resume
+			d.appendToInbox(t, LogRange{Conversation: id})
+		}
 		if c.Joined = joined; joined == 0 {
 			c.ChatSettings = ChatSettings{}
 		}
 	})
 	d.close(t, id)
-}
-
-// takeChat takes what a conversation says of its standing for a member.
-func takeChat(t *txn, o *kernel.OutboxRow) bool {
-	var n chatNote
-	s := userScope(o.App, o.User)
-	if decodeRow(o.Body, &n) != nil || o.Version <= loadChat(t, s, o.Conversation).Version {
-		return false
-	}
-	d := openDesk(t, s)
-	d.change(t, o.Conversation, func(c *ChatRow) {
-		if c.Active > t.Stamp && t.AtLevel(kernel.RewindLevel) {
-			c.Active = 0 // a chat moves down only from a position that a wrong clock gave it
-		}
-		if c.Version, c.Cold = o.Version, 0; o.On {
-			n.Active = max(n.Active, c.Active)
-			c.Cold, c.Standing = n.Joined, n.Standing
-		}
-	})
-	d.close(t, o.Conversation)
-	return true
 }
 
 // OpenChats makes a user's list of chats. Result.More says that it is not whole yet: ask again.
@@ -270,7 +292,7 @@ func (c *OpenChats) Decode(in *bin.Reader)   { readForm(in, c) }
 func (c *OpenChats) fields(f *form)          { f.of(&c.User) }
 
 func (c *OpenChats) apply(t *txn, _ *kernel.Header) kernel.Result {
-	d := openDesk(t, t.Scope)
+	d := openChatList(t, t.Scope)
 	if d.Before != 0 {
 		d.fill(t)
 	}

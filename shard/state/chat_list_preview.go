@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -73,7 +74,7 @@ type Mention struct {
 	Named, All bool
 }
 
-// maxMentions is how many of them a glance has.
+// maxMentions is how many of them a preview has.
 const maxMentions = 20
 
 // MentionOf returns how a message mentions a user; false: it does not.
@@ -82,8 +83,8 @@ func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
 	return one, m.Counted && m.From != user && (one.Named || one.All)
 }
 
-// Glance is a conversation as one member's list shows it.
-type Glance struct {
+// ChatPreview is a conversation as one member's list shows it.
+type ChatPreview struct {
 	Conversation wire.ConversationID
 	Refusal      kernel.Refusal `json:",omitempty"` // they may not read it: nothing else is said
 	Standing
@@ -92,6 +93,11 @@ type Glance struct {
 	Sent   int64       `json:",omitempty"` // and its time
 	Read   wire.Seq    `json:",omitempty"`
 	Warm   bool        `json:",omitempty"` // else their own slot ought to know its standing
+
+	Changes uint64      `json:",omitempty"` // see [ChatPreview.Revision]
+	Joined  wire.Offset `json:",omitempty"` // of the membership
+	Pushed  bool        `json:",omitempty"` // its changes reach the member as [ChatUpdate]s
+	Dirty   bool        `json:",omitempty"` // some member's slot has yet to store a change
 
 	// Only if it was asked for in full.
 	Preset   Preset      `json:",omitempty"`
@@ -105,8 +111,43 @@ type Glance struct {
 	Mentions []Mention   `json:",omitempty"`
 }
 
-// Add brings a full glance up to the next message for its member, as the state would.
-func (g *Glance) Add(m *Message, user wire.UserID) {
+// Revision orders the previews of one member. Each of its parts only grows, and from format level 17
+// every change raises one of them. So a send or a read mark needs no counter of its own.
+func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + uint64(g.Read) }
+
+// previewOf returns a preview that is not full.
+func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
+	return ChatPreview{
+		Conversation: c.id(), Standing: standingOf(r, c, m), Offset: c.head.offset, Seq: c.head.seq, Sent: c.lastArrived(r), Read: readOf(r, c, m),
+		Warm: c.head.flags&headWarm != 0, Changes: c.head.listChanges, Joined: m.JoinedOffset, Pushed: c.head.isPushed(),
+	}
+}
+
+// messageCache is a reader that keeps the last few message rows. A preview reads the same ones several
+// times, and so do the previews of all members.
+type messageCache struct {
+	kernel.Reader
+	rows [4]row
+	next int
+}
+
+func (c *messageCache) Get(key []byte) []byte {
+	if kernel.KeyTable(key) != tableMessage {
+		return c.Reader.Get(key)
+	}
+	for i := range c.rows {
+		if bytes.Equal(c.rows[i].key, key) {
+			return c.rows[i].value
+		}
+	}
+	r := &c.rows[c.next%len(c.rows)]
+	r.key, r.value = append(r.key[:0], key...), c.Reader.Get(key)
+	c.next++
+	return r.value
+}
+
+// Add brings a full preview up to the next message for its member, as the state would.
+func (g *ChatPreview) Add(m *Message, user wire.UserID) {
 	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
 	if g.Ignored {
 		return
@@ -122,33 +163,31 @@ func (g *Glance) Add(m *Message, user wire.UserID) {
 	}
 }
 
-// MarkRead brings a full glance up to its member's read cursor, as the state would. It reports whether
+// MarkRead brings a full preview up to its member's read cursor, as the state would. It reports whether
 // it could: that takes a cursor that has not advanced, or is at a last message that the member sees.
-func (g *Glance) MarkRead(read wire.Seq) bool {
+func (g *ChatPreview) MarkRead(read wire.Seq) bool {
 	if read > g.Read && read == g.Seq && g.Last != nil && g.Last.Seq == read {
 		g.Read, g.Unread, g.Mentions = read, 0, nil
 	}
 	return read <= g.Read
 }
 
-// Glances returns how conversations of the shard stand for a user, in their order.
-func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.ConversationID, full bool) ([]Glance, error) {
+// Previews returns how conversations of the shard stand for a user, in their order.
+func (s Chats) Previews(app wire.AppID, user wire.UserID, ids []wire.ConversationID, full bool) ([]ChatPreview, error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, err
 	}
-	all := make([]Glance, len(ids))
+	all, cached := make([]ChatPreview, len(ids)), &messageCache{Reader: v}
 	for i, id := range ids {
 		c, m, refused := readable(v, conversationScope(app, id), user)
 		if all[i].Conversation = id; refused != nil {
 			all[i].Refusal = refused.Refusal
 			continue
 		}
-		g := &all[i]
-		g.Standing, g.Offset, g.Read, g.Warm = standingOf(v, c, &m), c.head.offset, readOf(v, c, &m), c.head.flags&headWarm != 0
-		g.Seq, g.Sent = c.head.seq, c.lastArrived(v)
-		if full {
-			g.fill(v, c, &m)
+		all[i] = previewOf(cached, c, &m)
+		if all[i].Dirty = all[i].Pushed && v.Get(c.scope.Key(nil, tableDirty)) != nil; full {
+			all[i].fill(cached, c, &m)
 		}
 	}
 	return all, v.Close()
@@ -160,7 +199,7 @@ const lastLook = 2 * maxHidden
 // maxAvatarProperty bounds what of that property is an address.
 const maxAvatarProperty = 2 * maxAvatarBytes
 
-func (g *Glance) fill(v *kernel.View, c *conversation, m *Member) {
+func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 	p := &c.info.Policy
 	g.Preset, g.Template, g.Name, g.Members, g.Ignored = p.Preset, p.Chartered().Template, c.info.Name, c.head.members, m.more().Ignores
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {

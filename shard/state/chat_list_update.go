@@ -7,58 +7,121 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// How a user's chats are in order though a send touches no member's rows.
+// How members' chat lists follow a conversation, although a send writes none of their rows. See
+// docs/design/chat-list.md.
 //
-// A listed conversation is cold or warm. Of a cold one each member's slot knows when it was
-// active last and what is unread, and keeps it in order. The first message warms it: a timer
-// tells the members that their rows do not hold any more. When it has been quiet for a while, a
-// timer tells them where it has come to rest. So members are told twice for a burst of any
-// length, and who reads their list asks only the warm conversations, and those on the page.
+// A small conversation writes a dirty mark, and its leader pushes the change: see chat_dirty.go.
 //
-// The more members, the longer the while, so no conversation causes more than some 20 rows a
-// second. A large one stays warm: a user has few of them.
+// A larger one is cold or warm, and so is every one below format level 17. While it is cold, the
+// members' slots know its position and unread counts. The first message warms it: a timer notifies the
+// members that their rows are out of date. After an idle time, another timer sends them the new state.
+// That time grows with the members, so no conversation causes more than about 20 rows a second.
 const (
-	maxColdMembers   = 500
+	fanOutLevel = 17
+
+	// MaxPushedMembers is the size up to which a conversation pushes its changes to each member.
+	MaxPushedMembers = 32
+
+	maxColdMembers   = 500 // a larger conversation stays warm: a user has few of them
 	coolMillis       = 10_000
 	coolMemberMillis = 100
 	largeMillis      = 60 * 60 * 1000 // until a large one looks whether it still is
 	atOnce           = 1              // is due whatever a leader's clock says
 )
 
-// listing is what a conversation tells its members' lists, while a command changes it.
+// listing updates the members' chat lists while a command changes their conversation.
 type listing roster
 
 func (h *head) isCold() bool { return h.flags&(headListed|headWarm) == headListed }
 
-func (c listing) quietMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
-
-// begin lists a conversation of which its members' slots know nothing yet.
-func (c listing) begin(coolsAt int64) {
-	c.head.flags |= headListed | headWarm
-	c.touch(c.t)
-	c.t.SetTimer(coolsAt, timerListing, c.scope.Key(nil, tableHead))
+// isSmall reports whether the next change is pushed.
+func (h *head) isSmall() bool {
+	return h.listChanges != 0 && h.flags&headListed != 0 && h.members <= MaxPushedMembers
 }
 
-// stir warms a cold conversation.
-func (c listing) stir() {
-	if c.head.isCold() {
-		c.head.flags |= headStirring
-		c.begin(atOnce)
+func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
+
+func (c listing) quietMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
+
+// migrate switches a listed conversation to the rules of level 17, for the entries after an offset. They
+// then apply whatever the level of a later Raft entry is.
+func (c listing) migrate(since wire.Offset) {
+	if c.head.listChanges == 0 && c.head.flags&headListed != 0 && c.t.AtLevel(fanOutLevel) {
+		c.head.listChanges, c.head.listedSince = 1, since
+		c.touch(c.t)
 	}
 }
 
-// stirs reports whether an entry warms its conversation. From format level 11 every entry does, so
-// that no list can miss a change. The exceptions tell the members that they concern themselves.
-func stirs(t *txn, kind EntryKind) bool {
+// countChange raises the revisions for a change that may have no log entry.
+func (c listing) countChange() {
+	if c.migrate(c.head.offset); c.head.listChanges != 0 {
+		c.head.listChanges++
+		c.touch(c.t)
+	}
+}
+
+// begin lists a conversation of which its members' slots know nothing yet.
+func (c listing) begin(coolsAt int64) {
+	c.head.flags |= headListed
+	if c.migrate(0); c.head.isSmall() {
+		c.invalidate()
+	} else {
+		c.warm(coolsAt)
+	}
+}
+
+func (c listing) warm(sweepAt int64) {
+	c.head.flags |= headWarm
+	c.touch(c.t)
+	c.t.SetTimer(sweepAt, timerListing, c.scope.Key(nil, tableHead))
+}
+
+// appended follows a log entry that all members may see. seq is the last message before it.
+func (c listing) appended(seq wire.Seq) {
+	c.migrate(c.head.offset - 1)
+	c.updateAll(c.head.offset-1, seq)
+}
+
+// invalidate follows any other change for all members.
+func (c listing) invalidate() {
+	c.countChange()
+	c.updateAll(c.head.offset, c.head.seq)
+}
+
+func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
+	if c.head.isSmall() {
+		c.markDirty(after, afterSeq, nil)
+	} else if c.head.isCold() {
+		c.head.flags |= headWarming
+		c.warm(atOnce)
+	}
+}
+
+// changesLists reports whether an entry concerns all members' lists. From format level 11 every entry does,
+// so that no list can miss a change. The exceptions update the members that they concern themselves.
+func changesLists(t *txn, kind EntryKind) bool {
 	if t.AtLevel(11) {
 		return !kind.IsPrivate() && kind != EntryDestroyed
 	}
 	return kind == EntryEdited || kind == EntryRecalled || kind == EntryUpdated || kind == EntryPolicy
 }
 
-// tell tells members how the chat stands for them.
-func (c listing) tell(users ...wire.UserID) {
+// read follows a move of a member's read cursor.
+func (c listing) read(user wire.UserID) {
+	if c.migrate(c.head.offset); c.head.isSmall() {
+		c.markDirty(c.head.offset, c.head.seq, []wire.UserID{user})
+	} else if c.head.isCold() {
+		c.updateMembers(user)
+	}
+}
+
+// updateMembers brings some members' rows up to date.
+func (c listing) updateMembers(users ...wire.UserID) {
 	if c.head.flags&headListed == 0 {
+		return
+	}
+	if c.countChange(); c.head.isSmall() {
+		c.markDirty(c.head.offset, c.head.seq, users)
 		return
 	}
 	version := nextNote(c.t, c.scope)
@@ -68,6 +131,10 @@ func (c listing) tell(users ...wire.UserID) {
 		if c.head.isCold() {
 			n.Standing = standingOf(c.t, c.conversation, &m.Member)
 		}
+		if c.head.listChanges != 0 {
+			at := ChatPreview{Changes: c.head.listChanges, Offset: c.head.offset, Read: readOf(c.t, c.conversation, &m.Member)}
+			n.Revision, n.Offset = at.Revision(), at.Offset
+		}
 		c.t.Note(&kernel.OutboxRow{
 			OutboxRef:  kernel.OutboxRef{Kind: OutboxChat, App: c.scope.App, Conversation: c.id(), User: user, Version: version},
 			OutboxNote: kernel.OutboxNote{On: c.head.isCold(), Body: encodeRow(&n)},
@@ -75,34 +142,30 @@ func (c listing) tell(users ...wire.UserID) {
 	}
 }
 
-// added tells new members, if the conversation stays cold. Until then they count it as warm.
+// added follows the entry that added members. Until their rows are updated, they count the chat as warm.
 func (c listing) added(users []wire.UserID) {
-	if c.head.members > maxColdMembers {
-		c.stir()
-	} else if c.head.isCold() {
-		c.tell(users...)
+	switch outgrown := c.head.listChanges != 0; {
+	case c.head.isSmall(), !c.head.isCold():
+	case outgrown && int(c.head.members) == len(users): // nobody has a row yet
+		c.warm(c.t.Stamp + coolMillis)
+	case outgrown, c.head.members > maxColdMembers:
+		c.invalidate()
+	default:
+		c.updateMembers(users...)
 	}
 }
 
 // allMembers returns the members in order. Those of a direct chat need no scan.
-func (c listing) allMembers() []wire.UserID {
+func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 	if IsPair(c.id()) && c.head.members == 2 {
-		b := loadBond(c.t, c.scope)
+		b := loadBond(r, c.scope)
 		one, other := b.Sides[0].User, b.Sides[1].User
-		if one < other && c.t.member(c.scope, one).User != "" && c.t.member(c.scope, other).User != "" {
+		if one < other && r.Get(c.scope.Name(nil, tableMember, string(one))) != nil && r.Get(c.scope.Name(nil, tableMember, string(other))) != nil {
 			return []wire.UserID{one, other}
 		}
 	}
-	return c.someMembers(c.t, int(c.head.members))
+	return c.someMembers(r, int(c.head.members))
 }
-
-// chatNote is the body of a row of the kind [OutboxChat].
-type chatNote struct {
-	Joined wire.Offset // of which of the user's memberships it is
-	Standing
-}
-
-func (n *chatNote) fields(f *form) { f.of(&n.Joined, &n.Standing) }
 
 // sweepListing tells the members that a conversation is warm, or cold again; a timer named its head.
 func sweepListing(t *txn, headKey []byte) kernel.Refusal {
@@ -110,27 +173,31 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	if c.live(t.Stamp) != kernel.None || c.head.flags&headWarm == 0 {
 		return kernel.None
 	}
-	stirring, due := c.head.flags&headStirring != 0, max(t.unlessFuture(c.lastArrived(t)), t.unlessFuture(c.info.Patched))+c.quietMillis()
+	if c.migrate(c.head.offset); c.head.isSmall() {
+		c.invalidate()
+		return kernel.None
+	}
+	warming, due := c.head.flags&headWarming != 0, max(t.unlessFuture(c.lastArrived(t)), t.unlessFuture(c.info.Patched))+c.quietMillis()
 	if c.head.members > maxColdMembers {
 		due = t.Stamp + largeMillis
 	}
-	if !stirring && due > t.Stamp {
+	if !warming && due > t.Stamp {
 		t.SetTimer(due, timerListing, headKey)
 		return kernel.None
 	}
-	users := c.allMembers()
+	users := c.allMembers(t)
 	if outboxFull(t, c.conversation, users) {
 		return kernel.Backlogged
 	}
 	c.touch(t)
-	if stirring {
-		c.head.flags &^= headStirring
+	if warming {
+		c.head.flags &^= headWarming
 		t.SetTimer(max(due, t.Stamp+c.quietMillis()), timerListing, headKey)
 	} else {
 		c.head.flags &^= headWarm
 	}
-	if !stirring || !mutant.On(mutant.UnstirredChat) { // a planted bug, see package mutant
-		c.tell(users...)
+	if !warming || !mutant.On(mutant.UnstirredChat) { // a planted bug, see package mutant
+		c.updateMembers(users...)
 	}
 	return kernel.None
 }
@@ -165,7 +232,7 @@ func (c *Enlist) apply(t *txn, h *kernel.Header) (result kernel.Result) {
 		case conv.head.flags&headListed == 0:
 			conv.begin(atOnce)
 		case conv.head.isCold():
-			conv.tell(h.Actor)
+			conv.updateMembers(h.Actor)
 		}
 	}
 	return result

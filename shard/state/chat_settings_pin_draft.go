@@ -60,7 +60,7 @@ func (c *SetChats) apply(t *txn, _ *kernel.Header) kernel.Result {
 
 // changeChats changes settings of chats of the command's user. Those that cannot be changed are in Result.Users.
 func changeChats(t *txn, ids []wire.ConversationID, how func(*ChatRow)) (result kernel.Result) {
-	d := openDesk(t, t.Scope)
+	d := openChatList(t, t.Scope)
 	for _, id := range ids {
 		if c := loadChat(t, d.scope, id); d.Strays >= maxStrays && c.Joined == 0 && !c.stray() {
 			result.Users = append(result.Users, kernel.UserResult{User: wire.UserID(id), Refusal: kernel.NotMember})

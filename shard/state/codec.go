@@ -15,7 +15,12 @@ import (
 type form struct {
 	in  *bin.Reader // nil: it writes
 	out []byte
+
+	extended bool // it includes the fields of the second version of [extendable] rows
 }
+
+// extendable is a row whose second version has more fields. Without them it keeps the first version.
+type extendable interface{ isExtended() bool }
 
 // formed has a durable form: fields names its fields in their order.
 type formed interface{ fields(f *form) }
@@ -29,12 +34,27 @@ func appendForm(b []byte, v formed) []byte {
 func readForm(in *bin.Reader, v formed) { v.fields(&form{in: in}) }
 
 // encodeRow returns | version, 1 | fields |.
-func encodeRow(v formed) []byte { return appendForm([]byte{1}, v) }
+func encodeRow(v formed) []byte {
+	const usualBytes = 64
+	f := form{out: append(make([]byte, 0, usualBytes), 1)}
+	if e, ok := v.(extendable); ok && e.isExtended() {
+		f.out[0], f.extended = 2, true
+	}
+	v.fields(&f)
+	return f.out
+}
 
 func decodeRow(b []byte, v formed) error {
-	in := kernel.OpenRow(b)
-	readForm(in, v)
-	return kernel.CloseRow(in, fmt.Sprintf("%T", v))
+	f := form{in: bin.NewReader(b)}
+	if _, ok := v.(extendable); ok {
+		f.extended = kernel.ReadVersion(f.in, 2) == 2
+	} else {
+		kernel.CheckVersion(f.in, 1)
+	}
+	if v.fields(&f); f.in.Close() == nil {
+		return nil
+	}
+	return kernel.CloseRow(f.in, fmt.Sprintf("%T", v))
 }
 
 // readRow decodes a value, and tells whether that went well.
@@ -65,6 +85,8 @@ func (f *form) of(fields ...any) {
 		case *wire.UserID:
 			short(f, v)
 		case *wire.ConversationID:
+			short(f, v)
+		case *wire.AppID:
 			short(f, v)
 		case *wire.MessageID:
 			short(f, v)

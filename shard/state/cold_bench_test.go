@@ -131,7 +131,7 @@ func BenchmarkColdQuery(b *testing.B) {
 		return err
 	})
 	run("chat list", func(id wire.ConversationID) error {
-		_, err := s.s.Chats.Glances(coldApp, "bob", []wire.ConversationID{id}, true)
+		_, err := s.s.Chats.Previews(coldApp, "bob", []wire.ConversationID{id}, true)
 		return err
 	})
 }

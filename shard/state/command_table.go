@@ -75,6 +75,8 @@ const (
 	kindClear        kernel.Kind = 85
 	kindNotify       kernel.Kind = 86
 	kindEnlist       kernel.Kind = 87
+	kindClearDirty   kernel.Kind = 181
+	kindAdvanceInbox kernel.Kind = 182
 	kindOpenPair     kernel.Kind = 88
 	kindRelate       kernel.Kind = 89
 	kindOpenChats    kernel.Kind = 90
@@ -204,6 +206,8 @@ var commandTable = [...]commandSpec{
 	kindClear:        {"Clear", 8, byClients | onFullDisk, empty[Clear]},
 	kindNotify:       {"Notify", 8, byClients, empty[Notify]},
 	kindEnlist:       {"Enlist", 8, byClients | onFullDisk, empty[Enlist]},
+	kindClearDirty:   {"ClearDirty", 17, byNodes | onFullDisk, empty[ClearDirty]},
+	kindAdvanceInbox: {"AdvanceInbox", 17, byClients | onFullDisk, empty[AdvanceInbox]},
 	kindOpenPair:     {"OpenPair", 8, byClients, empty[OpenPair]},
 	kindRelate:       {"Relate", 8, byClients, empty[Relate]},
 	kindOpenChats:    {"OpenChats", 8, byClients | onFullDisk, empty[OpenChats]},

@@ -17,6 +17,7 @@ type conversation struct {
 	info  Info
 
 	touched uint64 // index of the last entry that changed the head: it is in the txn's dirty list
+	marked  uint64 // index of the last entry that wrote the dirty mark
 
 	given     uint64 // the round of [givenIDs] that has all of this conversation; 0: none has
 	manyGiven bool   // they are too many to be read
@@ -56,14 +57,14 @@ type head struct {
 func (h *head) skip(by wire.Offset) { h.gaps.skip(&h.offset, by) }
 
 const (
-	headMuted    = 1 << iota // nobody below a manager may speak
-	headGone                 // destroyed: the tombstone
-	headExpired              // by its time
-	headRoles                // roles were given
-	headRetains              // it has a retention of its own, which that of its app leaves alone
-	headListed               // it tells its members' lists of chats: chat_list_update.go
-	headWarm                 // their slots do not know its standing
-	headStirring             // and have yet to be told so
+	headMuted   = 1 << iota // nobody below a manager may speak
+	headGone                // destroyed: the tombstone
+	headExpired             // by its time
+	headRoles               // roles were given
+	headRetains             // it has a retention of its own, which that of its app leaves alone
+	headListed              // it tells its members' lists of chats: chat_list_update.go
+	headWarm                // their slots do not know its standing
+	headWarming             // and have yet to be told so
 )
 
 // Info is what is known of a conversation beside its counts.
@@ -402,8 +403,8 @@ func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset
 	c.touch(t)
 	t.appendEntry(c.scope, c.log(), e)
 	c.settleRewrite(t, e.Target)
-	if stirs(t, e.Kind) {
-		listing{c, t}.stir()
+	if changesLists(t, e.Kind) {
+		listing{c, t}.appended(c.head.seq)
 	}
 	return e.Offset
 }

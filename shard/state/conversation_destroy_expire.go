@@ -135,10 +135,10 @@ func (c *conversation) deleteTables(t *txn) {
 }
 
 // someMembers returns the first members by id.
-func (c *conversation) someMembers(t *txn, limit int) []wire.UserID {
+func (c *conversation) someMembers(r kernel.Reader, limit int) []wire.UserID {
 	var users []wire.UserID
 	prefix := memberScope(c.scope).Key(nil, tableMember)
-	t.Scan(prefix, kernel.PrefixEnd(prefix), func(key, _ []byte) bool {
+	r.Scan(prefix, kernel.PrefixEnd(prefix), func(key, _ []byte) bool {
 		users = append(users, wire.UserID(bytes.Clone(key[len(prefix):])))
 		return len(users) < limit
 	})

@@ -115,8 +115,8 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	if now.Read/pruneEvery != old.Read/pruneEvery {
 		pruneRead(t, c.scope, m.User, now.Read)
 	}
-	if now.Read != old.Read && c.head.isCold() {
-		listing{c, t}.tell(m.User)
+	if now.Read != old.Read {
+		listing{c, t}.read(m.User)
 	}
 	if t.told != nil {
 		t.told.Cursors = append(t.told.Cursors, CursorMoved{

@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The names in this file moved to package kernel after release 88eceed.
+// The following names moved to package kernel after release 88eceed.
 
 // Deprecated: Use the types of the same names in package [kernel].
 type (
@@ -97,3 +97,32 @@ func DecodeResult(b []byte) (Result, error) { return kernel.DecodeResult(b) }
 
 // Deprecated: Use c.Subject.
 func SubjectOf(c Command) Subject { return c.Subject() }
+
+// The released names of the chat list's types.
+type (
+	Desk      = ChatRows
+	DeskQuery = ChatListQuery
+	Glance    = ChatPreview
+	Pulse     = ChangeFeed
+)
+
+// The released names of the change feeds.
+const (
+	PulseCard  = FeedProfile
+	PulseChats = FeedChats
+	PulseEnd   = FeedEnd
+)
+
+// Desk reads a user's stored chats.
+//
+// Deprecated: use [Chats.List].
+func (s Chats) Desk(app wire.AppID, user wire.UserID, q *DeskQuery) (Desk, error) {
+	return s.List(app, user, q, nil)
+}
+
+// Glances returns previews of conversations.
+//
+// Deprecated: use [Chats.Previews].
+func (s Chats) Glances(app wire.AppID, user wire.UserID, ids []wire.ConversationID, full bool) ([]Glance, error) {
+	return s.Previews(app, user, ids, full)
+}

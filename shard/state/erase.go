@@ -77,7 +77,7 @@ func eraseOf(c roster, key []byte) {
 // eraseUser deletes all of a user's own rows at once: they refer to each other. The numbers of the head stay under
 // a hash of the id: else old tokens would be good again, a ban lifted, and offsets used twice.
 func eraseUser(t *txn, s kernel.Scope) {
-	pulseErased(t, s)
+	notifyProfileErased(t, s)
 	head := loadUserHead(t, s)
 	head.Floor, head.Blocks = head.Last, 0
 	t.Put(erasedHeadKey(s), head.encode(nil))
@@ -103,7 +103,7 @@ func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
 	erasure := &o.kind().user
 	if c.conversation == nil {
 		c.t.Discard(r.Key)
-		if kernel.KeyTable(r.Key) == tableDesk {
+		if kernel.KeyTable(r.Key) == tableLists {
 			tellContactErased(c.t, o.App, o.User)
 		}
 		return

@@ -48,7 +48,7 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 	if o, _ := OwnerOf(r.Key); o.table == tableMessage {
 		if c := t.conversation(o.conversationScope()); c != nil { // a restore writes the head last
 			c.noteRewritten(t, wire.Seq(kernel.LastNumber(r.Key)))
-			listing{c, t}.stir()
+			listing{c, t}.invalidate()
 		}
 	}
 	return true
@@ -174,7 +174,7 @@ func (s *scrubber) joinRequestText(_ *RowOwner, value []byte) []byte {
 // others can have one too.
 func (s *scrubber) draft(o *RowOwner, value []byte) []byte {
 	var c ChatRow
-	id, isChat := bytes.CutPrefix(o.rest, []byte{deskChat})
+	id, isChat := bytes.CutPrefix(o.rest, []byte{listChat})
 	if s.Conversation == "" || !isChat || !s.Conversation.Includes(wire.ConversationID(id)) || decodeRow(value, &c) != nil || c.Draft == "" {
 		return nil
 	}

@@ -88,9 +88,9 @@ func bondHasUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &b) == nil && (b.Sides[0].User == user || b.Sides[1].User == user)
 }
 
-// deskRowIsUsers also matches the contact that another user keeps about this one.
-func deskRowIsUsers(o *RowOwner, _ []byte, user wire.UserID) bool {
-	return o.User == user || bytes.Equal(o.rest, append([]byte{deskContact}, user...))
+// listRowIsUsers also matches the contact that another user keeps about this one.
+func listRowIsUsers(o *RowOwner, _ []byte, user wire.UserID) bool {
+	return o.User == user || bytes.Equal(o.rest, append([]byte{listContact}, user...))
 }
 
 // An aside is a row beside a message, as far as it is a user's.

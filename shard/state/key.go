@@ -37,6 +37,7 @@ const (
 	tableApplicant    byte = 0x29 // | decided, 1 | user |    request to join
 	tableOfficer      byte = 0x2a // | user |                 the member has a higher rank or a title
 	tableNotes        byte = 0x2b // -                        version of the last note to users
+	tableDirty        byte = 0x6d // -                        members' chat lists lack a change: chat_dirty.go
 	tableCall         byte = 0x3e // | ringing, 1 | call id | a call: call.go
 	tableBond         byte = 0x2c // -                        of a pair: friendship, requests and blocks
 	tableFile         byte = 0x2d // | file id |              an uploaded file: file.go
@@ -70,7 +71,7 @@ const (
 	tableRoom            byte = 0x49 // -                     the chat room he is in
 	tableBroadcast       byte = 0x4b // | place |             how far he is among the app's broadcasts
 	tableMembershipOrder byte = 0x4a // | offset, 8 | conversation |  memberships by the entry that told them, for paging newest first
-	tableDesk            byte = 0x4d // | what, 1 | … |      chats, labels and contacts: chat_list.go
+	tableLists           byte = 0x4d // | what, 1 | … |      chats, labels and contacts: chat_list.go
 	tableCard            byte = 0x4e // -                     profile, last seen and status
 	tableUserCalls       byte = 0x3f // | conversation |      the user has a ringing call there
 	tableOnline          byte = 0x4f // -                     the user has a session

@@ -64,7 +64,7 @@ const (
 	EntryDecided         EntryKind = 76 // user log: their request to join Conversation was accepted or, with Expired, refused, with Reason, at Until
 	EntryContact         EntryKind = 77 // user log: Users[0] has the [Relation] Login to the user now, or the user keeps something else about them
 	EntryProfile         EntryKind = 78 // user log: the profile is another
-	EntryPulse           EntryKind = 79 // of a [Pulse]
+	EntryPulse           EntryKind = 79 // of a [ChangeFeed]
 	EntryScheduleChanged EntryKind = 92 // user log: their scheduled messages in Conversation have changed, see [Entry.HasFailedScheduled]
 )
 
@@ -111,6 +111,10 @@ type Entry struct {
 	// Origin is where the command came from that made an entry which is pushed. It
 	// is not stored: an entry that was read from a log has none.
 	Origin kernel.Origin
+
+	// An entry of a change feed may say what has changed, from format level 17. Neither is stored.
+	List *ListChange `json:",omitempty"`
+	Face *Face       `json:",omitempty"`
 }
 
 const entryRowVersion = 1
@@ -205,7 +209,7 @@ type LogKey struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
 	User         wire.UserID
-	Pulse        Pulse `json:",omitempty"` // not the user log, but this one of the user
+	Pulse        ChangeFeed `json:",omitempty"` // not the user log, but this change feed of the user
 }
 
 // Slot returns where the log lies.

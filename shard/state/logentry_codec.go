@@ -12,10 +12,14 @@ import (
 //
 //	| offset | length, entry's row | 0 |                             without a message
 //	| offset | length, entry's row | 1 | sequence | message's row |
+//	| offset | length, entry's row | 0 | list change | name and avatar |   of a change feed, if it has either
 func EncodeLogEntry(b []byte, _ wire.ConversationID, e *Entry) []byte {
 	b = bin.AppendUvarint(b, uint64(e.Offset))
 	b = bin.AppendString(b, appendEntryRow(make([]byte, 0, 64), e))
 	b = bin.AppendBool(b, e.Message != nil)
+	if e.List != nil || e.Face != nil {
+		return appendForm(b, feedData{e})
+	}
 	if e.Message == nil {
 		return b
 	}
@@ -44,6 +48,11 @@ func DecodeLogEntry(b []byte, conversation wire.ConversationID) (*Entry, error) 
 		if e.Message, err = decodeMessage(conversation, seq, in.Rest()); err != nil {
 			return nil, err
 		}
+	}
+	if e.Kind == EntryPulse && in.Len() > 0 {
+		rest := *in // so that only this case allocates a reader
+		readForm(&rest, feedData{e})
+		*in = rest
 	}
 	if err := in.Close(); err != nil {
 		return nil, fmt.Errorf("decode log entry %d: %w", offset, err)

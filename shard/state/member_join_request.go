@@ -158,7 +158,7 @@ func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	u := t.user(o.App, o.User)
-	if key := deskKey(u.scope, deskApplied, o.Conversation); o.On {
+	if key := listKey(u.scope, listApplied, o.Conversation); o.On {
 		t.Put(key, marker())
 	} else {
 		t.Delete(key)

@@ -97,5 +97,5 @@ func (c roster) notify(m *member, quiet, ignores bool) {
 	}
 	m.Quiet = quiet
 	c.t.writeMember(c.scope, m)
-	listing(c).tell(m.User)
+	listing(c).updateMembers(m.User)
 }

@@ -47,7 +47,7 @@ func takeAway(t *txn, conv *conversation, m *Message) {
 	m.Deleted, m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = true, nil, "", nil, nil, false
 	strip(t, conv, m)
 	m.More = nil
-	listing{conv, t}.stir()
+	listing{conv, t}.invalidate()
 	conv.writeMessage(t, m)
 }
 

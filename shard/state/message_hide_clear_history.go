@@ -113,6 +113,6 @@ func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)
 	result := conv.appendAside(t, e)
-	listing{conv, t}.tell(m.User)
+	listing{conv, t}.updateMembers(m.User)
 	return result
 }

@@ -263,7 +263,7 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	c.touch(t)
 	c.putMessage(t, m)
 	noteQuote(t, c.scope, m)
-	listing{c, t}.stir()
+	listing{c, t}.appended(m.Seq - 1)
 	if m.Counted {
 		mention(t, c.scope, m)
 	}

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -30,33 +31,50 @@ func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	}
 }
 
-// DeskQuery asks for a user's chats, as far as their own slot knows them.
-type DeskQuery struct {
+// ChatListQuery asks for a user's chats, as far as their own slot knows them.
+type ChatListQuery struct {
 	Filter ChatFilter
 	Below  []byte                `json:",omitempty"` // settled ones that come after this place; empty: from the first
 	Limit  int                   `json:",omitempty"` // so many of them
 	Named  []wire.ConversationID `json:",omitempty"`
+	Since  ListVersion           `json:",omitzero"`  // those that have changed since
+	Inbox  uint64                `json:",omitempty"` // the inbox's entries from this number on
 }
 
-// Desk answers it, all of one moment.
-type Desk struct {
+// ListVersion identifies a state of a user's stored chat list.
+type ListVersion struct {
+	Epoch  uint64      // versions of different epochs are unrelated
+	Offset wire.Offset // in [FeedChats]; 0: unknown
+}
+
+// ChatRows answers a [ChatListQuery], all as of one moment.
+type ChatRows struct {
 	Ready   bool      // else the list is to be made first, with [OpenChats]
-	Settled []ChatRow `json:",omitempty"` // in their order
+	Settled []ChatRow `json:",omitempty"` // in their order, without the pending ones
 	Warm    []ChatRow `json:",omitempty"` // all that are not settled, whatever the filter says
+	Pending []ChatRow `json:",omitempty"` // all settled ones with a change that is not stored yet
 	Named   []ChatRow `json:",omitempty"`
-	Totals  Totals    // of all settled ones
+	Totals  Totals    // of all settled ones, as they are stored
 	Labels  Labels
+	Version ListVersion `json:",omitzero"`
+
+	// The changes since a version. Resumed is false if they are unknown or too many.
+	Resumed bool      `json:",omitempty"`
+	Noted   []ChatRow `json:",omitempty"` // only their conversations have changed them
+	Edited  []ChatRow `json:",omitempty"` // all others
+
+	Inbox InboxPage `json:",omitzero"`
 }
 
-// Desk reads a user's chats.
-func (s Chats) Desk(app wire.AppID, user wire.UserID, q *DeskQuery) (Desk, error) {
+// List reads a user's chats. pending has the revisions of recent [ChatUpdate]s for the user.
+func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending map[wire.ConversationID]uint64) (ChatRows, error) {
 	v, err := s.View()
 	if err != nil {
-		return Desk{}, err
+		return ChatRows{}, err
 	}
 	sc := userScope(app, user)
-	d, ok := loadDesk(v, sc)
-	out := Desk{Ready: ok && d.Before == 0, Totals: d.Totals, Labels: loadLabels(v, sc)}
+	d, ok := loadChatList(v, sc)
+	out := ChatRows{Ready: ok && d.Before == 0, Totals: d.Totals, Labels: loadLabels(v, sc), Version: d.version(v)}
 	if !out.Ready {
 		return out, v.Close()
 	}
@@ -66,22 +84,69 @@ func (s Chats) Desk(app wire.AppID, user wire.UserID, q *DeskQuery) (Desk, error
 	for _, id := range d.warm(v) {
 		out.Warm = append(out.Warm, loadChat(v, sc, id))
 	}
+	for _, id := range slices.Sorted(maps.Keys(pending)) {
+		if c := loadChat(v, sc, id); c.Settled() && c.Revision < pending[id] {
+			out.Pending = append(out.Pending, c)
+		}
+	}
 	for _, id := range q.Named {
 		out.Named = append(out.Named, loadChat(v, sc, id))
 	}
-	out.Settled = settled(v, sc, q, &out.Labels)
+	out.Settled = settled(v, sc, q, func(c *ChatRow) bool { return c.Revision >= pending[c.Conversation] && q.Filter.Wants(c, &out.Labels) })
+	out.findChanges(v, d, q.Since)
+	out.Inbox = d.readInbox(v, q.Inbox)
 	return out, v.Close()
 }
 
+func (d *chatList) version(r kernel.Reader) ListVersion {
+	skipped := beginOf(r, d.scope.Slot) // an accepted loss starts a new epoch
+	return ListVersion{Epoch: d.Epoch + uint64(skipped), Offset: skipped + wire.Offset(d.Changes)}
+}
+
+// A list resumes with up to maxResumed changed chats, among up to maxResumeScan. An index of changes
+// would save the scan, but cost each message two more writes for each member.
+const (
+	maxResumed    = 100
+	maxResumeScan = 20_000
+)
+
+func (out *ChatRows) findChanges(v *kernel.View, d *chatList, since ListVersion) {
+	if since.Offset == 0 || since.Epoch != out.Version.Epoch || since.Offset > out.Version.Offset {
+		return
+	}
+	missed := uint64(out.Version.Offset - since.Offset)
+	if out.Resumed = missed == 0; out.Resumed || d.Tracked == 0 || missed > d.Changes-d.Tracked {
+		return
+	}
+	out.scanChanges(v, d.scope, d.Changes-missed)
+}
+
+func (out *ChatRows) scanChanges(v *kernel.View, s kernel.Scope, after uint64) {
+	scanned := 0
+	out.Resumed = true
+	scanAfter(v, listKey(s, listChat, ""), "", func(id wire.ConversationID, value []byte) bool {
+		c := ChatRow{Conversation: id}
+		if readRow(v, value, &c); c.Edited > after {
+			out.Edited = append(out.Edited, c)
+		} else if c.Noted > after {
+			out.Noted = append(out.Noted, c)
+		}
+		if scanned++; scanned > maxResumeScan || len(out.Edited)+len(out.Noted) > maxResumed {
+			out.Resumed, out.Edited, out.Noted = false, nil, nil
+		}
+		return out.Resumed
+	})
+}
+
 // settled reads the order in steps, since no row can be read inside a scan.
-func settled(v *kernel.View, s kernel.Scope, q *DeskQuery, labels *Labels) (page []ChatRow) {
-	prefix := deskKey(s, deskOrder, "")
+func settled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*ChatRow) bool) (page []ChatRow) {
+	prefix := listKey(s, listOrder, "")
 	lo, hi := prefix, kernel.PrefixEnd(prefix)
 	if !q.Filter.Absent {
-		lo = deskKey(s, deskOrder, "\x01")
+		lo = listKey(s, listOrder, "\x01")
 	}
 	if len(q.Below) > 0 {
-		hi = deskKey(s, deskOrder, string(q.Below))
+		hi = listKey(s, listOrder, string(q.Below))
 	}
 	for more := true; more && len(page) < q.Limit && slices.Compare(lo, hi) < 0; {
 		var places []string
@@ -90,10 +155,10 @@ func settled(v *kernel.View, s kernel.Scope, q *DeskQuery, labels *Labels) (page
 			return len(places) < q.Limit
 		})
 		for _, place := range places {
-			if c := loadChat(v, s, wire.ConversationID(place[placeHead:])); len(page) < q.Limit && q.Filter.Wants(&c, labels) {
+			if c := loadChat(v, s, wire.ConversationID(place[placeHead:])); len(page) < q.Limit && wanted(&c) {
 				page = append(page, c)
 			}
-			hi = deskKey(s, deskOrder, place)
+			hi = listKey(s, listOrder, place)
 		}
 		more = len(places) == q.Limit
 	}

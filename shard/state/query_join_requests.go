@@ -39,7 +39,7 @@ func (s Groups) Approvals(app wire.AppID, user wire.UserID) (a Approvals, err er
 		return a, err
 	}
 	sc := userScope(app, user)
-	scanAfter(v, deskKey(sc, deskApplied, ""), "", func(id wire.ConversationID, _ []byte) bool {
+	scanAfter(v, listKey(sc, listApplied, ""), "", func(id wire.ConversationID, _ []byte) bool {
 		a.Conversations = append(a.Conversations, id)
 		return true
 	})

@@ -310,7 +310,7 @@ func (s *Queries) Last(k LogKey) (Position, error) {
 
 func position(v *kernel.View, k LogKey) Position {
 	if k.Pulse != 0 {
-		return pulsePosition(v, k)
+		return feedPosition(v, k)
 	}
 	if k.Conversation == "" {
 		h := loadUserHead(v, k.scope())

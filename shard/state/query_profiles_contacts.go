@@ -54,7 +54,7 @@ func (s People) Contacts(app wire.AppID, user wire.UserID, q *ContactQuery) (Con
 		out.Named = append(out.Named, loadContact(v, sc, other))
 	}
 	if q.Relation != 0 {
-		scanAfter(v, deskKey(sc, deskContact, ""), q.After, func(other wire.UserID, value []byte) bool {
+		scanAfter(v, listKey(sc, listContact, ""), q.After, func(other wire.UserID, value []byte) bool {
 			c := Contact{User: other}
 			return readRow(v, value, &c) && out.add(q, c)
 		})

@@ -10,7 +10,7 @@ import (
 // Topic is a topic as one reader sees it. For the app, the glance has only the last message.
 type Topic struct {
 	Conversation Conversation
-	Glance       Glance
+	Glance       ChatPreview
 }
 
 // TopicQuery asks for a page of a community's topics, in the order of their ids.

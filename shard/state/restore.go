@@ -160,6 +160,16 @@ func (t *txn) adopt(o *RowOwner, r Row) error {
 		}
 		r.Value, t.pastGrew = appendHead(nil, &h), true
 		(&conversation{scope: conversationScope(o.App, o.Conversation)}).tellChanged(t)
+		t.reportRestoredMark(o.conversationScope())
+	case tableLists:
+		if len(o.rest) == 1 && o.rest[0] == listHead && t.AtLevel(fanOutLevel) {
+			var d chatList
+			if err := decodeRow(r.Value, &d); err != nil {
+				return err
+			}
+			d.Epoch = max(d.Epoch+1, t.Monotonic())
+			r.Value = encodeRow(&d)
+		}
 	case tableUser:
 		h, err := decodeUserHead(r.Value)
 		if err != nil {

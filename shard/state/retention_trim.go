@@ -136,7 +136,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	c.head.floorSeq, c.head.floorOffset, c.head.floorCount = upto, last.Offset, last.Count
 	c.head.gaps = c.head.gaps.since(last.Offset)
 	c.touch(t)
-	listing{c, t}.stir()
+	listing{c, t}.invalidate()
 	c.logTrimmed(t)
 }
 

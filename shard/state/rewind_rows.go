@@ -39,7 +39,7 @@ func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
 		tableBanned:      scoped(repairBan),
 		tableUser:        scoped(repairLogins),
 		tableDevices:     scoped(repairLogins),
-		tableDesk:        scoped(repairChatList),
+		tableLists:       scoped(repairChatList),
 		tableActiveUsers: s.repairActiveUsers,
 	}
 }
@@ -94,7 +94,7 @@ func repairMember(t *txn, r *storedRow) int {
 	if m := t.member(r.scope, stored.User); until != m.MutedUntil || t.InFuture(m.Joined) {
 		m.Joined, m.MutedUntil = t.present(m.Joined), until
 		t.writeMember(r.scope, m)
-		listing{c, t}.stir()
+		listing{c, t}.invalidate()
 	}
 	return visited
 }
@@ -160,16 +160,16 @@ func repairLogins(t *txn, r *storedRow) int {
 func repairChatList(t *txn, r *storedRow) int {
 	switch {
 	case len(r.rest) == 0:
-	case r.rest[0] == deskRead:
+	case r.rest[0] == listRead:
 		if read := loadRequestsRead(t, r.scope); t.InFuture(max(read.Join, read.Friend)) {
 			t.Put(r.Key, encodeRow(&requestsRead{t.present(read.Join), t.present(read.Friend)}))
 		}
-	case r.rest[0] == deskChat:
+	case r.rest[0] == listChat:
 		id := wire.ConversationID(r.rest[1:])
 		if c := loadChat(t, r.scope, id); !t.InFuture(max(c.Active, c.Drafted)) {
 			break
 		}
-		d := openDesk(t, r.scope)
+		d := openChatList(t, r.scope)
 		d.change(t, id, func(c *ChatRow) {
 			if c.Drafted = t.present(c.Drafted); t.InFuture(c.Active) {
 				c.Active, c.Cold = 0, 0 // the next reader asks the conversation

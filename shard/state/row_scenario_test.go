@@ -1,6 +1,7 @@
 package state
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -49,8 +50,27 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 		Letters: []outlet.Letter{{LetterID: outlet.LetterID{Conversation: "tea", Upto: 2}}},
 	})
 	s.settle()
+	s.storeDirtyChats()
 	s.done(forgotten, &BlockConversation{User: forgotten, Conversation: "other"}) // stays in the outbox
 	return s
+}
+
+// storeDirtyChats updates the members' rows and inboxes as a leader would, and leaves the marks.
+func (s *rowScenario) storeDirtyChats() {
+	marks, _, err := s.shards[0].Chats.DirtyMarks(nil, 100)
+	for _, mark := range marks {
+		var rows []kernel.OutboxRow
+		err = errors.Join(err, s.shards[0].Chats.Updates([]DirtyChat{{DirtyMark: mark}}, func(_ DirtyMark, updates []ChatUpdate) {
+			for i := range updates {
+				rows = append(rows, new(updates[i].Note()).Row(mark.App, mark.Conversation))
+			}
+		}))
+		s.done(forgotten, &AdvanceInbox{User: forgotten})
+		s.done("", &kernel.DeliverOutbox{Rows: rows})
+	}
+	if err != nil {
+		s.t.Fatal(err)
+	}
 }
 
 // withTokens applies a command twice: with a native and with a random idempotency key.

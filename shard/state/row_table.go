@@ -235,6 +235,12 @@ var rowTable = [256]rowKind{
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is one counter"),
 	},
+	tableDirty: {
+		name: "Dirty", owner: ownerConversation, restore: restoreFirst,
+		user:         namesNoUser("it holds a number"),
+		conversation: rule{keepUntilErased, "the leader clears it within seconds"},
+		retention:    kept("the leader clears it within seconds"),
+	},
 	tableRoomSettings: {
 		name: "RoomSettings", owner: ownerConversation, restore: restoreFirst,
 		user:         namesNoUser("it holds only numbers"),
@@ -359,9 +365,9 @@ var rowTable = [256]rowKind{
 		conversation: notOfConversation(),
 		retention:    rule{expireByTimer, "a timer deletes it when retries are no longer recognised"},
 	},
-	tableDesk: {
-		name: "Desk", owner: ownerUser, restore: restoreFirst,
-		user:         userRule{owns: deskRowIsUsers},
+	tableLists: {
+		name: "Lists", owner: ownerUser, restore: restoreFirst,
+		user:         userRule{owns: listRowIsUsers},
 		conversation: rule{deleteThroughOutbox, "the chat leaves the list with its draft; its version stays"},
 		retention:    kept("it holds counts and settings, no messages"),
 		scrub:        (*scrubber).draft,

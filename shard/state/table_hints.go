@@ -27,6 +27,7 @@ func tableHints() *kernel.TableHints {
 		tableApplicant:  {Filter: kernel.FilterSubject},
 		tableOfficer:    {Filter: kernel.FilterSubject},
 		tableNotes:      cached,
+		tableDirty:      {Cached: true, Filter: kernel.FilterKey, Listed: true},
 		tableBond:       cached,
 		tableFile:       listed,
 
@@ -37,7 +38,7 @@ func tableHints() *kernel.TableHints {
 		tableMembership:      {Recent: true, Filter: kernel.FilterKey},
 		tableMembershipOrder: {Filter: kernel.FilterSubject, Tail: true},
 		tableDevices:         cached,
-		tableDesk:            cached,
+		tableLists:           cached,
 		tableCard:            cached,
 		tableOnline:          {Cached: true, Filter: kernel.FilterKey, Listed: true},
 		tableTag:             listed,

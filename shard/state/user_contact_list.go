@@ -35,7 +35,7 @@ func (c *Contact) fields(f *form) {
 
 func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
 	c := Contact{User: other}
-	loadRow(r, deskKey(s, deskContact, other), &c)
+	loadRow(r, listKey(s, listContact, other), &c)
 	return c
 }
 
@@ -73,14 +73,24 @@ func takeBond(t *txn, o *kernel.OutboxRow) bool {
 	}
 	was := c.Relation()
 	if c.Version, c.Bond = o.Version, now; !c.wanted() {
+		if c.Remark != "" && t.AtLevel(fanOutLevel) {
+			remarkChanged(t, u.scope, c.User)
+		}
 		c.Remark, c.Labels, c.Properties = "", nil, nil
 	}
 	writeContact(t, u, &c, c.Relation() != was)
 	return true
 }
 
+// remarkChanged notifies the user's chat list, because a remark is the title of the direct chat.
+func remarkChanged(t *txn, s kernel.Scope, other wire.UserID) {
+	if d, ok := loadChatList(t, s); ok {
+		d.close(t, PairOf(wire.UserID(s.Root), other))
+	}
+}
+
 func writeContact(t *txn, u *user, c *Contact, tell bool) (offset wire.Offset) {
-	t.Put(deskKey(u.scope, deskContact, c.User), encodeRow(c))
+	t.Put(listKey(u.scope, listContact, c.User), encodeRow(c))
 	changeCard(t, u.scope, func(*Card) {}) // who sees the user's presence may be another now
 	if !tell {
 		return 0
@@ -115,8 +125,8 @@ func (c *SetFriend) apply(t *txn, h *kernel.Header) kernel.Result {
 	if !fits || !setText(&contact.Remark, c.Remark, MaxPersonName) {
 		return kernel.Refuse(kernel.Limit, "want a remark of at most 256 bytes, and properties of 2 KiB")
 	}
-	if d, ok := loadDesk(t, t.Scope); ok && c.Remark != nil { // it is the chat's title
-		d.close(t, PairOf(c.User, c.Other))
+	if c.Remark != nil {
+		remarkChanged(t, t.Scope, c.Other)
 	}
 	return kernel.Result{Offset: writeContact(t, t.user(h.App, c.User), &contact, true)}
 }

@@ -33,7 +33,7 @@ func (l *Labels) fields(f *form) {
 }
 
 func loadLabels(r kernel.Reader, s kernel.Scope) (l Labels) {
-	loadRow(r, deskKey(s, deskLabels, ""), &l)
+	loadRow(r, listKey(s, listLabels, ""), &l)
 	return l
 }
 
@@ -93,7 +93,7 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
-	t.Put(deskKey(t.Scope, deskLabels, ""), encodeRow(&labels))
+	t.Put(listKey(t.Scope, listLabels, ""), encodeRow(&labels))
 	for i, subjects := range [...][]wire.UserID{c.Add, c.Remove} {
 		for _, subject := range subjects {
 			result.Users = append(result.Users, c.file(t, subject, func(numbers []uint32) []uint32 { return labels.with(numbers, number, i == 0) })...)
@@ -102,7 +102,7 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 	what := OwnFriendLists
 	if !c.Friends {
 		if what = OwnFolders; c.Destroy || c.Rename != "" {
-			openDesk(t, t.Scope).close(t, "")
+			openChatList(t, t.Scope).close(t, "")
 		}
 	} else {
 		changeCard(t, t.Scope, func(*Card) {})
@@ -147,7 +147,7 @@ func (c *ChangeLabel) file(t *txn, subject wire.UserID, change func([]uint32) []
 		return []kernel.UserResult{{User: subject, Refusal: kernel.NotFound}}
 	}
 	contact.Labels = change(contact.Labels)
-	t.Put(deskKey(t.Scope, deskContact, subject), encodeRow(&contact))
+	t.Put(listKey(t.Scope, listContact, subject), encodeRow(&contact))
 	return nil
 }
 

@@ -8,7 +8,7 @@ type Person struct {
 	Card
 	Private bool `json:",omitempty"` // their presence is not for the reader
 	Online  bool `json:",omitempty"`
-	// NextPulse is one more than the last offset of their [PulseCard] log. An older node leaves it 0.
+	// NextPulse is one more than the last offset of their [FeedProfile]. An older node leaves it 0.
 	NextPulse wire.Offset `json:",omitempty"`
 }
 

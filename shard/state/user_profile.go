@@ -32,7 +32,7 @@ const (
 
 // Card is what others can know of a user.
 type Card struct {
-	Pulse uint64
+	Pulse uint64 // counts the changes in [FeedProfile]
 	Face
 	Properties []Property `json:",omitempty"`
 	Befriend   Befriend   `json:",omitempty"`
@@ -61,7 +61,11 @@ func loadCard(r kernel.Reader, s kernel.Scope) (c Card) {
 func changeCard(t *txn, s kernel.Scope, how func(*Card)) {
 	c := loadCard(t, s)
 	how(&c)
-	pulse(t, s, PulseCard, &c.Pulse, "")
+	e := &Entry{}
+	if t.AtLevel(fanOutLevel) {
+		e.Face = &c.Face
+	}
+	notifyFeed(t, s, FeedProfile, &c.Pulse, e)
 	t.Put(s.Key(nil, tableCard), encodeRow(&c))
 }
 

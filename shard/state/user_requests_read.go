@@ -10,7 +10,7 @@ import (
 type requestsRead struct{ Join, Friend int64 }
 
 func loadRequestsRead(r kernel.Reader, s kernel.Scope) (read requestsRead) {
-	loadRow(r, deskKey(s, deskRead, ""), &read)
+	loadRow(r, listKey(s, listRead, ""), &read)
 	return read
 }
 
@@ -38,6 +38,6 @@ func (c *ReadRequests) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Friend {
 		read.Friend = t.Stamp
 	}
-	t.Put(deskKey(t.Scope, deskRead, ""), encodeRow(&read))
+	t.Put(listKey(t.Scope, listRead, ""), encodeRow(&read))
 	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: OwnRequestsRead})}
 }

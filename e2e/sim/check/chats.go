@@ -52,7 +52,7 @@ func chats(x *index) {
 	if len(x.h.Replicas) == 0 {
 		return
 	}
-	for _, checker := range []func(*circle){posts, browsing, receipts, counts, reactions, swaps, seats, lists} {
+	for _, checker := range []func(*circle){posts, browsing, receipts, counts, reactions, swaps, seats, lists, messageStreams} {
 		checker(c)
 	}
 }

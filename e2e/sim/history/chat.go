@@ -1,6 +1,10 @@
 package history
 
-import "github.com/quorate/quorate/wire"
+import (
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
 
 // What chatters call. All have State.Chat, and neither User nor Conversation: the checkers of logs pass them
 // over. The comments name the fields of Chat that are set besides User.
@@ -95,6 +99,21 @@ type View struct {
 	Told        []Person `json:"told,omitempty"`
 	People      []Person `json:"people,omitempty"`
 	FriendsOnly bool     `json:"friends_only,omitempty"` // it watches no others
+
+	Stream *MessageStream `json:"stream,omitempty"` // only when nothing changes any more
+}
+
+// MessageStream is what a device has read of its user's message stream, over all its sign-ins.
+type MessageStream struct {
+	Began    time.Duration `json:"began"`
+	Messages []Streamed    `json:"messages,omitempty"`
+	Gap      bool          `json:"gap,omitempty"`
+}
+
+// Streamed is a message in such a stream.
+type Streamed struct {
+	Conversation wire.ConversationID `json:"conversation"`
+	Seq          wire.Seq            `json:"seq"`
 }
 
 // List is a user's chats in their order, with the totals.

@@ -36,6 +36,11 @@ type chatter struct {
 	list *client.ChatList
 	mu   sync.Mutex
 	told map[wire.UserID]client.Person
+
+	streaming bool // in this sign-in
+	reader    sync.WaitGroup
+	cursor    string // of the message stream
+	stream    history.MessageStream
 }
 
 func (h *chatter) work(ctx context.Context) {
@@ -69,6 +74,9 @@ func (h *chatter) ready(ctx context.Context) bool {
 			}
 			return h.q.People().Watch(ctx, h.circle.everybody()...)
 		})
+	}
+	if h.watching && !h.streaming && !h.friendsOnly {
+		h.streaming = h.try(ctx, "stream", h.openStream)
 	}
 	return h.watching
 }
@@ -104,7 +112,8 @@ func (h *chatter) signOut() {
 		return
 	}
 	_ = h.q.Close() // of a connection that may be broken
-	h.q, h.watching = nil, false
+	h.reader.Wait()
+	h.q, h.watching, h.streaming = nil, false, false
 	h.circle.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-out"}}})
 }
 
@@ -205,6 +214,9 @@ func (h *chatter) look(ctx context.Context, last bool) {
 		people, err := h.q.People().Get(ctx, h.circle.everybody()...)
 		h.mu.Lock()
 		defer h.mu.Unlock()
+		if h.streaming {
+			v.Stream = new(h.stream)
+		}
 		for i := range people {
 			v.People = append(v.People, personOf(&people[i]))
 			if told, ok := h.told[people[i].User]; ok {

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -117,10 +118,17 @@ func (c *circle) found(ctx context.Context, h *chatter) {
 		groupPlain: {Name: "plain", Members: u}, // is listed when somebody first looks
 		groupAttic: {Name: "attic", Preset: client.Work, Members: u},
 	}[place]
-	if place == groupTown && h.rng.IntN(8) == 0 { // whoever joins makes it one that stays warm
-		for len(n.Members) < wire.MaxMembersAdded {
-			n.Members = append(slices.Clip(n.Members), wire.UserID(fmt.Sprintf("silent%d", len(n.Members))))
-		}
+	size := 0
+	switch {
+	case place == groupTown && h.rng.IntN(8) == 0: // whoever joins makes it one that stays warm
+		size = wire.MaxMembersAdded
+	case place == groupClub && h.rng.IntN(2) == 0: // joins and leaves cross the size up to which changes are pushed
+		size = state.MaxPushedMembers - 1
+	case place == groupAttic: // it is cold and warm in turn
+		size = state.MaxPushedMembers + circleUsers + 1
+	}
+	for len(n.Members) < size {
+		n.Members = append(slices.Clip(n.Members), wire.UserID(fmt.Sprintf("silent%d", len(n.Members))))
 	}
 	for c.talk(place) == "" && clock.Sleep(ctx, 20*time.Millisecond) == nil {
 		var info *client.Info

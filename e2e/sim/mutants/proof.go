@@ -140,6 +140,11 @@ var proofs = []proof{
 	{mutant: mutant.SlowDiskFlaps, pkg: "node/internal/disk", test: "TestSlowDiskDoesNotFlap"},
 	{mutant: mutant.SkewedNodeOrders, pkg: "node/internal/acme", test: "TestRenewalRequests"},
 	{mutant: mutant.AnyRenewalWindow, pkg: "node/internal/acme", test: "TestRenewalWindow"},
+	{mutant: mutant.NewerMarkCleared, pkg: "node/internal/fanout", test: "TestChangeWhileTheMarkIsCleared"},
+	{mutant: mutant.MarksNotScanned, pkg: "node/internal/fanout", test: "TestNewLeaderStoresWhatWasDirty"},
+	{mutant: mutant.UpdatesNotRecovered, pkg: "node", test: "TestNewLeaderKnowsUnstoredChats"},
+	{mutant: mutant.LostUpdateIgnored, pkg: "node/chat", test: "TestLostUpdate"},
+	{mutant: mutant.InboxEntrySkipped, pkg: "node/chat", test: "TestLostUpdate"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.

@@ -49,6 +49,10 @@ func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (vie
 		return nil, err
 	}
 	defer r.UnlockOutbox()
+	if err := r.FanOut.Pause(ctx); err != nil {
+		return nil, err
+	}
+	defer r.FanOut.Resume()
 	_, term := r.Leader()
 	var index uint64
 	for round := roundPause; round <= roundConfirm && err == nil; round++ {

@@ -22,6 +22,7 @@ func CollectShards(v *metrics.Values, set *replicas.Set, table *cluster.Table) {
 		v.Flag("shard_out_of_service", "Whether the replica has diverged from the others, and is out of service.", r.Difference() != nil, shard)
 		v.Gauge("shard_disk_bytes", "Disk space used by the shard on its leader; 0 on other nodes.", float64(r.Load().Bytes), shard)
 		v.Gauge("shard_time_ahead_seconds", "How far the shard's time is ahead of the cluster's.", r.TimeAhead().Seconds(), shard)
+		v.Gauge("shard_dirty_chats", "Conversations with a change that the leader has yet to store in chat lists.", float64(r.FanOut.Backlog()), shard)
 		v.Gauge("shard_outbox_rows", "Outbox rows that are waiting for delivery to other shards.", float64(r.State.Waiting()), shard)
 	}
 }

@@ -15,5 +15,14 @@ const (
 	Audit         byte = 16 // a page of the audit log
 )
 
+// The numbers of package chat's binary formats.
+const (
+	ChatList     byte = 17
+	ChatPreviews byte = 18
+	NewMessages  byte = 19
+	Persons      byte = 40
+	Contacts     byte = 41
+)
+
 // BinaryLevel is the format level from which nodes know the numbers from 17 on.
 const BinaryLevel = 17

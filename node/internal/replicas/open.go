@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/holding"
+	"github.com/quorate/quorate/node/internal/fanout"
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/tail"
@@ -57,6 +58,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 	if err != nil {
 		return fmt.Errorf("open the state of shard %d: %w", r.ID, err)
 	}
+	r.FanOut = fanout.NewShard(r.State, r.Hub)
 	r.Columns, r.Objects = columns.New(r.State, s.indexes), columns.NewObjects(r.State, s.indexes)
 	r.Events, r.Hooks = s.opts.NewSinks(r.State, r.logger)
 	snapshots, err := stores.Snapshots(uint32(r.ID), keyRange(r.Slots), metaReader(r.Slots))

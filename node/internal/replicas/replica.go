@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/columns"
+	"github.com/quorate/quorate/node/internal/fanout"
 	"github.com/quorate/quorate/node/internal/hookqueue"
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/tasks"
@@ -54,6 +55,7 @@ type Replica struct {
 	Raft      *shard.Replica
 	Transport *raftnet.Transport
 	Hub       *tail.Hub          // live delivery to edges
+	FanOut    *fanout.Shard      // updates of chat lists
 	Columns   *columns.Index     // the index of conversations
 	Objects   *columns.Index     // the index of objects
 	Search    *search.Index      // the index of messages
@@ -131,6 +133,7 @@ func (r *Replica) applied(a state.Applied) {
 		r.tracer.Committed(r.ID, &a)
 	}
 	r.Hub.Applied(a)
+	r.FanOut.Applied(a.Dirty)
 	r.observer.Applied(a, r.Leads()) // before the sinks
 	r.Events.Applied(a)
 	r.Hooks.Applied(&a)
@@ -155,6 +158,7 @@ func (r *Replica) setLeader(leads bool) {
 	r.Columns.Lead(leads)
 	r.Objects.Lead(leads)
 	r.Hub.Lead(leads)
+	r.FanOut.Lead(leads)
 	if leads {
 		r.observer.BecameLeader()
 	}

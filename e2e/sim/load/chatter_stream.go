@@ -1,0 +1,33 @@
+package load
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/e2e/sim/history"
+)
+
+// openStream resumes the device's message stream, which it reads until it signs out.
+func (h *chatter) openStream(ctx context.Context) error {
+	stream, err := h.q.Messages(ctx, h.cursor)
+	if err != nil {
+		return err
+	}
+	if h.cursor == "" {
+		h.cursor, h.stream.Began = stream.Cursor(), h.circle.crew.rec.Now()
+	}
+	h.reader.Go(func() {
+		for {
+			batch, err := stream.Next(context.WithoutCancel(ctx))
+			if err != nil {
+				return // the checker misses what it should have read
+			}
+			h.mu.Lock()
+			h.cursor, h.stream.Gap = batch.Cursor, h.stream.Gap || batch.Gap
+			for i := range batch.Messages {
+				h.stream.Messages = append(h.stream.Messages, history.Streamed{Conversation: batch.Messages[i].Conversation, Seq: batch.Messages[i].Seq})
+			}
+			h.mu.Unlock()
+		}
+	})
+	return nil
+}

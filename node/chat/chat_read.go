@@ -1,0 +1,103 @@
+package chat
+
+import (
+	"context"
+	"sync"
+
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// readRows reads the user's own slot, and has their list made when it is read for the first time.
+func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
+	for {
+		rows, err := queryShard(ctx, c, ListQuery, c.User, *q)
+		if err != nil || rows.Ready {
+			return rows, err
+		}
+		if _, err := c.change(ctx, c.header(), &state.OpenChats{User: c.User}); err != nil {
+			return rows, err
+		}
+	}
+}
+
+// readPreviews reads the chats' conversations.
+func readPreviews(ctx context.Context, c Client, chats []*chat, full bool) error {
+	ids, byID := make([]wire.ConversationID, len(chats)), make(map[wire.ConversationID]*chat, len(chats))
+	for i, one := range chats {
+		ids[i], byID[one.row.Conversation] = one.row.Conversation, one
+	}
+	return query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error {
+		previews, err := queryShard(ctx, c, PreviewsQuery, part[0], PreviewRequest{part, full})
+		for i := range previews {
+			one := byID[previews[i].Conversation]
+			one.preview, one.full = previews[i], full
+		}
+		return err
+	})
+}
+
+// faceSource returns users' names and avatars.
+type faceSource func(context.Context, []wire.UserID) (map[wire.UserID]versionedFace, error)
+
+// readInFull reads all that a list shows of some chats.
+func readInFull(ctx context.Context, c Client, chats []*chat, source faceSource) error {
+	if err := readPreviews(ctx, c, chats, true); err != nil {
+		return err
+	}
+	direct, peers := directChats(chats)
+	if len(peers) == 0 {
+		return nil
+	}
+	own, err := contacts(ctx, c, &state.ContactQuery{Named: peers})
+	if err != nil {
+		return err
+	}
+	for i := range own.Named {
+		direct[i].remark = own.Named[i].Remark
+	}
+	return addFaces(ctx, direct, source)
+}
+
+func directChats(chats []*chat) (direct []*chat, peers []wire.UserID) {
+	for _, one := range chats {
+		if one.preview.Peer != "" {
+			direct, peers = append(direct, one), append(peers, one.preview.Peer)
+		}
+	}
+	return direct, peers
+}
+
+func addFaces(ctx context.Context, chats []*chat, source faceSource) error {
+	direct, peers := directChats(chats)
+	if len(peers) == 0 {
+		return nil
+	}
+	faces, err := source(ctx, peers)
+	for _, one := range direct {
+		one.face = faces[one.preview.Peer]
+	}
+	return err
+}
+
+func readFaces(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
+	faces := make(map[wire.UserID]versionedFace, len(users))
+	return faces, readPersons(ctx, c, users, func(p *state.Person) { faces[p.User] = versionedFace{p.Face, p.NextPulse} })
+}
+
+// readMessages returns a page for each of some ranges, which are of different conversations.
+func readMessages(ctx context.Context, c Client, ranges []state.LogRange) (map[wire.ConversationID]*state.MessagePage, error) {
+	var mu sync.Mutex
+	found := make(map[wire.ConversationID]*state.MessagePage, len(ranges))
+	root := func(r state.LogRange) string { return string(r.Conversation) }
+	return found, query.EachOf(ctx, c.grouping(), ranges, root, func(ctx context.Context, part []state.LogRange) error {
+		pages, err := queryShard(ctx, c, MessagesQuery, part[0].Conversation, part)
+		mu.Lock()
+		defer mu.Unlock()
+		for i := range pages {
+			found[pages[i].Conversation] = &pages[i]
+		}
+		return err
+	})
+}

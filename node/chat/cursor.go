@@ -1,0 +1,75 @@
+package chat
+
+import (
+	"encoding/base64"
+	"encoding/binary"
+	"slices"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// cursor is what a client holds of a chat list or a message stream: a position in what the user's slot
+// has stored, and the chats in which the client is ahead of that. Apps store it, so its format is durable:
+//
+//	| kind, 1 | epoch | position | (chat, 8 | number) ... | checksum, 4 |   in base64url
+//
+// The checksum includes the app and the user. It catches mistakes, and grants nothing.
+type cursor struct {
+	epoch, position uint64
+	ahead           []chatPosition
+}
+
+type chatPosition struct {
+	chat   chatHash
+	number uint64 // a revision in a list, an offset in a stream
+}
+
+// chatHash stands for a conversation's id.
+type chatHash uint64
+
+func hashChat(id wire.ConversationID) chatHash { return chatHash(xxhash.Sum64String(string(id))) }
+
+// The kinds of cursors.
+const (
+	listCursor   byte = 1
+	streamCursor byte = 2
+)
+
+func (c Client) checksum(b []byte) uint32 {
+	return uint32(xxhash.Sum64(b) ^ xxhash.Sum64String(string(c.App)+"\x00"+string(c.User))) //nolint:gosec // a hash
+}
+
+func (c Client) encodeCursor(kind byte, at cursor) string {
+	const usualBytes = 64
+	b := bin.AppendUvarint(bin.AppendUvarint(append(make([]byte, 0, usualBytes), kind), at.epoch), at.position)
+	for _, p := range at.ahead {
+		b = bin.AppendUvarint(binary.BigEndian.AppendUint64(b, uint64(p.chat)), p.number)
+	}
+	return base64.RawURLEncoding.EncodeToString(binary.BigEndian.AppendUint32(b, c.checksum(b)))
+}
+
+// decodeCursor returns the zero cursor and false unless the text is a cursor of this kind and user.
+func (c Client) decodeCursor(kind byte, text string) (cursor, bool) {
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	end := len(b) - 4
+	if err != nil || end < 1 || b[0] != kind || binary.BigEndian.Uint32(b[end:]) != c.checksum(b[:end]) {
+		return cursor{}, false
+	}
+	in := bin.NewReader(b[1:end])
+	at := cursor{epoch: in.Uvarint(), position: in.Uvarint()}
+	for in.Len() > 0 && in.Err() == nil {
+		at.ahead = append(at.ahead, chatPosition{chatHash(in.Uint64()), in.Uvarint()})
+	}
+	if in.Close() != nil {
+		return cursor{}, false
+	}
+	return at, true
+}
+
+// has reports whether the client holds a chat at a revision.
+func (at *cursor) has(id wire.ConversationID, revision uint64) bool {
+	return slices.Contains(at.ahead, chatPosition{hashChat(id), revision})
+}

@@ -1,0 +1,87 @@
+package chat
+
+import (
+	"context"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// subscription follows one log for a watch. Its functions are called with a lock of the edge held.
+type subscription struct {
+	// onBatch gets nil if something may have been missed, and a batch without entries if they are withheld.
+	onBatch  func(*tail.Batch)
+	onRead   func(wire.Seq)         // optional: the user's cursor in the conversation has moved
+	onUpdate func(*tail.ChatUpdate) // optional, for the feed of a chat list
+
+	host  Host
+	set   tail.Set
+	ended atomic.Bool
+}
+
+// subscribe starts a subscription. When it is granted, missed says whether something may have changed before.
+func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Started) bool) (*subscription, error) {
+	s.host = c.Host
+	r.User, r.Sink, r.Set = c.User, s, &s.set
+	r.Done = func(at tail.Started, err error) {
+		if s.ended.Store(err != nil); err != nil || missed(at) {
+			s.onBatch(nil)
+		}
+	}
+	if _, err := c.Host.Follow(r); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// feed returns the request for a user's change feed.
+func (c Client) feed(user wire.UserID, which state.ChangeFeed) tail.Request {
+	return tail.Request{Log: state.LogKey{App: c.App, User: user, Pulse: which}, FromEnd: true}
+}
+
+func always(tail.Started) bool { return true }
+
+// isOpen reports whether there is a subscription that has not ended. That of a conversation ends
+// with the membership. That of a change feed never does: it is not refused, and begins at the end.
+func (s *subscription) isOpen() bool { return s != nil && !s.ended.Load() }
+
+func (s *subscription) close() {
+	if s != nil {
+		s.set.Close()
+	}
+}
+
+// Deliver implements tail.Sink.
+func (s *subscription) Deliver(b *tail.Batch) bool {
+	if s.ended.Store(b.Ended); b.Ended || b.Behind {
+		b = nil
+	}
+	s.onBatch(b)
+	return true
+}
+
+// DeliverCursor implements tail.Sink.
+func (s *subscription) DeliverCursor(c tail.Cursor) bool {
+	if c.User == s.set.User() && s.onRead != nil {
+		s.onRead(c.Read)
+	}
+	return true
+}
+
+// DeliverChatUpdate implements tail.ChatUpdateSink.
+func (s *subscription) DeliverChatUpdate(u *tail.ChatUpdate) {
+	if s.onUpdate != nil {
+		s.onUpdate(u)
+	}
+}
+
+// MembershipChanged implements tail.MembershipSink.
+func (s *subscription) MembershipChanged() { s.onBatch(&tail.Batch{}) }
+
+// DeliverTransient implements tail.Sink.
+func (*subscription) DeliverTransient(*tail.Transient) {}
+
+// Late implements tail.Sink.
+func (s *subscription) Late() { s.host.Go(func(context.Context) { s.set.CatchUp() }) }

@@ -1,0 +1,254 @@
+package chat
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+const (
+	// A stream sends a burst of events at once, and then one in each interval.
+	streamBurst    = 10
+	streamInterval = 20 * time.Millisecond
+	// maxStreamPositions is how many chats a cursor names before they are moved to the inbox. It can
+	// name about three times as many meanwhile, which still fits into a client's frame.
+	maxStreamPositions = 128
+	// cursorRefresh is after how many inbox entries without a message the client gets a newer cursor.
+	cursorRefresh = 1000
+)
+
+// messageStream sends a session the new messages of all its user's chats.
+//
+// Its position is an entry of the user's inbox, and an offset for each chat in which it is ahead of that.
+// Messages come with the updates of small conversations, and from subscriptions to the warm ones. Whenever an
+// event does not continue the position, the stream reads the inbox and the logs.
+type messageStream struct {
+	worker
+	number uint32     // the client's
+	queue  eventQueue // guarded by the worker's lock
+
+	// The steps' own.
+	feed     *subscription
+	epoch    uint64
+	next     uint64 // the inbox's entries before this one are covered; 0: the stream has not begun
+	sentNext uint64 // as of the last event; 0: the client waits for one
+	ahead    map[chatHash]state.LogRange
+	followed map[wire.ConversationID]*followedLog
+	out      []*pb.Message // covered by the position, and not sent yet
+	gap      bool
+}
+
+// followedLog is a warm chat.
+type followedLog struct {
+	sub  *subscription
+	upto wire.Offset // covered
+}
+
+func newMessageStream(c Client, to Pusher, steps *stepLimit, r *pb.WatchMessages) (*messageStream, error) {
+	at, ok := c.decodeCursor(streamCursor, r.GetResume())
+	if !ok && r.GetResume() != "" {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "resume is not a cursor of this user's message stream: pass the last one unchanged, or none to begin now")
+	}
+	s := &messageStream{
+		number: r.GetStream(), epoch: at.epoch, next: at.position,
+		ahead: map[chatHash]state.LogRange{}, followed: map[wire.ConversationID]*followedLog{},
+	}
+	for _, p := range at.ahead {
+		s.ahead[p.chat] = state.LogRange{Upto: wire.Offset(p.number)} // its id is learned when the chat is read
+	}
+	s.Client, s.to, s.steps, s.step = c, to, steps, s.takeStep
+	s.interval, s.burst = streamInterval, streamBurst
+	s.leave = func() {
+		s.feed.close()
+		s.followOnly(nil)
+	}
+	return s, nil
+}
+
+func (s *messageStream) takeStep(ctx context.Context) (err error) {
+	if s.feed == nil {
+		s.feed, err = s.followList(&s.queue)
+		return err
+	}
+	s.mu.Lock()
+	open := s.queue.open
+	events, missed := s.queue.take()
+	s.mu.Unlock()
+	if !open { // the grant starts the next step
+		return nil
+	}
+	if missed = missed || s.failed; missed {
+		s.followOnly(nil)
+		events = nil
+	}
+	for _, e := range events {
+		missed = !s.take(e) || missed
+	}
+	if missed || len(s.ahead) > maxStreamPositions {
+		if err := s.query(ctx, s.catchUp); err != nil {
+			return err
+		}
+	}
+	return s.flush(ctx)
+}
+
+// take reports whether an event needs no read.
+func (s *messageStream) take(e event) bool {
+	switch {
+	case e.update != nil:
+		return s.takeUpdate(e.update)
+	case e.stored != nil:
+		return s.takeStored(e.stored)
+	default:
+		return s.takeBatch(e.batch)
+	}
+}
+
+func (s *messageStream) takeUpdate(u *tail.ChatUpdate) bool {
+	id := u.Preview.Conversation
+	if u.Stored.Row.Joined != u.Preview.Joined {
+		return true // the feed reports the membership
+	}
+	at, isAhead := s.ahead[hashChat(id)]
+	if !isAhead {
+		if u.Stored.Inbox != s.next || u.Stored.Version.Epoch != s.epoch { // the row is not as of the position
+			return false
+		}
+		at.Upto = u.Stored.Row.Offset
+	}
+	return s.continues(state.LogRange{Conversation: id, After: u.After, Upto: u.Preview.Offset}, max(at.Upto, u.Start), u.Messages)
+}
+
+func (s *messageStream) takeStored(e *state.Entry) bool {
+	c := e.List
+	switch {
+	case c == nil, c.Cold == 0, s.followed[e.Conversation] != nil: // the warm chats may be others
+		return false
+	case c.Inbox < s.next:
+		return true
+	case c.Inbox > s.next, s.ahead[hashChat(e.Conversation)].Upto < c.Offset && !mutant.On(mutant.InboxEntrySkipped): // a planted bug, see package mutant
+		return false
+	}
+	s.pass(state.LogRange{Conversation: e.Conversation, Upto: c.Offset})
+	return true
+}
+
+func (s *messageStream) takeBatch(b *tail.Batch) bool {
+	id := b.Log.Conversation
+	f := s.followed[id]
+	if f == nil {
+		return true
+	}
+	var messages []*state.Message
+	for _, e := range b.Entries {
+		if e.IsNewMessage() {
+			messages = append(messages, e.Message)
+		}
+	}
+	if !b.Behind && s.continues(state.LogRange{Conversation: id, After: b.After, Upto: b.Upto}, f.upto, messages) {
+		return true
+	}
+	f.sub.close()
+	delete(s.followed, id)
+	return false
+}
+
+// continues adds the messages of a range to a chat that is covered up to an offset, unless some lie between.
+func (s *messageStream) continues(r state.LogRange, covered wire.Offset, messages []*state.Message) bool {
+	if covered >= r.Upto {
+		return true
+	}
+	if covered < r.After || len(s.ahead) > 2*maxStreamPositions {
+		return false
+	}
+	r.After = covered
+	s.add(r, messages)
+	return true
+}
+
+// add moves the position over a range.
+func (s *messageStream) add(r state.LogRange, messages []*state.Message) {
+	for _, m := range messages {
+		if m.Offset > r.After {
+			shown := protocol.Message(m)
+			shown.Conversation = string(r.Conversation)
+			s.out = append(s.out, shown)
+		}
+	}
+	s.ahead[hashChat(r.Conversation)] = state.LogRange{Conversation: r.Conversation, Upto: r.Upto}
+	if f := s.followed[r.Conversation]; f != nil {
+		f.upto = max(f.upto, r.Upto)
+	}
+}
+
+// pass moves the position over the inbox's next entry, whose messages were added.
+func (s *messageStream) pass(entry state.LogRange) {
+	if chat := hashChat(entry.Conversation); entry.Upto == 0 || s.ahead[chat].Upto <= entry.Upto {
+		delete(s.ahead, chat)
+	}
+	s.next++
+}
+
+// flush sends what was added, and waits while the session's queue is full.
+func (s *messageStream) flush(ctx context.Context) error {
+	if len(s.out) == 0 && s.sentNext != 0 && s.next < s.sentNext+cursorRefresh {
+		return nil
+	}
+	at := cursor{epoch: s.epoch, position: s.next}
+	for chat, r := range s.ahead {
+		at.ahead = append(at.ahead, chatPosition{chat, uint64(r.Upto)})
+	}
+	e := &pb.Events{Messages: &pb.NewMessages{Messages: s.out, Cursor: s.encodeCursor(streamCursor, at), Gap: s.gap, Stream: s.number}}
+	err := s.push(e)
+	for try := 0; errors.Is(err, errFull); try++ {
+		if err = clock.Sleep(ctx, backoff.Policy{First: streamInterval, Max: retryAfter}.Delay(try)); err == nil {
+			err = s.push(e)
+		}
+	}
+	if err == nil {
+		s.out, s.gap, s.sentNext = nil, false, s.next
+	}
+	return err
+}
+
+// follow subscribes to a warm chat that is covered up to an offset.
+func (s *messageStream) follow(id wire.ConversationID, upto wire.Offset) error {
+	log := state.LogKey{App: s.App, Conversation: id}
+	sub, err := s.subscribe(tail.Request{Log: log, After: upto}, &subscription{onBatch: func(b *tail.Batch) {
+		if b == nil {
+			b = &tail.Batch{Log: log, Behind: true}
+		}
+		size := 0
+		for _, e := range b.Entries {
+			size += e.FrameSize()
+		}
+		s.notify(func() { s.queue.add(event{batch: b}, size) })
+	}}, func(tail.Started) bool { return false })
+	if err == nil {
+		s.followed[id] = &followedLog{sub, upto}
+	}
+	return err
+}
+
+// followOnly ends the subscriptions of all other chats.
+func (s *messageStream) followOnly(warm []state.ChatRow) {
+	keep := make(map[wire.ConversationID]bool, len(warm))
+	for i := range warm {
+		keep[warm[i].Conversation] = true
+	}
+	for id, f := range s.followed {
+		if !keep[id] {
+			f.sub.close()
+			delete(s.followed, id)
+		}
+	}
+}

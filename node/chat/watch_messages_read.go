@@ -1,0 +1,204 @@
+package chat
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// logEnd is beyond every offset.
+	logEnd wire.Offset = math.MaxUint64
+	// logsAtOnce is how many logs a stream reads before it sends their messages.
+	logsAtOnce = 64
+	// eventBytes is the size from which a stream that catches up sends an event.
+	eventBytes = 64 << 10
+)
+
+// catchUp reads the inbox to its end, and then the chats that have grown beyond it.
+func (s *messageStream) catchUp(ctx context.Context) error {
+	for {
+		if err := s.shortenCursor(ctx); err != nil {
+			return err
+		}
+		rows, err := readRows(ctx, s.Client, &state.ChatListQuery{Inbox: s.next})
+		if err != nil {
+			return err
+		}
+		done := false
+		switch inbox := &rows.Inbox; {
+		case inbox.End == 0:
+			_, err = s.change(ctx, s.header(), &state.AdvanceInbox{User: s.User})
+		case s.epoch != rows.Version.Epoch || s.next < inbox.First || s.next > inbox.End:
+			err = s.begin(ctx, &rows)
+		default:
+			if err = s.readInbox(ctx, inbox.Entries); err == nil && s.next == inbox.End {
+				done, err = s.readUnstored(ctx, &rows)
+			}
+		}
+		if done || err != nil {
+			return err
+		}
+	}
+}
+
+// movable returns the positions of a long cursor that the inbox can take.
+func (s *messageStream) movable() (chats []state.LogRange) {
+	for _, r := range s.ahead {
+		if r.Conversation != "" {
+			chats = append(chats, r)
+		}
+	}
+	if len(s.ahead) <= maxStreamPositions || len(chats) < maxStreamPositions/8 {
+		return nil
+	}
+	return chats
+}
+
+// shortenCursor has the inbox cover the chats in which the stream is ahead, if they are many.
+func (s *messageStream) shortenCursor(ctx context.Context) error {
+	for part := range slices.Chunk(s.movable(), perQuery) {
+		if _, err := s.change(ctx, s.header(), &state.AdvanceInbox{User: s.User, Chats: part}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// begin sets the position to the present. If that takes too long a cursor, it has to be called again.
+func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
+	s.gap, s.next, s.sentNext = s.gap || s.next != 0, 0, 0
+	s.followOnly(nil)
+	clear(s.ahead)
+	unstored := slices.Concat(rows.Warm, rows.Pending)
+	ends := make([]state.LogRange, len(unstored))
+	for i := range unstored {
+		ends[i] = state.LogRange{Conversation: unstored[i].Conversation, After: logEnd, Upto: logEnd}
+	}
+	pages, err := readMessages(ctx, s.Client, ends)
+	if err != nil {
+		return err
+	}
+	for i := range unstored {
+		if p := pages[unstored[i].Conversation]; p.Joined == unstored[i].Joined && p.Upto > max(unstored[i].Offset, p.Start) {
+			s.add(state.LogRange{Conversation: p.Conversation, Upto: p.Upto}, nil)
+		}
+	}
+	if len(s.ahead) <= 2*maxStreamPositions {
+		s.epoch, s.next = rows.Version.Epoch, rows.Inbox.End
+	}
+	return nil
+}
+
+// readInbox adds the messages of the inbox's next entries.
+func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange) error {
+	if err := s.flush(ctx); err != nil {
+		return err
+	}
+	for part := range slices.Chunk(entries, logsAtOnce) {
+		var ranges []state.LogRange
+		for _, e := range part {
+			if i := slices.IndexFunc(ranges, func(r state.LogRange) bool { return r.Conversation == e.Conversation }); i >= 0 {
+				ranges[i].Upto = max(ranges[i].Upto, e.Upto)
+			} else if e.After = max(e.After, s.ahead[hashChat(e.Conversation)].Upto); e.After < e.Upto {
+				ranges = append(ranges, e)
+			}
+		}
+		if _, err := s.readLogs(ctx, ranges, nil); err != nil {
+			return err
+		}
+		for _, e := range part {
+			s.pass(e)
+		}
+		if err := s.flush(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readUnstored adds what the inbox does not cover, and follows the warm chats. The rows are as of the
+// stream's position. It stops early when the cursor has to be shortened.
+func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) (done bool, _ error) {
+	s.followOnly(rows.Warm)
+	var ranges []state.LogRange
+	byID := map[wire.ConversationID]*state.ChatRow{}
+	for _, row := range slices.Concat(rows.Warm, rows.Pending) {
+		id := row.Conversation
+		covered := max(row.Offset, s.ahead[hashChat(id)].Upto)
+		if covered > row.Offset {
+			s.add(state.LogRange{Conversation: id, Upto: covered}, nil)
+		}
+		if s.followed[id] == nil {
+			ranges, byID[id] = append(ranges, state.LogRange{Conversation: id, After: covered, Upto: logEnd}), &row
+		}
+	}
+	for part := range slices.Chunk(ranges, logsAtOnce) {
+		before := len(s.ahead)
+		ends, err := s.readLogs(ctx, part, byID)
+		if err == nil {
+			err = s.followWarm(ends, byID)
+		}
+		if err == nil {
+			err = s.flush(ctx)
+		}
+		if err != nil || len(s.ahead) > max(before, 2*maxStreamPositions) {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.ConversationID]*state.ChatRow) error {
+	var unlisted []wire.ConversationID
+	for _, p := range ends {
+		if p.Pushed || rows[p.Conversation].Settled() {
+			continue
+		}
+		if !p.Listed {
+			unlisted = append(unlisted, p.Conversation)
+		}
+		if err := s.follow(p.Conversation, p.Upto); err != nil {
+			return err
+		}
+	}
+	enlist(s.Client, unlisted)
+	return nil
+}
+
+// readLogs adds the messages of some ranges, and returns the last page of each. It skips the chats that the
+// user has left, and those with another membership than their row has, if one is given.
+func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, rows map[wire.ConversationID]*state.ChatRow) (ends []*state.MessagePage, _ error) {
+	for size := 0; len(ranges) > 0; {
+		pages, err := readMessages(ctx, s.Client, ranges)
+		if err != nil {
+			return nil, err
+		}
+		var rest []state.LogRange
+		for _, r := range ranges {
+			p := pages[r.Conversation]
+			if row := rows[r.Conversation]; p.Joined == 0 || row != nil && row.Joined != p.Joined {
+				continue
+			}
+			if p.Upto > max(r.After, p.Start) {
+				s.add(state.LogRange{Conversation: r.Conversation, After: r.After, Upto: p.Upto}, p.Messages)
+			}
+			if r.After = p.Upto; p.More {
+				rest = append(rest, r)
+			} else {
+				ends = append(ends, p)
+			}
+			if size += p.FrameSize(); size > eventBytes {
+				if size, err = 0, s.flush(ctx); err != nil {
+					return nil, err
+				}
+			}
+			p.Messages = nil
+		}
+		ranges = rest
+	}
+	return ends, nil
+}

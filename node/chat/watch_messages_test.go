@@ -1,0 +1,116 @@
+package chat
+
+import (
+	"fmt"
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
+	"github.com/quorate/quorate/wire"
+)
+
+// A bot's cursor stays short, although the bot is in more active chats than a request could name.
+func TestStreamOfManyChats(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		var ids []wire.ConversationID
+		for i := range 1000 {
+			ids = append(ids, h.group(wire.ConversationID(fmt.Sprint("c", i)), 2+i%10/9*state.MaxPushedMembers))
+			h.send(ids[i])
+		}
+		time.Sleep(time.Second)
+		d := h.device()
+		d.watchMessages()
+		time.Sleep(100 * time.Millisecond)
+		for _, away := range []time.Duration{0, 100 * time.Millisecond, 5 * time.Second} {
+			want := map[wire.ConversationID][]wire.Seq{}
+			for _, id := range ids {
+				want[id] = append(want[id], h.send(id))
+			}
+			time.Sleep(100 * time.Millisecond)
+			d.disconnect()
+			for _, id := range ids {
+				want[id] = append(want[id], h.send(id))
+			}
+			time.Sleep(away)
+			d.watchMessages()
+			time.Sleep(time.Second)
+			d.checkMessages(want)
+		}
+	})
+}
+
+func TestStreamWaitsForItsClient(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.befriend("ann"), h.device()
+		cool()
+		d.watchMessages()
+		cool()
+		d.setFull(true)
+		var want []wire.Seq
+		for range 600 {
+			want = append(want, h.do("ann", &state.SendMessage{Conversation: id, Body: make([]byte, wire.MaxBodyBytes)}).Seq)
+			time.Sleep(100 * time.Millisecond)
+		}
+		d.setFull(false)
+		cool()
+		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: want})
+	})
+}
+
+func TestExpiredCursorIsAGap(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.befriend("ann"), h.device()
+		cool()
+		d.watchMessages()
+		cool()
+		d.disconnect()
+		h.send(id)
+		h.do("", &state.SkipOffsets{Slots: slotOf("tom"), By: 1 << 32})
+		cool()
+		d.watchMessages()
+		cool()
+		h.send(id)
+		cool()
+		if d.gaps--; d.gaps != 0 {
+			t.Error("want one gap")
+		}
+		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: {3}})
+	})
+}
+
+func sampleCursor() (Client, cursor) {
+	var c Client
+	c.App, c.User = "app", "tom"
+	return c, cursor{epoch: 1, position: 2, ahead: []chatPosition{{hashChat("tea"), 3}}}
+}
+
+func TestCursor(t *testing.T) {
+	tom, at := sampleCursor()
+	text := tom.encodeCursor(streamCursor, at)
+	golden.Check(t, "cursor", text+"\n")
+	ann := tom
+	ann.User = "ann"
+	_, foreign := ann.decodeCursor(streamCursor, text)
+	_, otherKind := tom.decodeCursor(listCursor, text)
+	_, cut := tom.decodeCursor(streamCursor, text[:len(text)-4])
+	if got, _ := tom.decodeCursor(streamCursor, text); !reflect.DeepEqual(got, at) || foreign || otherKind || cut {
+		t.Errorf("got %+v; accepted: another user's %t, another kind %t, a part %t", got, foreign, otherKind, cut)
+	}
+}
+
+func FuzzCursor(f *testing.F) {
+	c, sample := sampleCursor()
+	f.Add(c.encodeCursor(listCursor, sample))
+	f.Fuzz(func(t *testing.T, text string) {
+		at, _ := c.decodeCursor(listCursor, text)
+		if again, ok := c.decodeCursor(listCursor, c.encodeCursor(listCursor, at)); !ok || !reflect.DeepEqual(at, again) {
+			t.Errorf("%+v becomes %+v", at, again)
+		}
+	})
+}

@@ -1,0 +1,56 @@
+package chat
+
+import (
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// event is input for a watch. One of its fields is set.
+type event struct {
+	update *tail.ChatUpdate
+	stored *state.Entry // of the chat list's feed
+	batch  *tail.Batch  // of a conversation's log
+}
+
+// eventOverhead is about the memory of an event beside its messages.
+const eventOverhead = 512
+
+// eventQueue holds a watch's events in the order of their arrival. The worker's lock guards it.
+type eventQueue struct {
+	events []event
+	bytes  int
+	missed bool // some were lost or dropped
+	open   bool // the subscription to the feed is granted
+}
+
+func (q *eventQueue) add(e event, size int) {
+	if q.bytes += eventOverhead + size; q.bytes > maxQueueBytes {
+		q.events, q.missed = nil, true
+	} else {
+		q.events = append(q.events, e)
+	}
+}
+
+func (q *eventQueue) take() (events []event, missed bool) {
+	events, missed = q.events, q.missed
+	*q = eventQueue{open: q.open}
+	return events, missed
+}
+
+// followList fills a queue from the feed of the user's chat list.
+func (w *worker) followList(q *eventQueue) (*subscription, error) {
+	return w.subscribe(w.feed(w.User, state.FeedChats), &subscription{
+		onUpdate: func(u *tail.ChatUpdate) { w.notify(func() { q.add(event{update: u}, u.Size) }) },
+		onBatch: func(b *tail.Batch) {
+			w.notify(func() {
+				if b == nil {
+					q.open, q.missed = true, true
+					return
+				}
+				for _, e := range b.Entries {
+					q.add(event{stored: e}, 0)
+				}
+			})
+		},
+	}, always)
+}

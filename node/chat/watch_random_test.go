@@ -1,0 +1,169 @@
+package chat
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
+	"github.com/quorate/quorate/wire"
+)
+
+var seeds = flag.Uint64("seeds", 6, "how many seeds TestWatchesUnderChance runs")
+
+// randomWorld changes Tom's chats at random, while pushes are lost, leaders change and his device reconnects.
+type randomWorld struct {
+	*device
+	rng       *rand.Rand
+	ids       []wire.ConversationID
+	last      map[wire.ConversationID]kernel.Result
+	streaming bool
+
+	left      map[wire.ConversationID]bool
+	must, may map[wire.ConversationID][]wire.Seq // be streamed
+}
+
+// The first round is below format level 17, so the others begin with cold and warm chats of the older rules.
+func TestWatchesUnderChance(t *testing.T) {
+	for seed := range *seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			virtual.Test(t, func(t *testing.T) {
+				h := newTestHost(t)
+				h.setLevel(16)
+				w := &randomWorld{
+					device: h.device(), rng: rand.New(rand.NewPCG(seed, 0)), last: map[wire.ConversationID]kernel.Result{}, left: map[wire.ConversationID]bool{},
+					must: map[wire.ConversationID][]wire.Seq{}, may: map[wire.ConversationID][]wire.Seq{},
+				}
+				w.ids = []wire.ConversationID{h.befriend("ann"), h.group("small", 3), h.group("border", state.MaxPushedMembers), h.group("team", 40)}
+				w.watchList()
+				w.round()
+				h.setLevel(kernel.MaxLevel)
+				w.watchMessages()
+				time.Sleep(time.Second)
+				w.streaming = true
+				for range 8 {
+					w.round()
+				}
+			})
+		})
+	}
+}
+
+func (w *randomWorld) round() {
+	for range 40 {
+		switch id := w.ids[w.rng.IntN(len(w.ids))]; w.rng.IntN(5) {
+		case 0:
+			w.fault()
+		case 1, 2:
+			w.send(id)
+		default:
+			w.change(id)
+		}
+		time.Sleep([]time.Duration{0, 0, 1, 10, 100, 700, 3000}[w.rng.IntN(7)] * time.Millisecond)
+	}
+	w.setFull(false)
+	w.h.latency.Store(0)
+	time.Sleep(6 * time.Second)
+	w.checkList("a round")
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, id := range w.ids {
+		got := w.messages[id]
+		want := slices.DeleteFunc(slices.Clone(w.may[id]), func(seq wire.Seq) bool { return !slices.Contains(got, seq) && !slices.Contains(w.must[id], seq) })
+		if !slices.Equal(got, want) || w.gaps > 0 {
+			w.h.t.Fatalf("the stream has %v of %s, want %v", got, id, want)
+		}
+	}
+}
+
+func (w *randomWorld) fault() {
+	switch w.rng.IntN(7) {
+	case 0:
+		w.h.losesUpdates.Store(w.rng.IntN(2) == 0)
+	case 1:
+		w.h.hub.DropNext()
+	case 2:
+		w.h.fanOut.Lead(true)
+	case 3:
+		w.setFull(w.rng.IntN(2) == 0)
+	case 4:
+		w.h.latency.Store([]int64{0, 5, 300}[w.rng.IntN(3)])
+	default:
+		w.disconnect()
+		for range w.rng.IntN(3) {
+			w.send(w.ids[w.rng.IntN(len(w.ids))])
+			w.change(w.ids[w.rng.IntN(len(w.ids))])
+		}
+		time.Sleep([]time.Duration{0, 1, 3, 15}[w.rng.IntN(4)] * time.Second)
+		if w.watchList(); w.streaming {
+			w.watchMessages()
+		}
+	}
+}
+
+// try applies a command that may be refused.
+func (w *randomWorld) try(actor wire.UserID, c kernel.Command) (kernel.Result, bool) {
+	r, err := w.h.Change(w.h.t.Context(), kernel.Header{App: "app", Actor: actor}, c)
+	w.h.t.Logf("%s %s %T%+v: %v", time.Now().Format("04:05.000"), actor, c, c, r.Refusal)
+	return r, err == nil && r.Refusal == kernel.None
+}
+
+func (w *randomWorld) send(id wire.ConversationID) {
+	c, from := &state.SendMessage{Conversation: id, Body: []byte("hi"), MentionAll: w.rng.IntN(4) == 0}, wire.UserID("ann")
+	switch w.rng.IntN(6) {
+	case 0:
+		c.Targets = []wire.UserID{"u2"}
+	case 1:
+		from = "tom"
+	}
+	r, ok := w.try(from, c)
+	if w.last[id] = r; ok && w.streaming && !w.left[id] && c.Targets == nil {
+		w.must[id], w.may[id] = append(w.must[id], r.Seq), append(w.may[id], r.Seq)
+	}
+}
+
+func (w *randomWorld) change(id wire.ConversationID) {
+	on, text := w.rng.IntN(2) == 0, fmt.Sprint(w.rng.IntN(100))
+	switch w.rng.IntN(13) {
+	case 0:
+		w.try("ann", &state.RecallMessage{Conversation: id, ID: w.last[id].MessageID})
+	case 1:
+		w.try("tom", &state.Notify{Conversation: id, Quiet: on, Ignore: w.rng.IntN(6) == 0})
+	case 2:
+		w.try("tom", &state.SetChats{User: "tom", Conversations: []wire.ConversationID{id}, Draft: &text})
+	case 3:
+		w.try("ann", &state.SetProfile{User: "ann", Name: &text})
+	case 4:
+		w.try("tom", &state.SetFriend{User: "tom", Other: "ann", Remark: new(text[1:])})
+	case 5:
+		w.try("tom", &state.Clear{Conversation: id, Dismiss: on})
+		w.must[id] = nil
+	case 6:
+		w.setMember(id, "guest", on)
+	case 7:
+		if w.setMember(id, "tom", w.left[id]) {
+			w.left[id], w.must[id] = !w.left[id], nil
+		}
+	case 8:
+		if len(w.ids) < 7 && w.streaming {
+			w.ids = append(w.ids, w.h.group(wire.ConversationID(fmt.Sprint("new", len(w.ids))), 3))
+		}
+	default:
+		user := map[bool]wire.UserID{true: "tom", false: "ann"}[on]
+		w.try(user, &state.MoveCursors{Moves: []state.CursorMove{{Conversation: id, User: user, Read: w.last[id].Seq - wire.Seq(w.rng.IntN(2))}}})
+	}
+}
+
+func (w *randomWorld) setMember(id wire.ConversationID, user wire.UserID, in bool) bool {
+	var c kernel.Command = &state.RemoveMembers{Conversation: id, Users: []wire.UserID{user}}
+	if in {
+		c = &state.AddMembers{Conversation: id, Users: []wire.UserID{user}}
+	}
+	_, ok := w.try("", c)
+	return ok
+}

@@ -1,0 +1,170 @@
+package chat
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// warmChats follows the logs of the chats that push no updates, for a chat watch. A message is added to
+// its chat here, so that one to 10,000 members is not 10,000 queries. So is a read cursor that reaches the
+// last message. After any other entry, of whatever kind, the chat is read again.
+type warmChats struct {
+	worker *worker
+
+	// Guarded by the worker's lock.
+	changes map[wire.ConversationID]*logChanges
+	bytes   int // of their messages
+
+	following map[wire.ConversationID]*warmChat // the steps' own
+}
+
+type warmChat struct {
+	sub *subscription
+	due *time.Timer // a read that waits, see [warmChats.postpone]
+}
+
+// logChanges is what has become known of a chat since the last step.
+type logChanges struct {
+	stale    bool // it has to be read
+	outdated bool // it has to be read, but that can wait
+	messages []*state.Message
+	read     wire.Seq // the user's read cursor; 0: it has not moved
+}
+
+func (c *warmChats) change(id wire.ConversationID, how func(*logChanges)) {
+	c.worker.notify(func() {
+		if c.changes == nil {
+			c.changes = map[wire.ConversationID]*logChanges{}
+		}
+		if c.changes[id] == nil {
+			c.changes[id] = &logChanges{}
+		}
+		how(c.changes[id])
+	})
+}
+
+func (c *warmChats) takeBatch(id wire.ConversationID, b *tail.Batch) {
+	c.change(id, func(n *logChanges) {
+		if n.stale = n.stale || b == nil; n.stale {
+			return
+		}
+		n.outdated = n.outdated || len(b.Entries) == 0
+		for _, e := range b.Entries {
+			switch {
+			case e.IsNewMessage() && c.bytes < maxQueueBytes:
+				n.messages, c.bytes = append(n.messages, e.Message), c.bytes+e.FrameSize()
+			case urgent(e):
+				n.stale = true
+			default:
+				n.outdated = true
+			}
+		}
+	})
+}
+
+// advance applies the changes to the chats, and enters each as changed, or as stale if it has to be read.
+func (c *warmChats) advance(chats, changed map[wire.ConversationID]*chat, stale map[wire.ConversationID]bool) {
+	c.worker.mu.Lock()
+	changes := c.changes
+	c.changes, c.bytes = nil, 0
+	c.worker.mu.Unlock()
+	for id, n := range changes {
+		one := chats[id]
+		if one == nil || !one.isFollowed() || c.following[id] == nil {
+			continue // the feed covers it now
+		}
+		before := one.preview.Revision()
+		if n.stale || !one.full || n.outdated && !c.postpone(one) || !n.applyTo(&one.preview, c.worker.User) {
+			stale[id] = true
+		} else if one.preview.Revision() != before {
+			changed[id] = one
+		}
+	}
+}
+
+func (n *logChanges) applyTo(p *state.ChatPreview, user wire.UserID) (ok bool) {
+	ok = p.MarkRead(n.read)
+	for _, m := range n.messages {
+		if m.Offset > p.Offset {
+			p.Add(m, user)
+			ok = p.MarkRead(n.read)
+		}
+	}
+	return ok
+}
+
+// follow subscribes to the logs of the warm ones among the chats, each from where it was read, and to no others.
+func (c *warmChats) follow(chats map[wire.ConversationID]*chat) error {
+	c.keepOnly(chats)
+	for id, one := range chats {
+		if !one.isFollowed() || c.following[id] != nil {
+			continue
+		}
+		read := one.preview.Read
+		sub, err := c.worker.subscribe(tail.Request{Log: state.LogKey{App: c.worker.App, Conversation: id}, After: one.preview.Offset}, &subscription{
+			onBatch: func(b *tail.Batch) { c.takeBatch(id, b) },
+			onRead:  func(seq wire.Seq) { c.change(id, func(n *logChanges) { n.read = max(n.read, seq) }) },
+		}, func(at tail.Started) bool { return at.Read > read })
+		if err != nil {
+			return err
+		}
+		c.following[id] = &warmChat{sub: sub}
+	}
+	return nil
+}
+
+func (c *warmChats) keepOnly(chats map[wire.ConversationID]*chat) {
+	for id, f := range c.following {
+		if one := chats[id]; one == nil || !one.isFollowed() || !f.sub.isOpen() {
+			f.sub.close()
+			c.cancel(id)
+			delete(c.following, id)
+		}
+	}
+}
+
+// The members of a conversation spread the reads that can wait over delayPerMember for each of
+// them, up to maxDelay. So joins and reactions in a large group cost about 200 reads a second.
+const (
+	delayPerMember = 10 * time.Millisecond
+	maxDelay       = time.Minute
+)
+
+// urgent reports whether a chat is read at once after an entry. This decides only when it is read.
+func urgent(e *state.Entry) bool {
+	switch e.Kind {
+	case state.EntryMessage, state.EntryEdited, state.EntryRecalled, state.EntryDisappeared, state.EntryRewritten, state.EntryUpdated, state.EntryPolicy:
+		return true
+	default:
+		return e.Kind.IsPrivate()
+	}
+}
+
+// postpone schedules a read of a chat. It returns false if the group is too small for a delay.
+func (c *warmChats) postpone(one *chat) bool {
+	window := min(time.Duration(one.preview.Members)*delayPerMember, maxDelay)
+	if window <= gatherFor {
+		return false
+	}
+	if id := one.row.Conversation; !c.isOutdated(id) {
+		share := time.Duration(wire.SlotOf(c.worker.App, string(c.worker.User))) + 1 // a hash of the user
+		c.following[id].due = time.AfterFunc(window*share/(1<<16), func() { c.takeBatch(id, nil) })
+	}
+	return true
+}
+
+// isOutdated reports whether a chat has a postponed read.
+func (c *warmChats) isOutdated(id wire.ConversationID) bool {
+	return c.following[id] != nil && c.following[id].due != nil
+}
+
+// cancel drops the postponed read of a chat.
+func (c *warmChats) cancel(id wire.ConversationID) {
+	if c.isOutdated(id) {
+		c.following[id].due.Stop()
+		c.following[id].due = nil
+	}
+}

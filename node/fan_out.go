@@ -1,0 +1,60 @@
+package node
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/fanout"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+func (n *Node) openFanOut() {
+	n.fanOut = fanout.New(n.cfg.Node, fanOutCluster{n.mux, n.router, n.shards, n.table}, n.env.Logger)
+}
+
+// fanOutCluster implements [fanout.Cluster].
+type fanOutCluster struct {
+	peer.Caller
+	router *route.Router
+	shards *replicas.Set
+	table  func() *cluster.Table
+}
+
+func (c fanOutCluster) Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool) {
+	return c.router.Leader(slot)
+}
+
+func (c fanOutCluster) Local(id wire.ShardID) *fanout.Shard {
+	if r := c.shards.Current(c.table(), id); r != nil {
+		return r.FanOut
+	}
+	return nil
+}
+
+func (c fanOutCluster) AllLocal() (all []*fanout.Shard) {
+	for _, r := range c.shards.All() {
+		all = append(all, r.FanOut)
+	}
+	return all
+}
+
+func (c fanOutCluster) Publishers() (nodes []wire.NodeID) {
+	if table := c.table(); cluster.KnowsFanOut(table) {
+		for _, n := range peer.Members(table) {
+			nodes = append(nodes, n.ID)
+		}
+	}
+	return nodes
+}
+
+func (c fanOutCluster) Propose(ctx context.Context, command kernel.Command) error {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	_, err := propose.Background(ctx, c.router, "chat lists", command)
+	return err
+}

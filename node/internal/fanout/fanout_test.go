@@ -1,0 +1,216 @@
+package fanout
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"reflect"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/shard/state/statetest"
+	"github.com/quorate/quorate/virtual"
+	"github.com/quorate/quorate/wire"
+)
+
+// world is one shard without Raft, with Ann's and Tom's direct chat.
+type world struct {
+	Cluster
+	t     *testing.T
+	shard *Shard
+	chat  wire.ConversationID
+
+	mu     sync.Mutex
+	st     *statetest.State
+	before func(kernel.Command) error // a proposal
+}
+
+func newWorld(t *testing.T) *world {
+	t.Helper()
+	w := &world{t: t, chat: state.PairOf("ann", "tom")}
+	w.st = statetest.Open(t, state.Options{Applied: func(a state.Applied) { w.shard.Applied(a.Dirty) }})
+	w.shard = NewShard(w.st.State, tail.NewHub(nil))
+	var job sync.WaitGroup
+	job.Go(func() { New("n1", w, slog.New(slog.DiscardHandler)).Run(t.Context(), w.shard) })
+	t.Cleanup(job.Wait)
+	w.shard.Lead(true)
+	w.do("ann", &state.OpenPair{User: "ann", Other: "tom"})
+	batches, _ := w.st.OutboxBatches(10, nil)
+	for _, b := range batches {
+		w.do("", &kernel.DeliverOutbox{Rows: b.Rows})
+	}
+	w.wantStored(0)
+	return w
+}
+
+func (*world) Leader(wire.Slot) (wire.ShardID, wire.NodeID, bool) { return 1, "n1", true }
+func (w *world) Local(wire.ShardID) *Shard                        { return w.shard }
+func (*world) Publishers() []wire.NodeID                          { return nil }
+
+func (w *world) intercept(before func(kernel.Command) error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.before = before
+}
+
+func (w *world) Propose(_ context.Context, c kernel.Command) error {
+	w.mu.Lock()
+	before := w.before
+	w.mu.Unlock()
+	if before != nil {
+		if err := before(c); err != nil {
+			return err
+		}
+	}
+	w.do("", c)
+	return nil
+}
+
+func (w *world) do(actor wire.UserID, c kernel.Command) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.st.MustDo(w.t, time.Now().UnixMilli(), kernel.Header{App: "app", Actor: actor}, c)
+}
+
+func (w *world) send() { w.do("ann", &state.SendMessage{Conversation: w.chat, Body: []byte("hi")}) }
+
+func (w *world) read(user wire.UserID, seq wire.Seq) {
+	w.do(user, &state.MoveCursors{Moves: []state.CursorMove{{Conversation: w.chat, User: user, Read: seq}}})
+}
+
+// wantStored waits, and checks Tom's row and that no work is left.
+func (w *world) wantStored(unread uint64) {
+	w.t.Helper()
+	time.Sleep(10 * time.Second) // virtual time
+	rows, err := w.shard.List(w.t.Context(), "app", "tom", &state.ChatListQuery{})
+	marks, _, _ := w.st.Chats.DirtyMarks(nil, 10)
+	if err != nil || !rows.Ready || rows.Totals.Unread != unread || len(rows.Warm)+len(rows.Pending)+len(marks)+w.shard.Backlog() > 0 {
+		w.t.Errorf("rows %+v, marks %v, error %v; want %d unread", rows, marks, err, unread)
+	}
+}
+
+func TestOneWriteCoversABurst(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w, commands := newWorld(t), make(chan kernel.Command, 100)
+		w.intercept(func(c kernel.Command) error { commands <- c; return nil })
+		for range 30 {
+			w.send()
+			time.Sleep(10 * time.Millisecond)
+		}
+		w.read("tom", 20)
+		if w.wantStored(10); len(commands) != 2 {
+			t.Errorf("%d commands, want one for the rows and one for the mark", len(commands))
+		}
+	})
+}
+
+func TestNewLeaderStoresWhatWasDirty(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.send()
+		w.shard.Lead(false)
+		w.shard.Lead(true)
+		w.wantStored(1)
+	})
+}
+
+func TestChangeWhileTheMarkIsCleared(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.intercept(func(c kernel.Command) error {
+			if _, clears := c.(*state.ClearDirty); clears {
+				w.intercept(nil)
+				w.shard.Lead(false)
+				w.send()
+			}
+			return nil
+		})
+		w.send()
+		time.Sleep(5 * time.Second)
+		w.shard.Lead(true)
+		w.wantStored(2)
+	})
+}
+
+func TestFailedCommandsAreRepeated(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		for i, failing := range []kernel.Command{&kernel.DeliverOutbox{}, &state.ClearDirty{}} {
+			w.intercept(func(c kernel.Command) error {
+				if c.Kind() == failing.Kind() {
+					return errors.New("no leader")
+				}
+				return nil
+			})
+			w.send()
+			time.Sleep(time.Minute)
+			w.intercept(nil)
+			w.wantStored(uint64(i) + 1)
+		}
+	})
+}
+
+func TestBacklogIsBounded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, batch := newBacklog(), make([]state.DirtyChat, 0, 10_000)
+		b.addScanned(nil, 1)
+		for i := range 100_000 {
+			b.add([]state.DirtyChat{{DirtyMark: state.DirtyMark{Conversation: wire.ConversationID(fmt.Sprint(i))}, Users: []wire.UserID{"ann"}}})
+		}
+		if b.len()*chatBytes > maxBacklogBytes+chatBytes {
+			t.Errorf("%d chats are kept", b.len())
+		}
+		for dirty, _ := b.take(batch); len(dirty) > 0; dirty, _ = b.take(batch) {
+			for _, d := range dirty {
+				if b.published(d.DirtyMark, []state.ChatUpdate{{User: "ann"}, {User: "tom"}}); d.Users != nil {
+					t.Fatal("after a loss, a change is published for one member only")
+				}
+			}
+		}
+		if _, needed := b.needsScan(); needed || len(b.order) == 0 {
+			t.Error("a full backlog scans or publishes")
+		}
+		chats := b.unstoredSince(time.Now())
+		for i := range chats {
+			chats[i].failed = true
+		}
+		if marks := b.stored(chats); len(marks) > 0 {
+			t.Errorf("%d marks of unstored chats are cleared", len(marks))
+		}
+		b.take(batch)
+		if _, needed := b.needsScan(); !needed || b.bytes != 0 {
+			t.Errorf("failed chats keep %d bytes, or are not scanned for", b.bytes)
+		}
+	})
+}
+
+func sampleFrame() []byte {
+	r := record{ChatRef: state.ChatRef{App: "app", User: "tom", Conversation: "tea", Peer: "ann"}, revision: 7, forwarded: true, update: []byte("u")}
+	return r.appendTo(r.appendTo(nil))
+}
+
+func TestFrame(t *testing.T) {
+	records, err := decodeFrame(sampleFrame())
+	golden.Check(t, "frame", fmt.Sprintf("%x\n%+v, %v\n", sampleFrame(), records, err))
+}
+
+func FuzzFrame(f *testing.F) {
+	f.Add(sampleFrame())
+	f.Fuzz(func(t *testing.T, b []byte) {
+		records, _ := decodeFrame(b)
+		var frame []byte
+		for i := range records {
+			frame = records[i].appendTo(frame)
+		}
+		if again, err := decodeFrame(frame); err != nil || !reflect.DeepEqual(records, again) {
+			t.Errorf("%+v becomes %+v, %v", records, again, err)
+		}
+	})
+}

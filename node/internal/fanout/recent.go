@@ -1,0 +1,68 @@
+package fanout
+
+import (
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// keepRecent is how long an update is remembered at least, unless maxRecentBytes newer ones arrive.
+	// It outlasts the delay of storing it, and a failover of its sender.
+	keepRecent     = 8 * time.Second
+	maxRecentBytes = 8 << 20
+	recentOverhead = 160 // the bytes of an entry beside its ids
+)
+
+type member struct {
+	app  wire.AppID
+	user wire.UserID
+}
+
+type revision struct {
+	conversation wire.ConversationID
+	number       uint64
+}
+
+// recent remembers which chats of the shard's users have had updates, so that a read of a list does not
+// trust rows that are about to change. It has two generations. The zero value is empty.
+type recent struct {
+	mu           sync.Mutex
+	newer, older map[member][]revision
+	bytes        int       // of the newer
+	began        time.Time // the newer
+}
+
+func (r *recent) add(records []record) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	now := time.Now()
+	for i := range records {
+		if r.bytes > maxRecentBytes || now.Sub(r.began) > keepRecent {
+			r.newer, r.older, r.bytes, r.began = make(map[member][]revision, len(r.newer)), r.newer, 0, now
+		}
+		one := &records[i]
+		key := member{one.App, one.User}
+		had := r.newer[key]
+		if last := len(had) - 1; last >= 0 && had[last].conversation == one.Conversation {
+			had[last].number = max(had[last].number, one.revision)
+			continue
+		}
+		r.newer[key] = append(had, revision{one.Conversation, one.revision})
+		r.bytes += recentOverhead + len(one.App) + len(one.User) + len(one.Conversation)
+	}
+}
+
+// of returns the newest revision of each of a user's chats.
+func (r *recent) of(m member) map[wire.ConversationID]uint64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	newest := map[wire.ConversationID]uint64{}
+	for _, generation := range [...][]revision{r.older[m], r.newer[m]} {
+		for _, one := range generation {
+			newest[one.conversation] = max(newest[one.conversation], one.number)
+		}
+	}
+	return newest
+}

@@ -1,0 +1,157 @@
+package fanout
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Cluster is what the fan-out needs of its node.
+type Cluster interface {
+	peer.Caller
+	// Leader returns the shard of a slot, and the node that most likely leads it.
+	Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool)
+	// Local returns this node's part of a shard, or nil. AllLocal returns those of all shards.
+	Local(id wire.ShardID) *Shard
+	AllLocal() []*Shard
+	// Publishers returns the nodes that may have sent updates.
+	Publishers() []wire.NodeID
+	// Propose waits until a command is applied. A refusal is an error.
+	Propose(ctx context.Context, c kernel.Command) error
+}
+
+// Service is the fan-out of one node.
+type Service struct {
+	self    wire.NodeID
+	cluster Cluster
+	logger  *slog.Logger
+
+	mu     sync.Mutex
+	queues map[wire.NodeID]*queue
+}
+
+// queue holds the updates for another node. One frame is in flight while the next one fills.
+type queue struct {
+	node    wire.NodeID
+	frame   []byte
+	sending bool
+}
+
+// maxFrameBytes bounds a queue. Further updates are dropped.
+const maxFrameBytes = 2 << 20
+
+// New returns the service of a node.
+func New(self wire.NodeID, cluster Cluster, logger *slog.Logger) *Service {
+	return &Service{self: self, cluster: cluster, logger: logger, queues: map[wire.NodeID]*queue{}}
+}
+
+// Run does a replica's work whenever it leads, until ctx is done.
+func (s *Service) Run(ctx context.Context, sh *Shard) {
+	for {
+		select {
+		case <-sh.elected:
+		case <-ctx.Done():
+			return
+		}
+		if t := sh.currentTerm(); t != nil && ctx.Err() == nil {
+			s.runTerm(ctx, sh, t)
+		}
+	}
+}
+
+func (s *Service) runTerm(ctx context.Context, sh *Shard, t *term) {
+	var jobs sync.WaitGroup
+	defer jobs.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	p := &publisher{chats: sh.chats, backlog: t.backlog, send: s.send, logger: s.logger}
+	jobs.Go(func() { p.run(ctx, sync.OnceFunc(func() { close(t.scanned) })) })
+	jobs.Go(func() { s.runStore(ctx, sh, t.backlog) })
+	jobs.Go(func() { s.recoverRecent(ctx, sh.chats.Slots(), t) })
+	t.await(ctx, nil)
+}
+
+// ServeUpdates takes a frame from another node.
+func (s *Service) ServeUpdates(body []byte) error {
+	records, err := decodeFrame(body)
+	s.route(records, true)
+	return err
+}
+
+func (s *Service) send(records []record) { s.route(records, false) }
+
+// route takes records to the leaders of their users' slots. A node that is no longer the leader forwards them, once.
+func (s *Service) route(records []record, received bool) {
+	type delivery struct {
+		shard   wire.ShardID
+		records []record
+	}
+	var local []delivery
+	var idle []*queue
+	for _, r := range records {
+		switch shard, node, ok := s.cluster.Leader(r.slot()); {
+		case ok && node == s.self:
+			at := slices.IndexFunc(local, func(d delivery) bool { return d.shard == shard })
+			if at < 0 {
+				at, local = len(local), append(local, delivery{shard: shard})
+			}
+			local[at].records = append(local[at].records, r)
+		case ok && !r.forwarded:
+			r.forwarded = received
+			idle = s.enqueue(idle, node, &r)
+		}
+	}
+	for _, q := range idle {
+		s.flush(q)
+	}
+	for _, d := range local {
+		if sh := s.cluster.Local(d.shard); sh != nil {
+			s.logLoss(sh.deliver(d.records))
+		}
+	}
+}
+
+// enqueue adds the node's queue to idle if the caller must flush it.
+func (s *Service) enqueue(idle []*queue, node wire.NodeID, r *record) []*queue {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	q := s.queues[node]
+	if q == nil {
+		q = &queue{node: node}
+		s.queues[node] = q
+	}
+	if len(q.frame) < maxFrameBytes {
+		const idBytes = 128
+		q.frame = r.appendTo(slices.Grow(q.frame, idBytes+len(r.update)))
+	}
+	if q.sending {
+		return idle
+	}
+	q.sending = true
+	return append(idle, q)
+}
+
+func (s *Service) flush(q *queue) {
+	s.mu.Lock()
+	frame := q.frame
+	q.frame, q.sending = nil, len(frame) > 0
+	s.mu.Unlock()
+	if len(frame) > 0 {
+		s.cluster.CallAsync(q.node, route.MethodChatUpdates, frame, func(_ []byte, err error) {
+			s.logLoss(err)
+			s.flush(q)
+		})
+	}
+}
+
+func (s *Service) logLoss(err error) {
+	if err != nil {
+		s.logger.Debug("chat updates are delayed until they are stored", "error", err)
+	}
+}

@@ -1,0 +1,79 @@
+package tail
+
+import (
+	"errors"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// ChatUpdate is a change of a small conversation that the member's stored list does not have yet. It
+// goes to the subscribers of their [state.FeedChats], and has no offset there. If it is lost, the feed's
+// entry for the stored change shows that. All sinks get the same one, and must not change it.
+type ChatUpdate struct {
+	state.ChatUpdate
+	Stored state.StoredChat
+	Size   int // of its encoding
+}
+
+// ChatUpdateSink is a sink that takes chat updates.
+type ChatUpdateSink interface {
+	// DeliverChatUpdate queues an update, or drops it.
+	DeliverChatUpdate(u *ChatUpdate)
+}
+
+// EncodedChatUpdate is a [ChatUpdate] at the hub.
+type EncodedChatUpdate struct {
+	Log    state.LogKey
+	Update []byte // by [state.AppendPeerValue]
+	Stored *state.StoredChat
+}
+
+// HasSubscribers reports whether some edge follows a log.
+func (h *Hub) HasSubscribers(log state.LogKey) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.mu.interests[log] != nil
+}
+
+// SendChatUpdates queues updates for the edges that follow their logs, in one message for each edge.
+func (h *Hub) SendChatUpdates(updates []EncodedChatUpdate) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for i := range updates {
+		u := &updates[i]
+		h.mu.scratch = appendChatUpdate(h.mu.scratch[:0], u)
+		for _, f := range h.feedsLocked(u.Log) {
+			f.add(h.mu.scratch)
+		}
+	}
+}
+
+func appendChatUpdate(b []byte, u *EncodedChatUpdate) []byte {
+	const usualBytes = 160
+	b = bin.AppendString(appendLog(append(b, recordChat), u.Log), u.Update)
+	return bin.AppendString(b, state.AppendPeerValue(make([]byte, 0, usualBytes), u.Stored))
+}
+
+func readChatUpdate(r *bin.Reader, to receiver) {
+	log, update, stored := readLog(r), r.Bytes(), r.Bytes()
+	u := &ChatUpdate{Size: len(update) + len(stored)}
+	if err := errors.Join(r.Err(), state.DecodePeerValue(update, &u.ChatUpdate), state.DecodePeerValue(stored, &u.Stored)); err != nil {
+		r.Fail(err)
+		return
+	}
+	to.chatUpdated(log, u)
+}
+
+// chatUpdated needs no granted subscription: the conversation's shard has made the update for this user.
+func (l *lockedTail) chatUpdated(log state.LogKey, u *ChatUpdate) {
+	f := l.logs[log]
+	if f == nil {
+		return
+	}
+	for _, sub := range f.subs {
+		if sink, ok := sub.set.sink.(ChatUpdateSink); ok && sub.set.user == u.User {
+			sink.DeliverChatUpdate(u)
+		}
+	}
+}

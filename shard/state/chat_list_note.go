@@ -1,0 +1,97 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// chatNote is the body of a row of the kind [OutboxChat]. It updates a member's [ChatRow].
+type chatNote struct {
+	Joined wire.Offset // of which of the user's memberships it is
+	Standing
+
+	// From format level 17. The revision then orders the notes, instead of the row's version.
+	Revision uint64
+	Offset   wire.Offset
+}
+
+func (n *chatNote) isExtended() bool { return n.Revision != 0 || n.Offset != 0 }
+
+func (n *chatNote) fields(f *form) {
+	if f.of(&n.Joined, &n.Standing); f.extended {
+		f.of(&n.Revision, &n.Offset)
+	}
+}
+
+// ListChange is what a note has changed in a user's stored list. A watch that has had the
+// [ChatUpdate] needs nothing else.
+type ListChange struct {
+	Standing
+	Cold     wire.Offset // as in [ChatRow], like the next two
+	Revision uint64
+	Offset   wire.Offset
+	Totals   Totals
+	Inbox    uint64 // the number of the entry that it has added; 0: none
+}
+
+func (c *ListChange) fields(f *form) {
+	f.of(&c.Standing, &c.Cold, &c.Revision, &c.Offset, &c.Totals.Unread, &c.Totals.Loud, &c.Inbox)
+}
+
+// takeChat stores a note, unless the row has a newer one.
+func takeChat(t *txn, o *kernel.OutboxRow) bool {
+	var n chatNote
+	s := userScope(o.App, o.User)
+	if decodeRow(o.Body, &n) != nil {
+		return false
+	}
+	if n.Revision != 0 {
+		return n.takeRevision(t, s, o)
+	}
+	if had := loadChat(t, s, o.Conversation); o.Version <= had.Version || had.Revision != 0 {
+		return false
+	}
+	d := openChatList(t, s)
+	d.change(t, o.Conversation, func(c *ChatRow) {
+		c.Version = o.Version
+		n.copyTo(t, c, o.On)
+	})
+	d.close(t, o.Conversation)
+	return true
+}
+
+func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
+	d, ok := loadChatList(t, s)
+	if !ok {
+		// A note that was never in an outbox may follow the erasure of its user or app. If it has only
+		// overtaken the membership, the chat counts as warm, and its first reader asks for another note.
+		if o.Version == 0 && t.Get(s.Name(nil, tableMembership, string(o.Conversation))) == nil {
+			return false
+		}
+		d = openChatList(t, s)
+	}
+	c := loadChat(t, s, o.Conversation)
+	if n.Revision <= c.Revision {
+		return false
+	}
+	d.track(t)
+	added := d.advanceInbox(t, &c, n.Offset)
+	d.changeLoaded(t, &c, func(c *ChatRow) {
+		c.Revision, c.Noted = n.Revision, nextChange(t, d.Changes)
+		n.copyTo(t, c, o.On)
+	})
+	change := &ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: added}
+	notifyFeed(t, s, FeedChats, &d.Changes, &Entry{Conversation: o.Conversation, List: change})
+	d.close(t)
+	return true
+}
+
+func (n *chatNote) copyTo(t *txn, c *ChatRow, cold bool) {
+	if c.Active > t.Stamp && t.AtLevel(kernel.RewindLevel) {
+		c.Active = 0 // a chat moves down only from a position that a wrong clock gave it
+	}
+	if c.Cold = 0; cold {
+		n.Active = max(n.Active, c.Active)
+		c.Cold, c.Standing = n.Joined, n.Standing
+	}
+}

@@ -1,0 +1,88 @@
+package state
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// PeerValue is a part of a chat update between nodes, from format level 17.
+type PeerValue interface {
+	*ChatUpdate | *StoredChat
+	formed
+}
+
+const peerVersion = 1
+
+// AppendPeerValue appends | version, 1 | fields |.
+func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
+	f := form{out: append(b, peerVersion), extended: true}
+	v.fields(&f)
+	return f.out
+}
+
+// DecodePeerValue reads what AppendPeerValue wrote. The result shares nothing with b.
+func DecodePeerValue[T PeerValue](b []byte, v T) error {
+	f := form{in: bin.NewReader(b), extended: true}
+	kernel.CheckVersion(f.in, peerVersion)
+	v.fields(&f)
+	if err := f.in.Close(); err != nil {
+		return fmt.Errorf("decode a %T: %w", v, err)
+	}
+	return nil
+}
+
+func (c *StoredChat) fields(f *form) {
+	f.of(&c.Remark, &c.Version.Epoch, &c.Version.Offset, &c.Inbox, &c.Row.Conversation, &c.Row)
+}
+
+func (m *Mention) fields(f *form) { f.of(&m.Seq, &m.Named, &m.All) }
+
+func (u *ChatUpdate) fields(f *form) {
+	p := &u.Preview
+	f.of(&u.User, &u.After, &u.Start)
+	f.of(&p.Conversation, &p.Standing, &p.Offset, &p.Seq, &p.Sent, &p.Read, &p.Warm, &p.Changes, &p.Joined, &p.Pushed, &p.Dirty)
+	f.of(&p.Name, &p.Avatar, &p.Peer, &p.Members, &p.Ignored)
+	unsigned(f, &p.Refusal)
+	unsigned(f, &p.Preset)
+	unsigned(f, &p.Template)
+	several(f, &p.Mentions)
+	count := uint32(len(u.Messages))
+	if below(f, &count, maxUpdateMessages+1); f.in != nil && f.in.Err() == nil && count > 0 {
+		u.Messages = make([]*Message, count)
+	}
+	var newest *Message // it is usually the preview's too, and is then sent once
+	for i := range u.Messages {
+		f.message(p.Conversation, &u.Messages[i])
+		newest = u.Messages[i]
+	}
+	hasLast := p.Last != nil
+	repeated := hasLast && newest != nil && p.Last.Seq == newest.Seq
+	switch f.of(&hasLast, &repeated); {
+	case hasLast && !repeated:
+		f.message(p.Conversation, &p.Last)
+	case repeated && f.in != nil:
+		p.Last = newest.Preview()
+	}
+}
+
+// message is | sequence | truncated, 1 | length, 4 | row |.
+func (f *form) message(id wire.ConversationID, m **Message) {
+	if f.in == nil {
+		f.of(&(*m).Seq, &(*m).Truncated)
+		at := len(f.out)
+		f.out = appendMessage(append(f.out, 0, 0, 0, 0), *m)
+		binary.BigEndian.PutUint32(f.out[at:], uint32(len(f.out)-at-4))
+		return
+	}
+	seq, truncated := wire.Seq(f.in.Uvarint()), f.in.Bool()
+	decoded, err := decodeMessage(id, seq, f.in.Take(int(f.in.Uint32())))
+	if err != nil {
+		f.in.Fail(err)
+		return
+	}
+	*m, decoded.Truncated = decoded, truncated
+}

@@ -1,0 +1,98 @@
+package state
+
+import (
+	"encoding/binary"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// A user's inbox records in which order the logs of their chats have grown, so that one number is a
+// position in all of them. It holds no messages. Only users who have opened a message stream have one.
+const (
+	maxInboxEntries = 100_000
+	inboxPage       = 200
+)
+
+// LogRange is the entries (After, Upto] of a conversation's log. In an inbox, an Upto of 0 says that
+// the user has left the conversation.
+type LogRange struct {
+	Conversation wire.ConversationID
+	After, Upto  wire.Offset
+}
+
+func (r *LogRange) fields(f *form) { f.of(&r.Conversation, &r.After, &r.Upto) }
+
+func (d *chatList) inboxKey(number uint64) []byte {
+	return binary.BigEndian.AppendUint64(listKey(d.scope, listInbox, ""), number)
+}
+
+// appendToInbox returns the new entry's number, or 0 if the user has no inbox.
+func (d *chatList) appendToInbox(t *txn, r LogRange) uint64 {
+	if d.Inbox == 0 {
+		return 0
+	}
+	if t.Put(d.inboxKey(d.Inbox), encodeRow(&r)); d.Inbox > maxInboxEntries {
+		t.Delete(d.inboxKey(d.Inbox - maxInboxEntries))
+	}
+	d.Inbox++
+	return d.Inbox - 1
+}
+
+// advanceInbox is appendToInbox for a chat whose log may have grown. The caller writes the row.
+func (d *chatList) advanceInbox(t *txn, c *ChatRow, upto wire.Offset) uint64 {
+	if upto <= c.Offset {
+		return 0
+	}
+	grown := LogRange{c.Conversation, c.Offset, upto}
+	c.Offset = upto
+	return d.appendToInbox(t, grown)
+}
+
+// InboxPage is a part of an inbox.
+type InboxPage struct {
+	Entries []LogRange `json:",omitempty"`
+	First   uint64     `json:",omitempty"` // the number of the oldest entry that is kept
+	End     uint64     `json:",omitempty"` // that of the inbox's next entry; 0: there is no inbox
+}
+
+func (d *chatList) readInbox(r kernel.Reader, from uint64) InboxPage {
+	page := InboxPage{First: max(d.Inbox, maxInboxEntries+1) - maxInboxEntries, End: d.Inbox}
+	if page.First <= from && from < page.End {
+		r.Scan(d.inboxKey(from), d.inboxKey(from+inboxPage), func(_, value []byte) bool {
+			page.Entries = append(page.Entries, LogRange{})
+			return readRow(r, value, &page.Entries[len(page.Entries)-1])
+		})
+	}
+	return page
+}
+
+// AdvanceInbox gives a user an inbox, and records that some of their chats have grown up to an offset.
+// Large groups never write that themselves, so a stream does when its cursor gets long.
+type AdvanceInbox struct {
+	User  wire.UserID
+	Chats []LogRange // without After
+}
+
+func (*AdvanceInbox) Kind() kernel.Kind         { return kindAdvanceInbox }
+func (c *AdvanceInbox) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *AdvanceInbox) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *AdvanceInbox) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *AdvanceInbox) fields(f *form) {
+	f.of(&c.User)
+	several(f, &c.Chats)
+}
+
+func (c *AdvanceInbox) apply(t *txn, _ *kernel.Header) kernel.Result {
+	d := openChatList(t, t.Scope)
+	d.Inbox = max(d.Inbox, 1)
+	for _, r := range c.Chats {
+		if row := loadChat(t, d.scope, r.Conversation); row.Joined != 0 {
+			d.changeLoaded(t, &row, func(row *ChatRow) { d.advanceInbox(t, row, r.Upto) })
+		}
+	}
+	d.close(t)
+	return kernel.Result{}
+}
