@@ -11,6 +11,7 @@ import {
   type Client,
   type LogEntry,
   type Message,
+  type MessageStream,
   type Stream,
   type Subscription,
   type TokenRequest,
@@ -45,6 +46,8 @@ class Actor {
   readonly #logs = new Map<string, Subscription>();
   #timeline!: Timeline;
   #chats!: ChatList;
+  #resets = 0;
+  #messages!: MessageStream;
   #stream!: Stream;
 
   async connect({ login, client: device }: Command): Promise<void> {
@@ -139,6 +142,7 @@ class Actor {
           more: this.#timeline.more,
         };
       case "watch":
+        client.on("chats", ({ reset }) => (this.#resets += Number(reset)));
         this.#chats = new ChatList(client, { pageSize: c.size });
         return;
       case "chats":
@@ -147,7 +151,19 @@ class Actor {
           chats: this.#chats.chats.map(
             (chat) => `${chat.conversation} ${chat.unread}`,
           ),
+          titles: this.#chats.chats.map((chat) => chat.title),
+          resets: this.#resets,
+          stale: !this.#chats.current,
         };
+      case "messages":
+        this.#messages = await client.messages(c.text);
+        return { text: this.#messages.cursor };
+      case "batch": {
+        const { messages, cursor, gap } = await this.#messages.next();
+        return { messages: messages.map(messageOf), text: cursor, gap };
+      }
+      case "closeMessages":
+        return this.#messages.close();
       case "stream":
         this.#stream = await talk.stream(c.text);
         return;

@@ -140,7 +140,6 @@ export class ChatList extends Live {
 
   #take(event: ChatsChanged): void {
     if (event.reset) {
-      this.current = true;
       this.#known.clear();
       this.#told = new Set();
       this.#pages = 1;
@@ -149,6 +148,7 @@ export class ChatList extends Live {
         : undefined;
     }
     if (!this.#told) return; // it is of an earlier watch
+    this.current = true; // a resumed watch begins without a reset
     for (const chat of event.chats) {
       this.#known.set(chat.conversation, chat);
       this.#told.add(chat.conversation);

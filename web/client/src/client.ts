@@ -12,6 +12,7 @@ import {
 import { Following } from "./following.js";
 import {
   EndReason,
+  type ChatPage,
   type ChatsChanged,
   type CursorMoved,
   type Device,
@@ -25,6 +26,8 @@ import {
 import { Identity, identities } from "./identity.js";
 import { newConversationId } from "./ids.js";
 import { Link, type CallOptions } from "./link.js";
+import type { MessageStream } from "./message-stream.js";
+import { MessageWatch } from "./message-watch.js";
 import type { Options, Transport } from "./options.js";
 import { Deferred, abortable, backoff, sleep } from "./pause.js";
 import type { Answer, Name, Operation, Params } from "./requests.js";
@@ -87,6 +90,7 @@ export async function connect(
 export class Client extends Emitter<ClientEvents> {
   readonly #link: Link;
   readonly #following: Following;
+  readonly #messages: MessageWatch;
   readonly #connector: Connector;
   readonly #identity: Identity;
   readonly #standing = new Standing();
@@ -110,6 +114,7 @@ export class Client extends Emitter<ClientEvents> {
       this.emit("refused", error),
     );
     this.#following = new Following(this.#link);
+    this.#messages = new MessageWatch(this.#link);
     this.#identity = new Identity(options.app, (error) => this.#abandon(error));
     identities.set(this, this.#identity);
     if (options.user) this.expectUser(options.user);
@@ -192,10 +197,13 @@ export class Client extends Emitter<ClientEvents> {
     const op = this.#complete({ name, params } as Operation);
     if (op.name === "setForeground")
       this.#connector.background = !op.params.foreground;
+    if (op.name === "watchChats") this.#standing.resume.clear();
     const answer = await this.#link.call(name, op.params as Params<N>, {
       signal: options?.signal,
     });
     this.#standing.note(op);
+    if (op.name === "listChats")
+      this.#standing.resume.add((answer as ChatPage).chats);
     if (op.name === "refreshToken")
       this.#connector.refreshed(
         op.params.token,
@@ -261,6 +269,19 @@ export class Client extends Emitter<ClientEvents> {
     const position = { ...unknown, log: { conversation }, after };
     validateRequest("subscribe", { positions: [position] });
     return this.#following.follow(conversation, after, shared, options);
+  }
+
+  /**
+   * Opens the stream of the user's new messages after a cursor, or without one from now. Every message
+   * that is sent after it resolves is included. It fails with `exists` while the client has another stream,
+   * with `invalid` for a malformed cursor or another user's, and with `unavailable` until the cluster is upgraded.
+   */
+  async messages(
+    cursor?: string,
+    options?: CallOptions,
+  ): Promise<MessageStream> {
+    validateRequest("watchMessages", { resume: cursor });
+    return this.#messages.open(cursor ?? "", options);
   }
 
   /** Ends the client: tag and rooms are given back, and no will is sent. The device stays signed in. Calls without an answer fail with `closed`. */
@@ -342,6 +363,7 @@ export class Client extends Emitter<ClientEvents> {
     link.begin(stay.session);
     this.#refreshDuring(stay);
     this.#following.begin();
+    this.#messages.restart();
     this.#standing.restore(link, (error) => this.emit("refused", error));
     this.#ready.resolve(undefined);
     this.emit("connected", stay.welcome.node);
@@ -401,6 +423,7 @@ export class Client extends Emitter<ClientEvents> {
     this.#stay = undefined;
     this.#link.end(error);
     this.#following.end(error);
+    this.#messages.end(error);
     this.#ready.reject(error);
     this.emit("ended", error);
   }
@@ -412,7 +435,9 @@ export class Client extends Emitter<ClientEvents> {
     for (const piece of events.pieces) this.emit("piece", piece);
     for (const receipt of events.receipts) this.emit("receipt", receipt);
     for (const person of events.people) this.emit("person", person);
+    if (events.messages) this.#messages.push(events.messages);
     if (events.chats) {
+      this.#standing.resume.noteEvent(events.chats);
       this.#link.seen.noteEach(events.chats.chats);
       this.emit("chats", events.chats);
     }

@@ -31,6 +31,7 @@ export type { Live, LiveEvents } from "./live.js";
 export { LiveRoom } from "./live-room.js";
 export { LocalTimeline } from "./local-timeline.js";
 export { MemoryStore } from "./memory-store.js";
+export type { MessageBatch, MessageStream } from "./message-stream.js";
 export type { Options, Socket, Transport } from "./options.js";
 export { Outbox, type Attachment } from "./outbox.js";
 export { People } from "./people.js";

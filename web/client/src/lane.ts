@@ -1,3 +1,4 @@
+import type { QuorateError } from "./errors.js";
 import type { Response } from "./gen/quorate_pb.js";
 import { maxTimerMillis } from "./pause.js";
 
@@ -15,6 +16,8 @@ export interface Call {
   readonly once: boolean;
   /** It belongs to one session, and fails with it. */
   readonly bound: boolean;
+  /** Selects temporary refusals that fail it, without a retry. */
+  readonly giveUp?: (error: QuorateError) => boolean;
   /** It is written to the present session, and not answered. */
   flying: boolean;
   /** It was written alone, while its lane held the others back. */

@@ -29,6 +29,7 @@ export interface CallOptions {
 interface LinkOptions extends CallOptions {
   /** The call is about the present session: it goes first in its lane, and fails with the session. */
   bound?: boolean;
+  giveUp?: Call["giveUp"];
 }
 
 /** Carries calls over one session after another, until each has its answer. */
@@ -85,7 +86,7 @@ export class Link {
 
   #start(
     op: Operation,
-    { signal, bound = false }: LinkOptions,
+    { signal, bound = false, giveUp }: LinkOptions,
   ): Promise<Response> {
     if (this.ended) throw this.ended;
     throwIfAborted(signal);
@@ -122,6 +123,7 @@ export class Link {
         payload,
         once,
         bound,
+        giveUp,
         n: place.log === undefined ? 0n : ++lane.last,
         flying: false,
         probe: false,
@@ -182,7 +184,7 @@ export class Link {
     if (response.result.case !== "error") return this.#answered(call, response);
     const error = errorOf(response.result.value);
     const limited = error.code === "limit" && error.retryAfterMillis > 0;
-    if (!call.once && (limited || retryable(error)))
+    if (!call.once && (limited || retryable(error)) && !call.giveUp?.(error))
       return this.#hold(call, error);
     error.unheard = call.unheard && call.n > 0n;
     this.#answered(call, error);

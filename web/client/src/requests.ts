@@ -4,10 +4,10 @@ import type { Request, RequestSchema, Response } from "./gen/quorate_pb.js";
 /** Any request of wire/quorate.proto. */
 export type AnyName = NonNullable<Request["op"]["case"]>;
 
-/** The requests that `Client.call` takes. The three others are `subscribe` and `close`. */
+/** The requests that `Client.call` takes. The others are `subscribe`, `messages` and `close`. */
 export type Name = Exclude<
   AnyName,
-  "subscribe" | "unsubscribe" | "closeSession"
+  "subscribe" | "unsubscribe" | "watchMessages" | "closeSession"
 >;
 
 /** The fields of a request. Each may be left out. */
@@ -123,6 +123,7 @@ export const requests = {
   searchMembers: ["foundMembers", "free"],
   listChats: ["chats", "free"],
   watchChats: ["done", "chats"],
+  watchMessages: ["done", "free"],
   setChats: ["done", "user"],
   setNotify: ["done", "user"],
   hideMessages: ["done", "conversation"],

@@ -1,3 +1,4 @@
+import { ChatResume } from "./chat-resume.js";
 import { retryable } from "./errors.js";
 import type { Link } from "./link.js";
 import type { Operation, Params } from "./requests.js";
@@ -7,6 +8,7 @@ export const usersAtOnce = 100;
 
 /** What belongs to a session and is asked again of each new one: its room and its watches. */
 export class Standing {
+  readonly resume = new ChatResume();
   /** A user is in one room at a time. */
   #room?: string;
   readonly #users = new Set<string>();
@@ -51,7 +53,8 @@ export class Standing {
         this.note({ name: "leaveRoom", params: { conversation } }),
       );
     }
-    if (this.#chats) ask({ name: "watchChats", params: this.#chats });
+    if (this.#chats)
+      ask({ name: "watchChats", params: this.resume.request(this.#chats) });
     if (this.#friends === undefined) return;
     const users = [...this.#users];
     do {

@@ -20,7 +20,9 @@ import {
   textOf,
   toPlain,
   typingType,
+  type Client,
   type Live,
+  type MessageStream,
 } from "@quorate/client";
 import { WebSocket } from "ws";
 
@@ -104,6 +106,28 @@ await outbox.send(id, "the menu", { files: [menu] });
 const json = JSON.stringify(toPlain(timeline.messages[0]));
 const message = fromPlain(MessageSchema, JSON.parse(json));
 console.log(message.seq, textOf(message)); // → 1n at five?
+
+const saved = new Map<string, string>();
+
+async function runBot(bot: Client, stream: MessageStream) {
+  for await (const { messages, cursor } of stream) {
+    for (const message of messages)
+      if (textOf(message) === "ping" && message.from !== bot.user)
+        await bot
+          .conversation(message.conversation)
+          .send({ ...text("pong"), clientId: message.id })
+          .catch(console.error);
+    saved.set("cursor", cursor);
+  }
+}
+
+const stream = await bob.messages(saved.get("cursor"));
+const running = runBot(bob, stream); // until stream.close()
+
+await tea.send("ping");
+await when(timeline, () => timeline.messages.map(textOf).includes("pong"));
+stream.close();
+await running;
 
 const phone = await signIn("ann", "phone");
 const ended = new Promise<Error>((resolve) => phone.on("ended", resolve));

@@ -12,7 +12,6 @@ import {
   ServerFrameSchema,
   type EventsSchema,
   type Hello,
-  type Name,
   type Options,
   type Request,
   type ResponseSchema,
@@ -21,6 +20,7 @@ import {
 import { onTestFinished, vi } from "vitest";
 
 export const codes = {
+  invalid: 1,
   notMember: 3,
   unavailable: 5,
   unauthenticated: 6,
@@ -67,9 +67,7 @@ export class FakeNode extends EventTarget {
   }
 
   /** Returns the one request that has come, which must be of that kind. */
-  async one<N extends Name | "subscribe" | "unsubscribe" | "closeSession">(
-    name: N,
-  ) {
+  async one<N extends NonNullable<Request["op"]["case"]>>(name: N) {
     const all = await this.take();
     if (all.length !== 1 || all[0]?.op.case !== name)
       throw new Error(

@@ -1,0 +1,89 @@
+import { QuorateError, retryable } from "./errors.js";
+import type { NewMessages } from "./gen/quorate_pb.js";
+import type { CallOptions, Link } from "./link.js";
+import { MessageQueue, type MessageStream } from "./message-stream.js";
+
+const op = "watchMessages";
+
+/**
+ * Starts and stops the session's message stream to match the client's `MessageStream`. Every start
+ * has a new number, so that late events of an earlier one are ignored.
+ */
+export class MessageWatch {
+  #queue?: MessageQueue;
+  #number = 0;
+  #request?: AbortController;
+
+  constructor(private readonly link: Link) {}
+
+  async open(
+    cursor: string,
+    { signal }: CallOptions = {},
+  ): Promise<MessageStream> {
+    if (this.link.ended) throw this.link.ended;
+    if (this.#queue)
+      throw new QuorateError(
+        "exists",
+        "the client has a message stream already",
+        op,
+      );
+    const queue = new MessageQueue(cursor, () => this.restart());
+    this.#queue = queue;
+    this.restart();
+    try {
+      await queue.wait(signal);
+    } catch (error) {
+      queue.close();
+      throw error;
+    }
+    return queue;
+  }
+
+  /** Replaces or stops the session's stream. A new session needs this too. */
+  restart(): void {
+    const queue = this.#queue;
+    if (!queue) return;
+    if (queue.error) this.#queue = undefined;
+    const stop = queue.paused || !!queue.error;
+    this.#request?.abort(); // its retry must not follow the new request
+    const { signal } = (this.#request = new AbortController());
+    const giveUp = (error: QuorateError) =>
+      (stop || !queue.opened) && needsUpgrade(error);
+    this.link
+      .call(
+        op,
+        { stream: ++this.#number, stop, resume: stop ? "" : queue.received },
+        { bound: true, signal, giveUp },
+      )
+      .catch((error: QuorateError) => {
+        if (stop || signal.aborted) return;
+        if (giveUp(error))
+          queue.fail(
+            new QuorateError(
+              "unavailable",
+              `the message stream needs all nodes to be upgraded (${error.message})`,
+              op,
+            ),
+          );
+        else if (!retryable(error)) queue.fail(error); // otherwise the next session resumes
+      });
+  }
+
+  push(event: NewMessages): void {
+    if (event.stream !== this.#number) return;
+    for (const { conversation, offset } of event.messages)
+      this.link.seen.note(conversation, offset);
+    this.#queue?.push(event);
+  }
+
+  end(error: Error): void {
+    this.#queue?.fail(error);
+  }
+}
+
+/** Reports whether the node does not know a request, or the cluster's format level is too low for it. Neither has a code of its own. */
+function needsUpgrade(error: QuorateError): boolean {
+  return error.code === "invalid"
+    ? error.op === "request"
+    : error.code === "unavailable" && error.message.includes("format level");
+}
