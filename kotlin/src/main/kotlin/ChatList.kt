@@ -115,6 +115,7 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
     private fun take(change: ChatsChanged) {
         if (change.reset) listing = Listing(change.next, change.chatsList.lastOrNull()).also { scope.launch { refill(it) } }
         val list = listing ?: return // the event belongs to an earlier watch
+        list.current = true // a resumed watch begins without a reset
         for (chat in change.chatsList) list.chats[chat.conversation] = chat
         for (id in change.goneList) list.chats[id] = null
         if (change.hasTotals()) list.totals = change.totals

@@ -62,6 +62,7 @@ public class Client(private val options: Options) {
     internal val records = Records(options.store, identity, loop)
     private val connector = Connector(options, identity, http, loop.scope) { publish(ConnectionState.Disconnected(it)) }
     private val subscriptions = Subscriptions(link)
+    private val messageWatch = MessageWatch(link)
     private val watches = Watches()
     private val connection = MutableStateFlow<ConnectionState>(ConnectionState.Disconnected(null))
     private var closing = false
@@ -154,6 +155,23 @@ public class Client(private val options: Options) {
         return subscription
     }
 
+    /**
+     * Opens the stream of the user's new messages after a [cursor], or by default from now. Every message that is sent after it returns is
+     * included. It throws [Code.EXISTS] while the client has another stream, [Code.INVALID] for a malformed cursor or another user's, and
+     * [Code.UNAVAILABLE] until the cluster is upgraded.
+     */
+    public suspend fun messages(cursor: String = ""): MessageStream {
+        val stream = MessageStream(loop, cursor, messageWatch::restart)
+        try {
+            loop.confined { messageWatch.open(stream) }
+            stream.ready.await()
+        } catch (e: Exception) {
+            stream.close()
+            throw e
+        }
+        return stream
+    }
+
     /** Lists the devices on which the user is signed in, newest login first. */
     public suspend fun devices(): List<Device> = call(Requests.listDevices).devicesList
 
@@ -199,6 +217,7 @@ public class Client(private val options: Options) {
 
     private suspend fun execute(operation: Operation): Response {
         if (operation.request.hasSetForeground()) connector.background = !operation.request.setForeground.foreground
+        if (operation.request.hasWatchChats()) watches.resume.clear()
         val response = link.call(operation)
         if (!response.hasMessages()) return response
         val messages = response.messages.messagesList.map { it.inConversation(operation.conversation) }
@@ -207,6 +226,7 @@ public class Client(private val options: Options) {
 
     private fun keepForNextSession(request: Request, response: Response) {
         watches.note(request)
+        watches.resume.add(response.chats.chatsList)
         if (response.hasRefreshed()) connector.sessionToken = response.refreshed.sessionToken
     }
 
@@ -233,6 +253,7 @@ public class Client(private val options: Options) {
         clockOffset = welcome.serverMillis - now()
         link.begin(session)
         subscriptions.begin(session)
+        messageWatch.begin()
         for (operation in watches.operations()) {
             session.scope.launch(start = CoroutineStart.UNDISPATCHED) {
                 loop.reporting("restore a watch") { link.call(operation, bound = true) } ?: watches.forgetRoom(operation.conversation)
@@ -265,8 +286,12 @@ public class Client(private val options: Options) {
         for (piece in events.piecesList) loop.emit(Event.Piece(piece))
         for (receipt in events.receiptsList) loop.emit(Event.Receipt(receipt))
         for (person in events.peopleList) loop.emit(Event.Person(person))
-        link.seen.note(events.chats.chatsList)
-        if (events.hasChats()) loop.emit(Event.Chats(events.chats))
+        if (events.hasMessages()) messageWatch.push(events.messages)
+        if (events.hasChats()) {
+            link.seen.note(events.chats.chatsList)
+            watches.resume.note(events.chats)
+            loop.emit(Event.Chats(events.chats))
+        }
     }
 
     private fun publish(next: ConnectionState) {
@@ -281,5 +306,6 @@ public class Client(private val options: Options) {
         loop.job.cancel()
         link.end(reason)
         subscriptions.end(reason)
+        messageWatch.end(reason)
     }
 }

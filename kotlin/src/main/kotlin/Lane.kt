@@ -14,7 +14,13 @@ private const val WINDOW = 255
 private const val MAX_LANES = 8192
 
 /** One request from its start to its response, over as many sessions as that takes. [Link.call] explains the parameters. */
-internal class PendingCall(val operation: Operation, val lane: Lane, val bound: Boolean, val notAfterMillis: Long) {
+internal class PendingCall(
+    val operation: Operation,
+    val lane: Lane,
+    val bound: Boolean,
+    val notAfterMillis: Long,
+    val giveUp: (QuorateException) -> Boolean,
+) {
     /** With the client's instance id, this is the idempotency key. 0: it has none. */
     val number = if (operation.log == null) 0 else ++lane.lastNumber
     val response = CompletableDeferred<Response>()

@@ -49,12 +49,18 @@ internal class Link(
      *
      * @param bound The call is about the current session: it goes first in its lane, and fails with the session.
      * @param notAfterMillis After this time, the call fails with [Code.TOO_OLD] instead of being written.
+     * @param giveUp Selects temporary refusals that fail the call, without a retry.
      */
-    suspend fun call(operation: Operation, bound: Boolean = false, notAfterMillis: Long = Long.MAX_VALUE): Response {
+    suspend fun call(
+        operation: Operation,
+        bound: Boolean = false,
+        notAfterMillis: Long = Long.MAX_VALUE,
+        giveUp: (QuorateException) -> Boolean = { false },
+    ): Response {
         currentCoroutineContext().ensureActive()
         admit(operation, bound)
         val lane = lanes[operation.lane]
-        val call = PendingCall(operation, lane, bound, notAfterMillis)
+        val call = PendingCall(operation, lane, bound, notAfterMillis, giveUp)
         if (bound) lane.calls.addFirst(call) else lane.calls.addLast(call)
         pending += call
         wake(lane)
@@ -97,7 +103,7 @@ internal class Link(
         if (response.hasError()) {
             val error = errorOf(response.error)
             val rateLimited = error.code == Code.LIMIT && error.retryAfterMillis > 0
-            if (!call.operation.once && (rateLimited || error.retryable)) return hold(call, error)
+            if (!call.operation.once && (rateLimited || error.retryable) && !call.giveUp(error)) return hold(call, error)
             error.unheard = call.unheard && call.number > 0
             fail(call, error)
         } else {

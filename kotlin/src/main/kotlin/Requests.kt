@@ -152,6 +152,7 @@ import quorate.v1.UserPage
 import quorate.v1.ViewerPage
 import quorate.v1.Vote
 import quorate.v1.WatchChats
+import quorate.v1.WatchMessages
 import quorate.v1.WatchPeople
 import quorate.v1.Conversation as ConversationInfo
 
@@ -319,6 +320,8 @@ public object Requests {
         get() = RequestType(OpCase.LIST_CHATS, Order.FREE, ListChats.newBuilder()) { chats }
     public val watchChats: RequestType<WatchChats.Builder, Done>
         get() = RequestType(OpCase.WATCH_CHATS, Order.CHATS, WatchChats.newBuilder()) { done }
+    internal val watchMessages: RequestType<WatchMessages.Builder, Done>
+        get() = RequestType(OpCase.WATCH_MESSAGES, Order.FREE, WatchMessages.newBuilder()) { done }
     public val setChats: RequestType<SetChats.Builder, Done>
         get() = RequestType(OpCase.SET_CHATS, Order.USER, SetChats.newBuilder()) { done }
     public val setNotify: RequestType<SetNotify.Builder, Done>

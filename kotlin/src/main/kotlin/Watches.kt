@@ -9,6 +9,7 @@ private const val USERS_AT_ONCE = 100
 
 /** What belongs to a session, and so is requested again of each new one: its room, and its watches of chats and people. */
 internal class Watches {
+    val resume = ChatResume()
     private var room: String? = null
     private var chats: WatchChats? = null
     private var people: WatchPeople.Builder? = null
@@ -30,7 +31,7 @@ internal class Watches {
 
     fun operations(): List<Operation> = buildList {
         room?.let { add(Requests.enterRoom.operation { conversation = it }) }
-        chats?.let { add(Requests.watchChats.operation { mergeFrom(it) }) }
+        chats?.let { add(resume.operation(it.limit)) }
         val flags = people?.build() ?: return@buildList
         for (some in users.chunked(USERS_AT_ONCE).ifEmpty { listOf(emptyList()) }) {
             add(Requests.watchPeople.operation { mergeFrom(flags).addAllAdd(some) })

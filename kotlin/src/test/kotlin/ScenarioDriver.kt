@@ -77,6 +77,8 @@ private class Actor {
     private val logs = ConcurrentHashMap<String, Subscription>()
     private lateinit var timeline: Timeline
     private lateinit var chats: ChatList
+    private val resets = AtomicInteger()
+    private lateinit var incoming: MessageStream
     private lateinit var stream: Stream
 
     suspend fun execute(c: Command): Json {
@@ -92,7 +94,11 @@ private class Actor {
             "follow" -> logs[talk.id] = talk.subscribe(0)
             "open" -> timeline = Timeline(talk, c.size, c.message, withoutReplies = c.message.isEmpty())
             "older" -> timeline.loadOlder()
-            "watch" -> chats = ChatList(client, c.size)
+            "watch" -> {
+                client.loop.listen(client.loop.scope) { if (it is Event.Chats && it.change.reset) resets.incrementAndGet() }
+                chats = ChatList(client, c.size)
+            }
+            "closeMessages" -> incoming.close()
             "stream" -> stream = talk.stream(c.text)
             "append" -> stream.append(c.text)
             "end" -> stream.end(c.text)
@@ -115,8 +121,12 @@ private class Actor {
         "timeline" -> timeline.state.value.run { mapOf("messages" to messages.map { it.json() }, "more" to more) }
         "chats" -> {
             chats.loadMore()
-            mapOf("chats" to chats.state.value.chats.map { "${it.conversation} ${it.unread}" })
+            val state = chats.state.value
+            val rows = state.chats.map { "${it.conversation} ${it.unread}" }
+            mapOf("chats" to rows, "titles" to state.chats.map { it.title }, "resets" to resets.get(), "stale" to !state.current)
         }
+        "messages" -> mapOf("text" to client.messages(c.text).also { incoming = it }.cursor)
+        "batch" -> incoming.next().run { mapOf("messages" to messages.map { it.json() }, "text" to cursor, "gap" to gap) }
         "upload" -> {
             val content = c.text.repeat(c.size).toByteArray()
             val element = talk.upload(FileSource("data.bin", content.size.toLong()) { content.inputStream() })

@@ -1,0 +1,43 @@
+package quorate.client
+
+import quorate.v1.Chat
+import quorate.v1.ChatsChanged
+
+/** The most peers that a request may name. */
+private const val MAX_PEERS = 1000
+
+/** What the next session needs to continue the chat watch without a reset. */
+internal class ChatResume {
+    private var cursor = ""
+
+    /** The peer and its version by conversation, or null for a chat that is gone. Without the map, it waits for a reset. */
+    private var peers: HashMap<String, Pair<String, Int>?>? = null
+
+    /** Prevents resuming until the next reset has arrived. */
+    fun clear() {
+        peers = null
+    }
+
+    fun note(change: ChatsChanged) {
+        if (change.reset) peers = HashMap()
+        cursor = change.cursor
+        for (id in change.goneList) peers?.put(id, null)
+        for (chat in change.chatsList) peers?.remove(chat.conversation)
+        add(change.chatsList)
+    }
+
+    /** Records the direct chats that are not known yet: a page may be older than an event. */
+    fun add(chats: List<Chat>) {
+        val known = peers ?: return
+        for (chat in chats) if (chat.peer.isNotEmpty() && chat.conversation !in known) known[chat.conversation] = chat.peer to chat.peerVersion
+        if (known.size > MAX_PEERS) clear() // only a reset refreshes all their titles
+    }
+
+    /** Returns the watch for a new session. It resumes if there is a cursor and all fits into a frame. */
+    fun operation(pageSize: Int): Operation {
+        val fresh = Requests.watchChats.operation { limit = pageSize }
+        val known = peers?.takeIf { cursor.isNotEmpty() } ?: return fresh
+        val resumed = Requests.watchChats.operation { setLimit(pageSize).setResume(cursor).putAllPeers(known.values.filterNotNull().toMap()) }
+        return if (resumed.request.serializedSize > MAX_REQUEST_BYTES) fresh else resumed
+    }
+}
