@@ -41,6 +41,34 @@ func ExampleDial_quic() {
 	fmt.Println("signed in as", tom.User())
 }
 
+// A bot answers in all its chats, and continues after a restart where it stopped.
+func ExampleClient_Messages() {
+	ctx := context.Background()
+	var bot *client.Client // from Dial
+	var stored string      // in a file or a database
+	loadCursor, saveCursor := func() string { return stored }, func(cursor string) { stored = cursor }
+
+	stream, err := bot.Messages(ctx, loadCursor())
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer stream.Close()
+	for batch, err := range stream.Batches(ctx) {
+		if err != nil {
+			log.Fatal(err)
+		}
+		for _, m := range batch.Messages {
+			if text, _ := m.Text(); text == "ping" && m.From != bot.User() {
+				pong := client.Draft{Body: []byte("pong"), ClientID: string(m.ID)}
+				if _, err := bot.Conversation(m.Conversation).Send(ctx, pong); err != nil {
+					log.Print(err)
+				}
+			}
+		}
+		saveCursor(batch.Cursor)
+	}
+}
+
 // Follow every conversation that the user is in, and those he joins: the user's
 // own log says which.
 func ExampleClient_Subscribe() {

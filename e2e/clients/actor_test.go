@@ -25,6 +25,8 @@ type actor struct {
 	login  login
 	peer   *client.Client       // another user, who causes and verifies changes
 	talk   *client.Conversation // the peer's handle of the conversation
+
+	dial func(*testing.T, wire.UserID) *client.Client // signs in a further user, until all scenarios have ended
 }
 
 // try runs a command, by default in the actor's conversation.

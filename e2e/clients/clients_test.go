@@ -34,11 +34,17 @@ func TestClients(t *testing.T) {
 	if isBuilt(t, "kotlin", kotlinClassPath) {
 		drivers["kotlin"] = startKotlin(t)
 	}
-	peer, err := client.Dial(t.Context(), client.Options{
-		Servers: []string{cluster.HTTP(2)}, App: wire.AppID(cluster.App.ID), Key: cluster.App.Key, User: "peer",
-	})
-	must(t, err)
-	t.Cleanup(func() { _ = peer.Close() })
+	cleanup := t.Cleanup
+	dial := func(t *testing.T, user wire.UserID) *client.Client {
+		t.Helper()
+		c, err := client.Dial(t.Context(), client.Options{
+			Servers: []string{cluster.HTTP(2)}, App: wire.AppID(cluster.App.ID), Key: cluster.App.Key, User: user,
+		})
+		must(t, err)
+		cleanup(func() { _ = c.Close() })
+		return c
+	}
+	peer := dial(t, "peer")
 	newActor := func(t *testing.T, language, role string) *actor {
 		t.Helper()
 		name := language + "-" + role
@@ -46,7 +52,7 @@ func TestClients(t *testing.T) {
 		must(t, err)
 		// Each knows one node, and must learn the others.
 		l := login{Server: cluster.HTTP(0), App: wire.AppID(cluster.App.ID), Key: cluster.App.Key, User: wire.UserID(name), LifeSeconds: 3600}
-		a := &actor{driver: drivers[language], name: name, login: l, peer: peer, talk: peer.Conversation(info.ID)}
+		a := &actor{driver: drivers[language], name: name, login: l, peer: peer, talk: peer.Conversation(info.ID), dial: dial}
 		a.do(t, command{Op: "connect"})
 		return a
 	}

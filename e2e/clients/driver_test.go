@@ -58,6 +58,10 @@ type reply struct {
 	LastSeq  wire.Seq
 	Entry    history.Entry
 	Chats    []string // "conversation unread"
+	Titles   []string // of the chats
+	Resets   int      // how many the chat list has had
+	Stale    bool     // the chat list is not current; Go has no such state
+	Gap      bool
 }
 
 type message struct {

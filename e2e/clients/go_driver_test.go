@@ -32,6 +32,8 @@ type goClient struct {
 	tokens   atomic.Int64
 	logs     sync.Map // of *client.Subscription, by conversation
 	chats    client.ChatList
+	resets   atomic.Int64
+	messages *client.MessageStream
 	timeline *client.Timeline
 	stream   *client.Stream
 }
@@ -95,7 +97,20 @@ func (g *goClient) do(ctx context.Context, c command) (r reply, err error) {
 		all, _ := g.chats.All()
 		for _, chat := range all {
 			r.Chats = append(r.Chats, fmt.Sprintf("%s %d", chat.ID, chat.Unread))
+			r.Titles = append(r.Titles, chat.Title)
 		}
+		r.Resets = int(g.resets.Load())
+	case "messages": // the texts are cursors
+		messages, err := g.Messages(ctx, c.Text)
+		if err != nil {
+			return r, err
+		}
+		g.messages, r.Text = messages, messages.Cursor()
+	case "batch":
+		batch, err := g.messages.Next(ctx)
+		return reply{Messages: messagesOf(batch.Messages...), Text: batch.Cursor, Gap: batch.Gap}, err
+	case "closeMessages":
+		g.messages.Close()
 	case "stream":
 		g.stream, err = talk.Stream(ctx, client.Text(c.Text))
 	case "append":
@@ -122,7 +137,7 @@ func (g *goClient) do(ctx context.Context, c command) (r reply, err error) {
 
 func (g *goClient) connect(ctx context.Context, device string, l *login) (err error) {
 	g.Client, err = client.Dial(ctx, client.Options{
-		Servers: []string{l.Server}, App: l.App, User: l.Expected, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.chats.Apply},
+		Servers: []string{l.Server}, App: l.App, User: l.Expected, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.applyChats},
 		TokenFunc: func(context.Context) (string, error) {
 			user, life := cmp.Or(l.LaterUser, l.User), time.Hour
 			if g.tokens.Add(1) == 1 {
@@ -135,6 +150,13 @@ func (g *goClient) connect(ctx context.Context, device string, l *login) (err er
 		g.t.Cleanup(func() { _ = g.Close() })
 	}
 	return err
+}
+
+func (g *goClient) applyChats(c client.ChatsChanged) {
+	if c.Reset {
+		g.resets.Add(1)
+	}
+	g.chats.Apply(c)
 }
 
 func (g *goClient) open(ctx context.Context, c command) (err error) {
