@@ -23,7 +23,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats performance generate clean
+.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -251,13 +251,18 @@ COMPARE := $(BIN)/compare
 compare-nats: compare-build
 	@$(COMPARE)/compare nats $(ARGS)
 
+# A whole chat on Quorate and on ejabberd, which takes about eight minutes for each. It needs root, and
+# Debian's ejabberd, erlang-p1-pgsql, postgresql and iproute2. ARGS="-baseline FILE" adds another quorate program.
+compare-chat: compare-build
+	@$(COMPARE)/compare chat $(ARGS)
+
 # Measures and rewrites all of docs/performance.md, which takes about two hours;
 # ARGS="-only ingest" selects measurements by name.
 performance: compare-build
 	$(COMPARE)/compare performance $(ARGS)
 
 compare-build:
-	@$(GO) build -buildvcs=auto -o $(COMPARE)/ ./cmd/quorate ./bench/lossy
+	@$(GO) build -buildvcs=auto -o $(COMPARE)/ ./cmd/quorate ./bench/lossy ./bench/internal/chatload
 	@cd bench/compare && $(GO) build -o $(CURDIR)/$(COMPARE)/ . github.com/nats-io/nats-server/v2
 
 # Checks and tests of that module.

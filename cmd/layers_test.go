@@ -20,6 +20,7 @@ const module = "github.com/quorate/quorate/"
 // lower layers, so two packages of one layer never know each other.
 var layers = map[string]int{
 	"bench":                           22,
+	"bench/internal/chatload":         22,
 	"bench/lean":                      8,
 	"bench/lossy":                     22,
 	"client":                          7,

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+	"time"
 )
 
 func main() {
@@ -23,6 +24,8 @@ type command func(ctx context.Context, args []string, out, progress io.Writer) e
 
 const usage = `compare nats         measure Quorate and NATS JetStream in turn
 compare nats-load    the load on NATS, as "compare nats" starts it
+compare chat         measure a whole chat on Quorate and on ejabberd
+compare bench-chat   run "quorate bench chat" on a cluster whose data set is kept
 compare performance  measure what docs/performance.md tells, and write it
 
 Every command takes -h.
@@ -30,7 +33,7 @@ Every command takes -h.
 
 // run is main without the process around it: 0 done, 1 failed, 2 misused.
 func run(ctx context.Context, args []string, out, progress io.Writer) int {
-	commands := map[string]command{"nats": compareNATS, "nats-load": natsLoad, "performance": performance}
+	commands := map[string]command{"nats": compareNATS, "nats-load": natsLoad, "chat": compareChat, "bench-chat": benchChat, "performance": performance}
 	if len(args) == 0 || commands[args[0]] == nil {
 		fmt.Fprint(progress, usage)
 		return 2
@@ -61,4 +64,9 @@ func parse(flags *flag.FlagSet, args []string, progress io.Writer) error {
 		return fmt.Errorf("%w: %w", errMisused, err)
 	}
 	return nil
+}
+
+// say writes a line of progress with the time.
+func say(progress io.Writer, format string, args ...any) {
+	fmt.Fprintf(progress, "%s  %s\n", time.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
 }

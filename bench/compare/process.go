@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -72,6 +74,45 @@ func (p *process) gone() error {
 	return fmt.Errorf("%s (pid %d) has ended, see %s: %w", p.name, p.pid(), p.log.Name(), p.err)
 }
 
+func (p *process) hasEnded() bool {
+	select {
+	case <-p.ended:
+		return true
+	default:
+		return false
+	}
+}
+
+// await repeats a check until it succeeds, the process ends or the time is over.
+func (p *process) await(ctx context.Context, timeout time.Duration, check func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	for {
+		err := check(ctx)
+		if err == nil {
+			return nil
+		}
+		select {
+		case <-ctx.Done():
+			return errors.Join(context.Cause(ctx), err)
+		case <-p.ended:
+			return p.gone()
+		case <-time.After(500 * time.Millisecond):
+		}
+	}
+}
+
+// output runs a short command, and returns what it prints.
+func output(cmd *exec.Cmd) (string, error) {
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	text, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("run %s: %w: %s", cmd.Path, err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	return strings.TrimSpace(string(text)), nil
+}
+
 // ticks is the unit of processor time in /proc: Linux gives 1/100 s on all
 // machines that Go runs on.
 const ticks = 100
@@ -87,6 +128,37 @@ func cpuOf(pids []int) (time.Duration, error) {
 		one, err := parseProcStat(string(text))
 		if err != nil {
 			return 0, fmt.Errorf("read the processor time of %d: %w", pid, err)
+		}
+		sum += one
+	}
+	return sum, nil
+}
+
+// cpuOfTrees is like cpuOf, and includes all descendants, also those that have ended.
+func cpuOfTrees(roots []int) (sum time.Duration, _ error) {
+	const parent, firstTime, lastTime = 1, 11, 14 // among the fields after the name
+	entries, err := os.ReadDir("/proc")
+	if err != nil {
+		return 0, fmt.Errorf("list the processes: %w", err)
+	}
+	children, times := map[string][]int{}, map[int][]string{}
+	for _, e := range entries {
+		pid, err := strconv.Atoi(e.Name())
+		if err != nil {
+			continue
+		}
+		text, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "stat")) // it may have ended
+		if f := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:])); len(f) > lastTime {
+			children[f[parent]], times[pid] = append(children[f[parent]], pid), f[firstTime:lastTime+1]
+		}
+	}
+	for todo := slices.Clone(roots); len(todo) > 0; todo = append(todo[1:], children[strconv.Itoa(todo[0])]...) {
+		if times[todo[0]] == nil {
+			return 0, fmt.Errorf("process %d has ended", todo[0])
+		}
+		one, err := sumTicks(times[todo[0]])
+		if err != nil {
+			return 0, err
 		}
 		sum += one
 	}

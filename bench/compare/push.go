@@ -7,7 +7,6 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"os/exec"
 	"strings"
 	"time"
 )
@@ -33,8 +32,8 @@ func (r *runningQuorate) pushOn(ctx context.Context) error {
 	context.AfterFunc(ctx, server.Close)
 	credentials := fmt.Sprintf(`{"url":%q,"secret":"whsec_%s"}`, server.URL, base64.StdEncoding.EncodeToString(make([]byte, 32)))
 	for _, args := range [][]string{{"push", "set", "webhook", "-"}, {"app", "set", `push.notice={"alert":"You have a new message"}`}} {
-		cmd := exec.CommandContext(ctx, r.exe, args...)
-		cmd.Env, cmd.Stdin = r.env(), strings.NewReader(credentials)
+		cmd := r.command(ctx, args...)
+		cmd.Stdin = strings.NewReader(credentials)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("switch push on: %w: %s", err, out)
 		}

@@ -1,15 +1,14 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 )
 
@@ -20,14 +19,27 @@ type quorateSystem struct {
 	push   bool
 }
 
-// runningQuorate is "quorate dev" and the three nodes that it has started.
+// runningQuorate is "quorate dev" and the nodes that it has started.
 type runningQuorate struct {
 	*quorateSystem
 
-	dir  string
+	dir     string
+	port    int // the first node's first
+	moreEnv []string
+
 	dev  *process
 	pids []int
+	urls []string
+	app  devApp
 }
+
+type devApp struct {
+	ID  string `json:"id"`
+	Key string `json:"key"`
+}
+
+// portsPerNode is the distance between the ports of the nodes of "quorate dev".
+const portsPerNode = 10
 
 // quorateReadyTimeout bounds how long leaders may take to be spread.
 const quorateReadyTimeout = 30 * time.Second
@@ -42,31 +54,15 @@ func (s *quorateSystem) start(ctx context.Context, dir string) (running, error) 
 }
 
 func startQuorate(ctx context.Context, s *quorateSystem, dir string) (*runningQuorate, error) {
-	const perNode = 10 // ports of a node in quorate dev
-	port, err := freeBlock(ctx, nodes*perNode)
+	port, err := freeBlock(ctx, nodes*portsPerNode)
 	if err != nil {
 		return nil, err
 	}
-	r := &runningQuorate{quorateSystem: s, dir: dir}
-	r.dev, err = prepare(ctx, filepath.Join(dir, "dev.log"), s.exe, "dev", "--json", "--nodes", fmt.Sprint(nodes),
-		"--shards", fmt.Sprint(s.shards), "--port", fmt.Sprint(port), "--dir", filepath.Join(dir, "cluster"),
-		"--app-setting", "leanmessage.rate.send=0") // what is measured is not what an app allows its users
-	if err != nil {
+	r := &runningQuorate{quorateSystem: s, dir: dir, port: port}
+	if err := r.startDev(ctx, nodes); err != nil {
 		return nil, err
 	}
-	r.dev.cmd.Env = r.env()
-	out, in, err := os.Pipe()
-	if err != nil {
-		return nil, fmt.Errorf("make a pipe: %w", err)
-	}
-	defer func() { _ = out.Close() }()
-	r.dev.cmd.Stdout = in
-	err = r.dev.start()
-	_ = in.Close() // the process has it
-	if err != nil {
-		return nil, err
-	}
-	if err = r.awaitReady(ctx, out); err == nil && s.push {
+	if err = r.dev.await(ctx, quorateReadyTimeout, r.spread); err == nil && s.push {
 		err = r.pushOn(ctx)
 	}
 	if err != nil {
@@ -76,68 +72,73 @@ func startQuorate(ctx context.Context, s *quorateSystem, dir string) (*runningQu
 	return r, nil
 }
 
-// env keeps the profile with the cluster, and not in the user's own place.
-func (r *runningQuorate) env() []string {
-	return append(os.Environ(), "QUORATE_PROFILE="+filepath.Join(r.dir, "profile.json"))
-}
-
-func (r *runningQuorate) awaitReady(ctx context.Context, out io.Reader) error {
-	line, err := bufio.NewReader(out).ReadBytes('\n')
+// startDev starts n nodes, and waits until they serve.
+func (r *runningQuorate) startDev(ctx context.Context, n int) error {
+	dev, err := prepare(ctx, filepath.Join(r.dir, "dev.log"), r.exe, "dev", "--json", "--nodes", fmt.Sprint(n),
+		"--shards", fmt.Sprint(r.shards), "--port", fmt.Sprint(r.port), "--dir", filepath.Join(r.dir, "cluster"),
+		"--app-setting", "leanmessage.rate.send=0") // what is measured is not what an app allows its users
 	if err != nil {
-		<-r.dev.ended
-		return r.dev.gone()
+		return err
+	}
+	dev.cmd.Env = r.env()
+	out, err := dev.cmd.StdoutPipe()
+	if err != nil {
+		return fmt.Errorf("make a pipe: %w", err)
+	}
+	if err := dev.start(); err != nil {
+		return err
 	}
 	var ready struct {
+		App   devApp `json:"app"`
 		Nodes []struct {
-			PID int `json:"pid"`
+			PID  int    `json:"pid"`
+			HTTP string `json:"http"`
 		} `json:"nodes"`
 	}
-	if err := json.Unmarshal(line, &ready); err != nil {
-		return fmt.Errorf("read what quorate dev says: %w", err)
+	if err := json.NewDecoder(out).Decode(&ready); err != nil {
+		dev.stop()
+		return fmt.Errorf("wait for quorate dev, see %s: %w", dev.log.Name(), err)
 	}
-	if len(ready.Nodes) != nodes {
-		return fmt.Errorf("quorate dev has started %d nodes, not %d", len(ready.Nodes), nodes)
-	}
+	r.dev, r.app = dev, ready.App
 	for _, n := range ready.Nodes {
-		r.pids = append(r.pids, n.PID)
+		r.pids, r.urls = append(r.pids, n.PID), append(r.urls, n.HTTP)
 	}
-	return r.awaitLeaders(ctx)
+	return nil
 }
 
-// awaitLeaders waits until the nodes lead as many shards each.
-func (r *runningQuorate) awaitLeaders(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, quorateReadyTimeout)
-	defer cancel()
-	for {
-		err := r.spread(ctx)
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Join(ctx.Err(), err)
-		case <-r.dev.ended:
-			return r.dev.gone()
-		case <-time.After(200 * time.Millisecond):
-		}
-	}
+// env keeps the profile with the cluster, and not in the user's own place.
+func (r *runningQuorate) env() []string {
+	return slices.Concat(os.Environ(), r.moreEnv, []string{"QUORATE_PROFILE=" + filepath.Join(r.dir, "profile.json")})
 }
 
-// spread is an error as long as leaders are missing or not spread.
-func (r *runningQuorate) spread(ctx context.Context) error {
-	cmd := exec.CommandContext(ctx, r.exe, "cluster", "status", "--json")
+// command prepares a quorate command for this cluster.
+func (r *runningQuorate) command(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, r.exe, args...)
 	cmd.Env = r.env()
-	text, err := cmd.Output()
+	return cmd
+}
+
+// spread is an error as long as replicas or leaders are missing, or leaders are not spread.
+func (r *runningQuorate) spread(ctx context.Context) error {
+	text, err := r.command(ctx, "cluster", "status", "--json").Output()
 	if err != nil {
 		return fmt.Errorf("ask for the cluster's status: %w", err)
 	}
 	var status struct {
+		Shards []struct {
+			Voters []string `json:"voters"`
+		} `json:"shards"`
 		Nodes []struct {
 			Leads int `json:"leads"`
 		} `json:"nodes"`
 	}
 	if err := json.Unmarshal(text, &status); err != nil {
 		return fmt.Errorf("read the cluster's status: %w", err)
+	}
+	for _, s := range status.Shards {
+		if len(s.Voters) != nodes {
+			return fmt.Errorf("a shard has %d of %d replicas", len(s.Voters), nodes)
+		}
 	}
 	sum, most := 0, 0
 	for _, n := range status.Nodes {
@@ -151,6 +152,11 @@ func (r *runningQuorate) spread(ctx context.Context) error {
 
 // servers implements running.
 func (r *runningQuorate) servers() []int { return r.pids }
+
+// driver implements chatServer.
+func (r *runningQuorate) driver() (args, env []string) {
+	return []string{"-driver", "quorate", "-servers", strings.Join(r.urls, ","), "-app", r.app.ID}, []string{"QUORATE_KEY=" + r.app.Key}
+}
 
 // load implements running.
 func (r *runningQuorate) load(ctx context.Context, l load) (*process, error) {

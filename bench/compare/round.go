@@ -89,7 +89,7 @@ func (c *comparison) inTurn(ctx context.Context, clusters []running, inFlight in
 				return nil, err
 			}
 			samples[i] = append(samples[i], s)
-			if err := awaitRest(ctx, cluster); err != nil {
+			if err := awaitRest(ctx, cluster.servers(), 100*time.Millisecond, 10*time.Second); err != nil {
 				return nil, err
 			}
 		}
@@ -98,11 +98,11 @@ func (c *comparison) inTurn(ctx context.Context, clusters []running, inFlight in
 }
 
 // awaitRest waits for a cluster's flushes and compactions, which must not burden the next one.
-func awaitRest(ctx context.Context, cluster running) error {
-	const moment, longest = 100 * time.Millisecond, 10 * time.Second
+// It returns after a moment in which the servers used at most a fifth of a core, or after the longest wait.
+func awaitRest(ctx context.Context, servers []int, moment, longest time.Duration) error {
 	var before time.Duration
 	for range longest / moment {
-		used, err := cpuOf(cluster.servers())
+		used, err := cpuOf(servers)
 		if err != nil {
 			return err
 		}

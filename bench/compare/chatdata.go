@@ -1,0 +1,178 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	chatSet = "big"
+	// chatPort is fixed, because joined nodes keep their addresses. It is below the range of freeBlock.
+	chatPort = 19400
+	// copyTimeout bounds how long the data may take to reach the joined nodes, and then to be compacted.
+	copyTimeout = 20 * time.Minute
+)
+
+// chatCluster is three nodes with the data set of "bench chat", in a directory that is kept between runs.
+// The data is created on one node, which takes half as long, and then the others join.
+type chatCluster struct {
+	*runningQuorate // the first node
+
+	joined   []*process
+	progress io.Writer
+}
+
+// benchChat runs "quorate bench chat" on that cluster, without recording anything.
+func benchChat(ctx context.Context, args []string, out, progress io.Writer) error {
+	flags := flag.NewFlagSet("bench-chat [flags] [-- flags of quorate bench chat; none: only create the data]", flag.ContinueOnError)
+	exe := flags.String("quorate", "bin/compare/quorate", "the quorate program")
+	dir := flags.String("dir", "data/compare", "the data set is kept in DIR/chat")
+	if err := parse(flags, args, progress); err != nil {
+		return err
+	}
+	c, err := startChatCluster(ctx, *exe, *dir, progress)
+	if err != nil {
+		return err
+	}
+	defer c.stop()
+	if flags.NArg() == 0 {
+		return nil
+	}
+	cmd := c.command(ctx, append([]string{"bench", "chat", "--set", chatSet}, flags.Args()...)...)
+	cmd.Stdout, cmd.Stderr = out, progress
+	return cmd.Run()
+}
+
+// startChatCluster creates what is missing of the data, and returns when the nodes are idle.
+func startChatCluster(ctx context.Context, exe, parent string, progress io.Writer) (*chatCluster, error) {
+	first := &runningQuorate{quorateSystem: &quorateSystem{exe: exe, shards: shards}, dir: filepath.Join(parent, "chat"), port: chatPort}
+	c := &chatCluster{runningQuorate: first, progress: progress}
+	if !blockFree(ctx, chatPort, nodes*portsPerNode) {
+		return nil, fmt.Errorf("the chat's cluster needs the %d ports from %d: stop the program that uses them", nodes*portsPerNode, chatPort)
+	}
+	if err := c.create(ctx); err != nil {
+		return nil, fmt.Errorf("create the chat's data in %s: %w", c.dir, err)
+	}
+	say(progress, "starting three nodes with the data in %s", c.dir)
+	err := c.startNodes(ctx)
+	if err == nil {
+		err = c.awaitBalance(ctx)
+	}
+	if err != nil {
+		c.stop()
+		return nil, fmt.Errorf("start the cluster in %s: %w", c.dir, err)
+	}
+	return c, nil
+}
+
+// create resumes if it was interrupted.
+func (c *chatCluster) create(ctx context.Context) error {
+	done := filepath.Join(c.dir, "created")
+	if _, err := os.Stat(done); err == nil {
+		return nil
+	}
+	if err := os.MkdirAll(c.dir, 0o700); err != nil {
+		return err
+	}
+	say(c.progress, "creating the chat's data on one node")
+	alone := *c.runningQuorate
+	alone.moreEnv = []string{"GOGC=400"} // nothing is measured in these processes
+	if err := alone.startDev(ctx, 1); err != nil {
+		return err
+	}
+	defer alone.stop()
+	// The creation would split shards that the measured load does not.
+	if _, err := output(alone.command(ctx, "cluster", "set", "split.busy=0", "split.commands=0")); err != nil {
+		return err
+	}
+	cmd := alone.command(ctx, "bench", "chat", "--set", chatSet, "--rate", "20", "--warmup", "0s", "--duration", "1s", "--seed", "3")
+	cmd.Stderr = c.progress
+	if text, err := cmd.Output(); len(text) == 0 { // any report means that the data is complete
+		return errors.Join(errors.New("quorate bench chat printed no report"), err)
+	}
+	return os.WriteFile(done, nil, 0o600)
+}
+
+// startNodes starts the nodes that have joined before the first node, which needs them for its quorum.
+func (c *chatCluster) startNodes(ctx context.Context) error {
+	for len(c.joined) < nodes-1 {
+		if _, err := os.Stat(filepath.Join(c.nextDir(), "quorate.toml")); err != nil {
+			break
+		}
+		if err := c.serve(ctx, ""); err != nil {
+			return err
+		}
+	}
+	if err := c.startDev(ctx, 1); err != nil {
+		return err
+	}
+	for len(c.joined) < nodes-1 {
+		token, err := output(c.command(ctx, "cluster", "join-token"))
+		if err == nil {
+			err = c.serve(ctx, token)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for i, p := range c.joined {
+		c.pids = append(c.pids, p.pid())
+		c.urls = append(c.urls, fmt.Sprintf("http://%s:%d", loopback, c.port+(i+1)*portsPerNode))
+	}
+	c.moreEnv = []string{"QUORATE_SERVER=" + strings.Join(c.urls, ",")} // the profile has only the first node
+	return nil
+}
+
+func (c *chatCluster) nextDir() string { return filepath.Join(c.dir, fmt.Sprint("n", len(c.joined)+2)) }
+
+// serve starts the next node. With a join token, it is a new one.
+func (c *chatCluster) serve(ctx context.Context, token string) error {
+	dir := c.nextDir()
+	p, err := prepare(ctx, dir+".log", c.exe, "serve", "--dir", dir)
+	if err != nil {
+		return err
+	}
+	p.cmd.Env = append(c.env(), "MALLOC_ARENA_MAX=1") // as in the nodes of "quorate dev"
+	if token != "" {
+		p.cmd.Env = append(p.cmd.Env, "QUORATE_JOIN="+token)
+		p.cmd.Args = append(p.cmd.Args, "--name", filepath.Base(dir), "--port", fmt.Sprint(c.port+(len(c.joined)+1)*portsPerNode))
+	}
+	if err := p.start(); err != nil {
+		return err
+	}
+	c.joined = append(c.joined, p)
+	return nil
+}
+
+// awaitBalance waits until every node has all shards, leads its share, and has finished its compactions.
+func (c *chatCluster) awaitBalance(ctx context.Context) error {
+	alive, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	err := c.dev.await(alive, copyTimeout, func(ctx context.Context) error {
+		if i := slices.IndexFunc(c.joined, (*process).hasEnded); i >= 0 {
+			cancel(c.joined[i].gone())
+		}
+		return c.spread(ctx)
+	})
+	if err != nil {
+		return err
+	}
+	say(c.progress, "waiting for compactions")
+	return awaitRest(ctx, c.pids, 3*time.Second, copyTimeout)
+}
+
+func (c *chatCluster) stop() {
+	all := slices.Clone(c.joined)
+	if c.dev != nil {
+		all = append(all, c.dev)
+	}
+	stopAll(all)
+}

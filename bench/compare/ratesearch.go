@@ -1,0 +1,56 @@
+package main
+
+import "slices"
+
+// The rates that a search tries, in messages a second.
+const (
+	lowestRate = 100
+	baseRate   = 200 // where it starts, and where latencies and costs are compared
+)
+
+// searchRates returns round numbers that are about 12 % apart.
+func searchRates() (all []int) {
+	for _, scale := range []int{1, 10, 100} {
+		for _, n := range []int{lowestRate, 112, 125, 140, 160, 180, baseRate, 224, 250, 280, 315, 355, 400, 450, 500, 560, 630, 710, 800, 900} {
+			all = append(all, n*scale)
+		}
+	}
+	return all
+}
+
+// highestRate returns the highest rate that holds with a bound for the p99, or 0. If next is
+// not 0, the search is not finished, and needs a trial at that rate.
+//
+// Single trials find the limit. Then the rate below it must hold in two of three trials, and the rate
+// above it must fail in two of three. So the median of three trials decides, without three whole searches.
+func highestRate(trials []trial, p99 float64) (highest, next int) {
+	const stride, majority = 4, rounds/2 + 1 // a longer stride would leave a backlog that takes long to clear
+	all := searchRates()
+	held, failed := make([]int, len(all)), make([]int, len(all))
+	for _, t := range trials {
+		if i := slices.Index(all, t.Rate); t.holds(p99) {
+			held[i]++
+		} else {
+			failed[i]++
+		}
+	}
+	good, bad := len(all)-1, len(all)
+	for ; good >= 0 && held[good] <= failed[good]; good-- {
+		if failed[good] > 0 {
+			bad = good
+		}
+	}
+	if good >= 0 {
+		highest = all[good]
+	}
+	unsure := bad < len(all) && failed[bad] < majority
+	switch {
+	case unsure && (held[bad] > 0 || bad == good+1):
+		next = all[bad]
+	case bad > good+1:
+		next = all[min(good+stride, (good+bad)/2)]
+	case good >= 0 && held[good] < majority:
+		next = highest
+	}
+	return highest, next
+}
