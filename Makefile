@@ -256,8 +256,8 @@ compare-nats: compare-build
 compare-chat: compare-build
 	@$(COMPARE)/compare chat $(ARGS)
 
-# Measures and rewrites all of docs/performance.md, which takes about two hours;
-# ARGS="-only ingest" selects measurements by name.
+# Measures a clean commit and rewrites docs/performance.md. It needs what compare-chat needs, and
+# resumes where it stopped. docs/operations/bench.md has its options and how long it takes.
 performance: compare-build
 	$(COMPARE)/compare performance $(ARGS)
 

@@ -12,25 +12,19 @@ import (
 // book is a directory of what was measured, one file for each step. It is what
 // the document is made of.
 type book struct {
-	dir            string
-	records        map[string]*record
-	nats, natsMany *result // nil: not measured yet
+	dir     string
+	records map[string]*record
 }
 
 // record is what a step's file holds.
 type record struct {
 	Name    string          `json:"name"`
+	Commit  string          `json:"commit"` // see cleanCommit
 	Command string          `json:"command"`
 	Shards  int             `json:"shards"`                // of the cluster; 0: the command says
 	Others  *float64        `json:"other_cores,omitempty"` // what other programs took just before
-	Report  json.RawMessage `json:"report"`                // as quorate bench has printed it
+	Report  json.RawMessage `json:"report"`                // as the command has printed it
 }
-
-// The files of the comparisons with NATS, at 64 and at 50,000 conversations.
-const (
-	natsFile     = "nats.json"
-	natsManyFile = "nats-many.json"
-)
 
 // openBook reads what is there of the suite.
 func openBook(dir string, groups []group) (*book, error) {
@@ -47,9 +41,7 @@ func openBook(dir string, groups []group) (*book, error) {
 			}
 		}
 	}
-	_, err := b.read(natsFile, &b.nats)
-	_, errMany := b.read(natsManyFile, &b.natsMany)
-	return b, errors.Join(err, errMany)
+	return b, nil
 }
 
 // read reads a file; false: there is none.
@@ -95,4 +87,36 @@ func (b *book) report(name string) report {
 		_ = json.Unmarshal(rec.Report, &r) // it was read as JSON, and a field of another type is as good as absent
 	}
 	return r
+}
+
+// decode returns the report of a comparison; nil: it was not measured.
+func decode[T any](b *book, name string) (r *T) {
+	if rec, ok := b.records[name]; ok {
+		_ = json.Unmarshal(rec.Report, &r) // as in report
+	}
+	return r
+}
+
+// adopt keeps the records of a commit that another book has and this one lacks.
+func (b *book) adopt(from *book, of string) error {
+	for name, r := range from.records {
+		if r.Commit == of && b.records[name] == nil {
+			if err := b.keep(r); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// missing returns the steps that have no record.
+func (b *book) missing(groups []group) (names []string) {
+	for _, g := range groups {
+		for _, s := range g.steps {
+			if b.records[s.name] == nil {
+				names = append(names, s.name)
+			}
+		}
+	}
+	return names
 }

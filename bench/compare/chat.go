@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 
 	"gonum.org/v1/plot/plotter"
@@ -12,13 +13,13 @@ const (
 	chatLong   = "chat-30m"
 )
 
-// chatGroup finds the highest rate of the chat, and then holds it for 30 minutes.
-func chatGroup() group {
+// chatGroup finds the highest rate of the chat, and then offers longRate for 30 minutes; 0: the rate that it found.
+func chatGroup(longRate float64) group {
 	return group{section: "chat", shards: shards, chat: true, steps: []step{
-		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", "big", "--search-from", "200"}},
+		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", chatSet, "--search-from", "400"}},
 		{
-			name: chatLong, title: "the same rate, 30 min", args: []string{"chat", "--set", "big", "--seed", "2", "--duration", "30m", "--interval", "1m"},
-			rate: func(b *book) float64 { return b.report(chatSearch).Saturation },
+			name: chatLong, title: "fixed rate, 30 min", args: []string{"chat", "--set", chatSet, "--seed", "2", "--duration", "30m", "--interval", "1m"},
+			rate: func(b *book) float64 { return cmp.Or(longRate, b.report(chatSearch).Saturation) },
 		},
 	}}
 }
@@ -27,6 +28,8 @@ func chatGroup() group {
 type chat struct {
 	Saturation     float64        `json:"saturation_per_s"`
 	List           latency        `json:"chat_list_ms"`
+	ListMissing    uint64         `json:"chat_list_missing"`
+	CursorsMissing uint64         `json:"cursors_missing"`
 	DiskPerMessage float64        `json:"disk_bytes_per_message"`
 	Intervals      []chatInterval `json:"intervals"`
 }
@@ -35,7 +38,8 @@ type chatInterval struct {
 	End       float64 `json:"end_s"`
 	Completed float64 `json:"completed_per_s"`
 	Delivery  latency `json:"delivery_ms"`
-	ServerCPU float64 `json:"server_cpu_us_per_message"`
+	List      latency `json:"chat_list_ms"`
+	Stored    float64 `json:"state_disk_bytes"`
 	Debt      float64 `json:"compaction_debt_bytes"`
 }
 
@@ -46,19 +50,26 @@ func chatHeads() []string {
 func chatRows(title string, r *report) [][]string {
 	return [][]string{{
 		title, number(r.Completed, 0), number(r.Delivery.P50, 1), number(r.Delivery.P99, 1), number(r.List.P99, 0),
-		number(r.ServerCPU, 0), number(r.RSS/1e6, 0), number(r.DiskPerMessage/1e3, 1), fmt.Sprint(r.Failed + r.OverLimit), fmt.Sprint(r.Missing),
+		number(r.ServerCPU, 0), number(r.RSS/1e6, 0), number(r.DiskPerMessage/1e3, 1),
+		fmt.Sprint(r.Failed + r.OverLimit), fmt.Sprint(max(r.Missing, r.ListMissing) + r.CursorsMissing),
 	}}
 }
 
-// steady compares the last minute of the long run with its second.
-func (b *book) steady() string {
+// longRun describes the worst minutes of the long run, which its totals hide.
+func (b *book) longRun() string {
 	all := b.report(chatLong).Intervals
-	if len(all) < 3 || all[1].Completed == 0 || all[1].ServerCPU == 0 {
+	if len(all) == 0 {
 		return ""
 	}
-	second, last := all[1], all[len(all)-1]
-	return fmt.Sprintf("Minute %d had **%.2f times** the throughput of minute 2, and %.2f times its CPU time per message.",
-		len(all), last.Completed/second.Completed, last.ServerCPU/second.ServerCPU)
+	slow, latest, stored := 0, 0.0, 0.0
+	for _, one := range all {
+		if one.Delivery.P99 > 100 {
+			slow++
+		}
+		latest, stored = max(latest, one.List.Max), max(stored, one.Stored)
+	}
+	return fmt.Sprintf("The delivery p99 was above 100 ms in %d of the %d minutes, and the slowest chat list update took %.1f s. A node stored up to %.1f GB.",
+		slow, len(all), latest/1e3, stored/nodes/1e9)
 }
 
 // chatCurves draws the long run by minute.

@@ -101,7 +101,7 @@ func (c *chatCluster) create(ctx context.Context) error {
 	return os.WriteFile(done, nil, 0o600)
 }
 
-// startNodes starts the nodes that have joined before the first node, which needs them for its quorum.
+// startNodes begins with the nodes that have already joined, because the first node needs them for its quorum.
 func (c *chatCluster) startNodes(ctx context.Context) error {
 	for len(c.joined) < nodes-1 {
 		if _, err := os.Stat(filepath.Join(c.nextDir(), "quorate.toml")); err != nil {

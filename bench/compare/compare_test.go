@@ -240,7 +240,7 @@ func TestFailedMessagesFailTheMeasurement(t *testing.T) {
 }
 
 func TestMisuseIsToldFromFailure(t *testing.T) {
-	for _, args := range [][]string{nil, {"other"}, {"nats", "-rounds", "0"}, {"nats", "-unknown"}, {"nats-load", "-in-flight", "1"}} {
+	for _, args := range [][]string{nil, {"other"}, {"nats", "-rounds", "0"}, {"nats", "-unknown"}, {"chat", "-users", "10"}, {"nats-load", "-in-flight", "1"}} {
 		if code := run(t.Context(), args, &bytes.Buffer{}, &bytes.Buffer{}); code != 2 {
 			t.Errorf("%v: exit code %d, want 2", args, code)
 		}

@@ -2,6 +2,9 @@
 // on the same disk, and says how the two compare. It is a module of its own,
 // so that what it needs is no part of the server.
 //
+// It also compares a whole chat with ejabberd, and writes docs/performance.md.
+// docs/operations/bench.md describes those two. The rest of this comment is about NATS.
+//
 // Every cluster is three processes on loopback with a fresh directory. The
 // load comes from a process of its own: "quorate bench ingest" for Quorate,
 // "compare nats-load" for NATS, which does the same with the official client

@@ -18,69 +18,56 @@ var documentText string
 
 // document is what the prose has places for. Empty: not measured, and left out.
 type document struct {
-	Machine        string
-	Others         string // what other programs took; empty: next to nothing
-	NATS, NATSMany string
-	Steady         string // how the chat's last minute compares with its second
-	Sections       map[string]section
-	Plots          map[string]bool // what is drawn
+	Machine    string
+	Others     string // what other programs took; empty: next to nothing
+	Commit     string
+	NATS       string
+	Ejabberd   *chatResult
+	ChatShards int
+	LongRun    string
+	Sections   map[string]string // their tables
 }
 
-// section is a table, and the reports that its rows show.
-type section struct {
-	Table   string
-	reports []report
-}
-
-// Throughput returns that of the second row, as a multiple of the first's.
-func (s section) Throughput() string { return s.ratio(func(r *report) float64 { return r.Completed }) }
-
-// CPU is like Throughput, for the CPU time per message.
-func (s section) CPU() string { return s.ratio(func(r *report) float64 { return r.ServerCPU }) }
-
-func (s section) ratio(figure func(*report) float64) string {
-	if len(s.reports) < 2 || figure(&s.reports[0]) == 0 {
-		return ""
-	}
-	return number(figure(&s.reports[1])/figure(&s.reports[0]), 2)
-}
-
-// publish draws the plots and writes the document.
-func (b *book) publish(groups []group, path string) error {
-	if err := os.MkdirAll(b.dir, 0o755); err != nil { //nolint:gosec // not a secret
-		return fmt.Errorf("make a directory: %w", err)
-	}
-	drawn, err := b.draw()
+// publish writes the document, and replaces the reports and the plot in dir.
+func (b *book) publish(groups []group, dir, path string) error {
+	of, err := b.commit()
 	if err != nil {
 		return err
 	}
-	text, err := b.document(groups, drawn)
+	text, err := b.document(groups, of)
 	if err != nil {
 		return err
+	}
+	published := &book{dir: dir, records: map[string]*record{}}
+	if err := published.adopt(b, of); err != nil {
+		return err
+	}
+	for _, name := range b.missing(groups) {
+		if err := os.RemoveAll(filepath.Join(dir, name+".json")); err != nil {
+			return fmt.Errorf("remove an old report: %w", err)
+		}
 	}
 	if err := os.WriteFile(path, []byte(text), 0o644); err != nil { //nolint:gosec // not a secret
 		return fmt.Errorf("write the document: %w", err)
 	}
-	return nil
+	return b.chatCurves().save(filepath.Join(dir, "chat.svg"))
 }
 
 // document fills in the prose.
-func (b *book) document(groups []group, drawn map[string]bool) (string, error) {
-	t, err := template.New("performance").Parse(documentText)
+func (b *book) document(groups []group, ofCommit string) (string, error) {
+	t, err := template.New("performance").Funcs(template.FuncMap{"number": number}).Parse(documentText)
 	if err != nil {
 		return "", fmt.Errorf("read the document's template: %w", err)
 	}
-	d := document{Sections: map[string]section{}, Plots: drawn, Machine: b.machine(groups), Others: b.others(), Steady: b.steady()}
-	if b.nats != nil {
-		d.NATS = b.nats.markdown()
+	d := document{
+		Machine: b.machine(groups), Others: b.others(), Commit: ofCommit, LongRun: b.longRun(), Sections: map[string]string{},
+		NATS: natsTable(decode[result](b, natsFew), decode[result](b, natsMany)), Ejabberd: decode[chatResult](b, ejabberdStep),
 	}
-	if b.natsMany != nil {
-		d.NATSMany = b.natsMany.markdown()
+	if r := cmp.Or(b.records[chatSearch], b.records[chatLong]); r != nil {
+		d.ChatShards = r.Shards
 	}
-	for _, name := range sectionsOf(groups) {
-		if s, ok := b.section(groups, name); ok {
-			d.Sections[name] = s
-		}
+	for name, l := range layouts() {
+		d.Sections[name] = b.table(groups, name, l)
 	}
 	var out strings.Builder
 	if err := t.Execute(&out, d); err != nil {
@@ -116,18 +103,8 @@ func (b *book) others() string {
 	return fmt.Sprintf("%.1f to %.1f", slices.Min(all), slices.Max(all))
 }
 
-func sectionsOf(groups []group) []string {
-	var names []string
-	for _, g := range groups {
-		if len(names) == 0 || names[len(names)-1] != g.section {
-			names = append(names, g.section)
-		}
-	}
-	return names
-}
-
-// section makes a section's table of what was measured for it.
-func (b *book) section(groups []group, name string) (section, bool) {
+// table makes a section's table; empty: nothing was measured for it.
+func (b *book) table(groups []group, name string, l layout) string {
 	var titles []string
 	byTitle := map[string][]report{}
 	for _, g := range groups {
@@ -142,17 +119,13 @@ func (b *book) section(groups []group, name string) (section, bool) {
 			byTitle[title] = append(byTitle[title], b.report(one.name))
 		}
 	}
-	l := layoutOf(name)
-	var s section
 	var rows [][]string
 	for _, title := range titles {
 		all := slices.SortedStableFunc(slices.Values(byTitle[title]), func(a, b report) int { return cmp.Compare(a.Completed, b.Completed) })
-		r := &all[len(all)/2]
-		s.reports, rows = append(s.reports, *r), append(rows, l.rows(title, r)...)
+		rows = append(rows, l.rows(title, &all[len(all)/2])...)
 	}
-	s.Table = markdownTable(l.heads, rows)
-	return s, len(rows) > 0
+	if len(rows) == 0 {
+		return ""
+	}
+	return markdownTable(l.heads, rows)
 }
-
-// place is where a plot is kept.
-func (b *book) place(plot string) string { return filepath.Join(b.dir, plot+".svg") }

@@ -15,33 +15,37 @@ import (
 // exampleBook has been measured in part.
 func exampleBook(t *testing.T) *book {
 	t.Helper()
-	b := &book{dir: t.TempDir(), records: map[string]*record{}, nats: example()}
+	b := &book{dir: t.TempDir(), records: map[string]*record{}}
+	nats, err := json.Marshal(example())
+	if err != nil {
+		t.Fatal(err)
+	}
 	const setting = `"scenario":"ingest","commit":"abcdef","machine":{"cores":2,"cpu":"a machine","kernel":"linux 6","go":"go1"}`
 	for name, text := range map[string]string{
 		"ingest-200": `{` + setting + `,"offered_per_s":200,"completed_per_s":199.9,"latency_ms":{"p50":1.5,"p99":6,"p99_9":9,"max":12.25},
 			"server_cpu_us_per_message":432.1,"server_rss_bytes":150000000,"disk_bytes_per_payload_byte":12.5,"sync_ms":{"p50":0.5,"p99":3}}`,
 		full:                 `{` + setting + `,"offered_per_s":2000,"completed_per_s":2000,"latency_ms":{"p50":20,"p99":90}}`,
-		"ingest-25-percent":  `{` + setting + `,"offered_per_s":500,"completed_per_s":500,"latency_ms":{"p50":2,"p99":20}}`,
-		"ingest-90-percent":  `{` + setting + `,"offered_per_s":1800,"completed_per_s":1790,"latency_ms":{"p50":8,"p99":120}}`,
+		"ingest-50-percent":  `{` + setting + `,"offered_per_s":500,"completed_per_s":500,"latency_ms":{"p50":2,"p99":20}}`,
 		"overload-peak-1":    `{` + setting + `,"completed_per_s":2000}`,
 		"overload-peak-2":    `{` + setting + `,"completed_per_s":2100}`,
 		"overload-peak-3":    `{` + setting + `,"completed_per_s":1500}`,
 		"overload-tenfold-1": `{` + setting + `,"offered_per_s":20000,"completed_per_s":1900,"latency_ms":{"p50":3000,"p99":9000},"accepted_ms":{"p99":200},"over_limit":90000}`,
 		"fanout-2":           `{"commit":"abcdef","sessions":500,"members":2,"groups":250,"deliveries_per_s":20000,"delivery_ms":{"p50":1,"p99":2}}`,
-		"fanout-1000":        `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
+		"fanout-10000":       `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
 		chatSearch:           `{"saturation_per_s":300,"completed_per_s":299,"delivery_ms":{"p50":9,"p99":80},"chat_list_ms":{"p99":700},"disk_bytes_per_message":30000}`,
 		chatLong: `{"completed_per_s":290,"intervals":[{"end_s":60,"completed_per_s":100},{"end_s":120,"completed_per_s":300,"server_cpu_us_per_message":4000},
-			{"end_s":180,"completed_per_s":270,"server_cpu_us_per_message":5000,"delivery_ms":{"p99":90},"compaction_debt_bytes":3e8}]}`,
+			{"end_s":180,"completed_per_s":270,"server_cpu_us_per_message":5000,"delivery_ms":{"p99":190},"chat_list_ms":{"max":2500},"state_disk_bytes":3e9,"compaction_debt_bytes":3e8}]}`,
 		"transport-ws-1": `{"completed_per_s":3000}`, "transport-ws-2": `{"completed_per_s":1000}`, "transport-ws-3": `{"completed_per_s":2000}`,
 		"transport-quic-1": `{"completed_per_s":1200}`,
 		"lossy":            `{"transports":[{"transport":"quic","first_message_ms":{"p50":300,"p99":600},"address_change_ms":{"p50":330}},{"transport":"wss"}]}`,
-		"history-5000":     `{"commit":"abcdef","reads":[{"by":"seq","cache":"cold","completed_per_s":1000,"messages_per_s":50000,"latency_ms":{"p50":1}},{"by":"time","cache":"warm"}]}`,
-		"login":            `{"commit":"abcdef","alone":[{"conversations":1,"latency_ms":{"p50":3}},{"conversations":5000,"latency_ms":{"p50":30}}],"crowd":{"sessions":500,"conversations":50,"missed":25,"took_s":2.5}}`,
 		"failover":         `{"commit":"abcdef","conversations":10000,"longest_without_success_ms":2345.6,"again_ms":{"p50":700,"p99":1500,"max":2100},"acknowledged":13000}`,
-		"cost":             `{"commit":"abcdef","comparisons":[{"of":"members","small":{"size":2,"server_cpu_us_per_message":100},"large":{"size":10000,"server_cpu_us_per_message":110},"ratio":1.1}]}`,
+		natsFew:            string(nats),
+		ejabberdStep: `{"workload":{"users":6000,"chats":30000},"systems":[
+			{"name":"Quorate","searched":true,"highest_per_s_p99_100ms":1000,"highest_per_s_p99_1s":2000,"median_at_200":{"p50_ms":3,"queries_per_message":0.25,"allocated_bytes_per_message":9e4}},
+			{"name":"Quorate baseline","searched":true,"highest_per_s_p99_1s":315},{"name":"ejabberd 1","median_at_200":{"server_cpu_us_per_message":1500}}]}`,
 	} {
 		others := 0.25
-		r := &record{Others: &others, Name: name, Command: "quorate bench " + name, Shards: 16, Report: json.RawMessage(text)}
+		r := &record{Others: &others, Name: name, Commit: "abcdef", Command: "quorate bench " + name, Shards: 16, Report: json.RawMessage(text)}
 		if err := b.keep(r); err != nil {
 			t.Fatal(err)
 		}
@@ -52,7 +56,7 @@ func exampleBook(t *testing.T) *book {
 func TestDocument(t *testing.T) {
 	b := exampleBook(t)
 	path := filepath.Join(b.dir, "performance.md")
-	if err := b.publish(suite(time.Second), path); err != nil {
+	if err := b.publish(suite(time.Second, 0), b.dir, path); err != nil {
 		t.Fatal(err)
 	}
 	text, err := os.ReadFile(path)
@@ -61,11 +65,11 @@ func TestDocument(t *testing.T) {
 	}
 	checkGolden(t, "performance.md.golden", string(text))
 	for _, plot := range regexp.MustCompile(`performance/([a-z0-9-]+)\.svg`).FindAllStringSubmatch(string(text), -1) {
-		if _, err := os.Stat(b.place(plot[1])); err != nil {
+		if _, err := os.Stat(filepath.Join(b.dir, plot[1]+".svg")); err != nil {
 			t.Errorf("the document shows a plot that is not drawn: %v", err)
 		}
 	}
-	for _, absent := range []string{"## Idle sessions", "## Message size", "## More than", "NaN", "<no value>"} {
+	for _, absent := range []string{"## Idle sessions", "## Push", "NaN", "<no value>"} {
 		if strings.Contains(string(text), absent) {
 			t.Errorf("the document has %q", absent)
 		}
@@ -75,12 +79,13 @@ func TestDocument(t *testing.T) {
 // TestCommittedDocument keeps docs/performance.md equal to what the template makes of
 // the committed measurements, so that the next "make performance" loses no edit.
 func TestCommittedDocument(t *testing.T) {
-	groups := suite(time.Second)
+	groups := suite(time.Second, 0)
 	b, err := openBook("../../docs/performance", groups)
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := b.document(groups, map[string]bool{"nats": true, "latency": true, "chat": len(b.report(chatLong).Intervals) > 1})
+	of, _ := b.commit() // without one, the page says so
+	text, err := b.document(groups, of)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,34 +95,29 @@ func TestCommittedDocument(t *testing.T) {
 func TestPlots(t *testing.T) {
 	b := exampleBook(t)
 	for range 2 { // the second time must not differ
-		if _, err := b.draw(); err != nil {
+		path := filepath.Join(b.dir, "chat.svg")
+		if err := b.chatCurves().save(path); err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range []string{"nats", "latency"} {
-			text, err := os.ReadFile(b.place(name))
-			if err != nil {
-				t.Fatal(err)
-			}
-			checkGolden(t, name+".svg.golden", string(text))
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
 		}
+		checkGolden(t, "chat.svg.golden", string(text))
 	}
 }
 
 func TestBookIsReadBack(t *testing.T) {
 	b := exampleBook(t)
-	if err := keepJSON(filepath.Join(b.dir, natsFile), b.nats); err != nil {
-		t.Fatal(err)
-	}
-	back, err := openBook(b.dir, suite(time.Second))
+	back, err := openBook(b.dir, suite(time.Second, 0))
 	if err != nil {
 		t.Fatal(err)
 	}
-	drawn := map[string]bool{}
-	want, err := b.document(suite(time.Second), drawn)
+	want, err := b.document(suite(time.Second, 0), "abcdef")
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := back.document(suite(time.Second), drawn)
+	got, err := back.document(suite(time.Second, 0), "abcdef")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,7 +127,7 @@ func TestBookIsReadBack(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(b.dir, "ingest-200.json"), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := openBook(b.dir, suite(time.Second)); err == nil {
+	if _, err := openBook(b.dir, suite(time.Second, 0)); err == nil {
 		t.Error("a broken file is passed over")
 	}
 }
@@ -135,7 +135,7 @@ func TestBookIsReadBack(t *testing.T) {
 func TestRatesFollowFromWhatIsTaken(t *testing.T) {
 	b := exampleBook(t)
 	got := map[string]float64{}
-	for _, g := range suite(time.Second) {
+	for _, g := range suite(time.Second, 0) {
 		for _, s := range g.steps {
 			if s.rate != nil {
 				got[s.name] = s.rate(b)
@@ -143,18 +143,20 @@ func TestRatesFollowFromWhatIsTaken(t *testing.T) {
 		}
 	}
 	want := map[string]float64{
-		"ingest-10-percent": 200, "ingest-25-percent": 500, "ingest-50-percent": 1000,
-		"ingest-75-percent": 1500, "ingest-90-percent": 1800, chatLong: 300,
+		"ingest-50-percent": 1000, chatLong: 300,
 		"overload-tenfold-1": 20_000, "overload-tenfold-2": 21_000, "overload-tenfold-3": 15_000,
 	}
 	if !cmp.Equal(got, want) {
 		t.Error(cmp.Diff(want, got))
 	}
+	if got := chatGroup(800).steps[1].rate(b); got != 800 {
+		t.Errorf("the long run has a rate of %v, want the one given", got)
+	}
 }
 
 func TestStepsHaveNamesOfTheirOwn(t *testing.T) {
-	seen := map[string]bool{natsFile: true}
-	for _, g := range suite(time.Second) {
+	seen := map[string]bool{}
+	for _, g := range suite(time.Second, 0) {
 		for _, s := range g.steps {
 			if seen[s.name] {
 				t.Errorf("two steps are %s", s.name)

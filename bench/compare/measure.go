@@ -15,49 +15,69 @@ import (
 	"time"
 )
 
-// suiteRun runs the suite.
+// suiteRun runs the suite. It collects the reports of each commit in a directory of their own, so
+// that the published ones stay consistent, and the tree clean, until all steps are measured.
 type suiteRun struct {
-	quorate, dir string
-	chatProfile  string
-	only         *regexp.Regexp
-	book         *book
-	progress     io.Writer
+	*comparison // with NATS; its program, directory and duration are also those of the other steps
+
+	to, doc                string
+	baseline, baselineName string
+	chatProfile            string
+	only                   *regexp.Regexp
+	again, partial         bool
+	commit                 string
+	book                   *book
 }
 
-func performance(ctx context.Context, args []string, out, progress io.Writer) error {
-	var to, doc, only, chatProfile string
+func performance(ctx context.Context, args []string, out, progress io.Writer) (err error) {
 	flags := flag.NewFlagSet("performance", flag.ContinueOnError)
-	c := newComparison(flags, progress)
-	flags.StringVar(&to, "to", "docs/performance", "directory for figures and plots")
-	flags.StringVar(&doc, "doc", "docs/performance.md", "the document that is made of them")
-	flags.StringVar(&only, "only", ".", "steps whose name this expression matches; the others stay as they were measured")
-	flags.StringVar(&chatProfile, "chat-profile", "", "the profile of a running cluster that keeps the chat's data between runs; empty: a new cluster")
-	flags.DurationVar(&c.base.duration, "duration", 10*time.Second, "of most steps")
+	s := &suiteRun{comparison: newComparison(flags, progress)}
+	flags.StringVar(&s.to, "to", "docs/performance", "directory for figures and plots")
+	flags.StringVar(&s.doc, "doc", "docs/performance.md", "the document that is made of them")
+	only := flags.String("only", ".", "measure only the steps whose name this expression matches")
+	flags.BoolVar(&s.again, "again", false, "also measure steps that have a report of this commit")
+	flags.BoolVar(&s.partial, "partial", false, "write the document without the steps that have no report of this commit")
+	chatRate := flags.Uint("chat-rate", 0, "messages a second in the 30-minute run; 0: the highest rate that the search found")
+	flags.StringVar(&s.chatProfile, "chat-profile", "", "the profile of a running cluster for the chat; empty: the cluster in DIR/chat")
+	flags.DurationVar(&s.base.duration, "duration", 8*time.Second, "of most steps")
+	baselineFlags(flags, &s.baseline, &s.baselineName)
 	if err := parse(flags, args, progress); err != nil {
 		return err
 	}
-	wanted, err := regexp.Compile(only)
-	if err != nil {
+	if s.only, err = regexp.Compile(*only); err != nil {
 		return fmt.Errorf("%w: -only: %w", errMisused, err)
 	}
-	if err := errors.Join(c.validate(), absolute(&c.quorate, &c.dir, &to, &doc)); err != nil {
+	if err := errors.Join(s.validate(), absolute(&s.quorate, &s.dir, &s.to, &s.doc)); err != nil {
 		return err
 	}
-	groups := suite(c.base.duration)
-	book, err := openBook(to, groups)
+	groups := suite(s.base.duration, float64(*chatRate))
+	if err := s.resume(ctx, groups); err != nil {
+		return err
+	}
+	if err := s.run(ctx, groups); err != nil {
+		return err
+	}
+	if missing := s.book.missing(groups); len(missing) > 0 && !s.partial {
+		_, err := fmt.Fprintf(out, "%s is unchanged until these steps are measured: %s\n", s.doc, strings.Join(missing, " "))
+		return err
+	}
+	return s.book.publish(groups, s.to, s.doc)
+}
+
+// resume finds the reports that this commit already has, published or not.
+func (s *suiteRun) resume(ctx context.Context, groups []group) (err error) {
+	if s.commit, err = cleanCommit(ctx, s.to, s.doc, s.dir); err != nil {
+		return err
+	}
+	if s.book, err = openBook(filepath.Join(s.dir, "reports", s.commit), groups); err != nil {
+		return err
+	}
+	say(s.progress, "the reports are collected in %s", s.book.dir)
+	published, err := openBook(s.to, groups)
 	if err != nil {
 		return err
 	}
-	s := &suiteRun{quorate: c.quorate, dir: c.dir, chatProfile: chatProfile, only: wanted, book: book, progress: progress}
-	err = s.run(ctx, groups)
-	if err == nil && wanted.MatchString("nats") {
-		err = s.compare(ctx, *c, natsFile, &book.nats, out)
-	}
-	if err == nil && wanted.MatchString("nats-many") {
-		c.base.connections, c.base.conversations, c.records = 64, 50_000, 0
-		err = s.compare(ctx, *c, natsManyFile, &book.natsMany, out)
-	}
-	return errors.Join(err, book.publish(groups, doc))
+	return s.book.adopt(published, s.commit)
 }
 
 // run measures what is wanted of all groups. What fails keeps the others from
@@ -76,14 +96,18 @@ func (s *suiteRun) run(ctx context.Context, groups []group) error {
 	return errors.Join(errs...)
 }
 
-// compare measures Quorate and NATS in turn, as "compare nats" does.
-func (s *suiteRun) compare(ctx context.Context, c comparison, file string, to **result, out io.Writer) error {
-	r, err := c.run(ctx)
-	if err != nil {
-		return err
-	}
-	c.out, *to = filepath.Join(s.book.dir, file), r
-	return c.publish(r, out)
+func (s *suiteRun) natsFew(ctx context.Context) (any, error) { return s.comparison.run(ctx) }
+
+func (s *suiteRun) natsMany(ctx context.Context) (any, error) {
+	c := *s.comparison
+	c.base.connections, c.base.conversations, c.records = 64, 50_000, 0
+	return c.run(ctx)
+}
+
+func (s *suiteRun) ejabberd(ctx context.Context) (any, error) {
+	return compareChatIsolated(ctx, []string{
+		"-quorate", s.quorate, "-chatload", filepath.Join(filepath.Dir(s.quorate), "chatload"), "-baseline", s.baseline, "-baseline-name", s.baselineName,
+	}, s.progress)
 }
 
 // absolute makes paths independent of the working directory.
@@ -98,14 +122,23 @@ func absolute(paths ...*string) error {
 	return nil
 }
 
-// group measures the steps of a group that are wanted.
-func (s *suiteRun) group(ctx context.Context, g group) (err error) {
-	var wanted []step
+// wanted returns the steps of a group that have to be measured.
+func (s *suiteRun) wanted(g group) (steps []step) {
 	for _, one := range g.steps {
-		if s.only.MatchString(one.name) {
-			wanted = append(wanted, one)
+		switch {
+		case !s.only.MatchString(one.name):
+		case s.again || s.book.records[one.name] == nil:
+			steps = append(steps, one)
+		default:
+			say(s.progress, "%s is already measured; -again repeats it", one.name)
 		}
 	}
+	return steps
+}
+
+// group measures those steps on one cluster.
+func (s *suiteRun) group(ctx context.Context, g group) (err error) {
+	wanted := s.wanted(g)
 	if len(wanted) == 0 {
 		return nil
 	}
@@ -119,11 +152,19 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 		return err
 	}
 	var env []string
-	if g.chat && s.chatProfile != "" {
+	switch {
+	case g.chat && s.chatProfile != "":
 		env = append(os.Environ(), "QUORATE_PROFILE="+s.chatProfile)
 		g.shards = 0 // not known of a cluster that is already running
-	} else if g.shards > 0 {
-		fmt.Fprintf(s.progress, "%s  %s: starting a cluster of %d shards\n", time.Now().Format(time.TimeOnly), g.section, g.shards)
+	case g.chat:
+		cluster, err := startChatCluster(ctx, s.quorate, s.dir, s.progress)
+		if err != nil {
+			return err
+		}
+		defer cluster.stop()
+		env = cluster.env()
+	case g.shards > 0:
+		say(s.progress, "%s: starting a cluster of %d shards", g.section, g.shards)
 		cluster, err := startQuorate(ctx, &quorateSystem{exe: s.quorate, shards: g.shards, push: g.push}, dir)
 		if err != nil {
 			return fmt.Errorf("%s: start a cluster: %w", g.section, err)
@@ -132,7 +173,7 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 		env = cluster.env()
 	}
 	for _, one := range wanted {
-		r := &record{Name: one.name, Shards: g.shards, Others: &others}
+		r := &record{Name: one.name, Commit: s.commit, Shards: g.shards, Others: &others}
 		if err := s.step(ctx, dir, env, one, r); err != nil {
 			return fmt.Errorf("%s: %w", one.name, err)
 		}
@@ -160,6 +201,15 @@ func othersNow(ctx context.Context) (float64, error) {
 // step runs quorate bench, and takes down what it prints. It speaks to the
 // cluster that its environment tells it of, or starts one in the directory.
 func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step, r *record) error {
+	if one.compare != nil {
+		r.Command = "compare " + strings.Join(one.args, " ")
+		say(s.progress, "%s", r.Command)
+		compared, err := one.compare(s, ctx)
+		if err == nil {
+			r.Report, err = json.Marshal(compared)
+		}
+		return err
+	}
 	args := append([]string{"bench"}, one.args...)
 	if one.rate != nil {
 		rate := one.rate(s.book)
@@ -170,20 +220,20 @@ func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step,
 	}
 	r.Command = "quorate " + strings.Join(args, " ")
 	where := "--probe-dir"
-	if r.Shards == 0 {
+	if env == nil {
 		where = "--dir"
 	}
 	exe, args := s.quorate, append(args, "--json", where, dir)
 	if one.lossy {
 		exe, args, r.Command = filepath.Join(filepath.Dir(s.quorate), "lossy"), []string{"-quorate", s.quorate, "-dir", dir}, "lossy"
 	}
-	fmt.Fprintf(s.progress, "%s    %s\n", time.Now().Format(time.TimeOnly), r.Command)
+	say(s.progress, "  %s", r.Command)
 	p, err := prepare(ctx, filepath.Join(dir, one.name+".log"), exe, args...)
 	if err != nil {
 		return err
 	}
 	var out bytes.Buffer
-	p.cmd.Stdout, p.cmd.Env = &out, env
+	p.cmd.Stdout, p.cmd.Stderr, p.cmd.Env = &out, io.MultiWriter(p.log, s.progress), env
 	if err := p.start(); err != nil {
 		return err
 	}
@@ -191,10 +241,7 @@ func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step,
 	if !json.Valid(out.Bytes()) {
 		return p.gone()
 	}
-	if p.err != nil { // there is a report that says what failed
-		fmt.Fprintf(s.progress, "            %s\n", lastLine(p.log.Name()))
-	}
-	r.Report = bytes.TrimSpace(out.Bytes())
+	r.Report = bytes.TrimSpace(out.Bytes()) // also after a failure, which the report describes
 	return ctx.Err()
 }
 

@@ -1,11 +1,9 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"image/color"
 	"math"
-	"slices"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
@@ -17,7 +15,6 @@ import (
 const (
 	plotWidth  = 18 * vg.Centimeter
 	plotHeight = 9 * vg.Centimeter
-	barWidth   = vg.Length(22)
 	lineWidth  = vg.Length(2)
 )
 
@@ -67,36 +64,6 @@ func decimals(v float64) int {
 	return 1
 }
 
-// bars is a chart of groups of bars: values[series][group].
-type bars struct {
-	title, y string
-	groups   []string
-	series   []string
-	values   [][]float64
-}
-
-func (b *bars) draw() (*plot.Plot, error) {
-	p := newPlot(b.title, "", b.y)
-	p.Y.Min = 0
-	for i, values := range b.values {
-		chart, err := plotter.NewBarChart(plotter.Values(values), barWidth)
-		if err != nil {
-			return nil, fmt.Errorf("draw %q: %w", b.title, err)
-		}
-		chart.Color = shades(i)
-		chart.LineStyle.Width = 0
-		chart.Offset = barWidth * vg.Length(float64(i)-float64(len(b.values)-1)/2)
-		p.Add(chart)
-		if len(b.series) > 1 {
-			p.Legend.Add(b.series[i], chart)
-		}
-	}
-	p.NominalX(b.groups...)
-	p.X.Min, p.X.Max = -0.6, float64(len(b.groups))-0.4
-	p.Y.Max *= 1.1 // room for the legend
-	return p, nil
-}
-
 // line is one line of a chart.
 type line struct {
 	name   string
@@ -131,88 +98,17 @@ func (c *curves) draw() (*plot.Plot, error) {
 	return p, nil
 }
 
-// chart is what can be drawn.
-type chart interface{ draw() (*plot.Plot, error) }
-
-// draw draws all plots that there are figures for, and says which.
-func (b *book) draw() (map[string]bool, error) {
-	drawn := map[string]bool{}
-	for name, c := range b.charts() {
-		p, err := c.draw()
-		if err != nil {
-			return nil, err
-		}
-		if err := p.Save(plotWidth, plotHeight, b.place(name)); err != nil {
-			return nil, fmt.Errorf("write the plot %s: %w", name, err)
-		}
-		drawn[name] = true
+// save writes the chart, unless it has no points.
+func (c *curves) save(path string) error {
+	if len(c.lines[0].points) == 0 {
+		return nil
 	}
-	return drawn, nil
-}
-
-// charts are the plots that there are figures for.
-func (b *book) charts() map[string]chart {
-	charts := map[string]chart{}
-	if b.nats != nil {
-		charts["nats"] = b.nats.bars("Durable messages of 256 B", "messages/s", func(s *sample) float64 { return s.Completed })
+	p, err := c.draw()
+	if err != nil {
+		return err
 	}
-	if c := b.chatCurves(); len(c.lines[0].points) > 1 {
-		charts["chat"] = c
+	if err := p.Save(plotWidth, plotHeight, path); err != nil {
+		return fmt.Errorf("write the plot %s: %w", path, err)
 	}
-	if c := b.latencyCurves(); len(c.lines[0].points) > 1 {
-		charts["latency"] = c
-	}
-	return charts
-}
-
-// bars compares a figure of all systems.
-func (r *result) bars(title, y string, figure func(*sample) float64) *bars {
-	b := &bars{title: title, y: y}
-	for _, c := range r.Cells {
-		series := fmt.Sprintf("%d in flight", c.InFlight)
-		i := slices.Index(b.series, series)
-		if i < 0 {
-			i = len(b.series)
-			b.series, b.values = append(b.series, series), append(b.values, nil)
-		}
-		if i == 0 {
-			b.groups = append(b.groups, c.label())
-		}
-		b.values[i] = append(b.values[i], figure(&c.Median))
-	}
-	return b
-}
-
-// label is a setup's name in two lines.
-func (s setup) label() string {
-	if s.System == quorateName {
-		return fmt.Sprintf("Quorate\n%d shards", s.Groups)
-	}
-	durable := "sync always"
-	if s.Sync != syncAlways {
-		durable = "sync later"
-	}
-	return fmt.Sprintf("NATS × %d\n%s", s.Groups, durable)
-}
-
-// latencyCurves draws latencies by the rate that was offered, as far as it was
-// answered.
-func (b *book) latencyCurves() *curves {
-	c := &curves{title: "From when a message is due to its acknowledgement", x: "messages/s offered", y: "ms", lines: []line{{name: "p50"}, {name: "p99"}}}
-	var seen []report
-	for _, s := range rates(0) {
-		r := b.report(s.name)
-		if s.name != full && r.Completed > 0.9*r.Offered {
-			seen = append(seen, r)
-		}
-	}
-	slices.SortFunc(seen, func(a, b report) int { return cmp.Compare(a.Offered, b.Offered) })
-	for _, r := range seen {
-		for i, v := range []float64{r.Latency.P50, r.Latency.P99} {
-			if v > 0 { // the scale is logarithmic
-				c.lines[i].points = append(c.lines[i].points, plotter.XY{X: r.Offered, Y: v})
-			}
-		}
-	}
-	return c
+	return nil
 }

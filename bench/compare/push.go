@@ -19,10 +19,7 @@ func pushGroups(d time.Duration) []group {
 		all = append(all, group{section: "push", shards: shards, push: push, steps: []step{{name: "push-" + name, title: title, args: args}}})
 	}
 	add("off-rate", "off, 1,000 a second", false, "--rate", "1000")
-	add("on-rate", "on, 1,000 a second", true, "--rate", "1000")
 	add("each-rate", "a notification for each, 1,000 a second", true, "--rate", "1000", "--phones")
-	add("off-full", "off, 512 in flight", false, "--in-flight", "512")
-	add("on-full", "on, 512 in flight", true, "--in-flight", "512")
 	return all
 }
 

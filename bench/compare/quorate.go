@@ -106,9 +106,10 @@ func (r *runningQuorate) startDev(ctx context.Context, n int) error {
 	return nil
 }
 
-// env keeps the profile with the cluster, and not in the user's own place.
+// env keeps the profile with the cluster, and not in the user's own place. It drops the user's variables, which may name another cluster.
 func (r *runningQuorate) env() []string {
-	return slices.Concat(os.Environ(), r.moreEnv, []string{"QUORATE_PROFILE=" + filepath.Join(r.dir, "profile.json")})
+	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "QUORATE_") })
+	return slices.Concat(inherited, r.moreEnv, []string{"QUORATE_PROFILE=" + filepath.Join(r.dir, "profile.json")})
 }
 
 // command prepares a quorate command for this cluster.

@@ -10,10 +10,10 @@ const rounds = 3
 
 // transportGroups compare QUIC with WebSocket.
 func transportGroups(d time.Duration) []group {
-	busy := group{section: "transports", shards: shards}
+	busy := group{section: "sends", shards: shards}
 	for round := range rounds {
-		for _, t := range [][2]string{{"ws", webSocket}, {"quic", quic}} {
-			busy.steps = append(busy.steps, step{name: fmt.Sprintf("transport-%s-%d", t[0], round+1), title: t[1], args: []string{
+		for _, t := range [][2]string{{"ws", webSocket + " without TLS"}, {"quic", quic}} {
+			busy.steps = append(busy.steps, step{name: fmt.Sprintf("transport-%s-%d", t[0], round+1), title: "512 connections, " + t[1], args: []string{
 				"ingest", "--connections", "512", "--conversations", "512", "--in-flight", "512", "--transport", t[0], "--duration", d.String(),
 			}})
 		}

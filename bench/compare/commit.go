@@ -1,0 +1,47 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"os/exec"
+	"slices"
+	"strings"
+)
+
+// cleanCommit returns the last commit that changed anything but the outputs, so that committing them does
+// not outdate them. It fails if anything else differs from that commit.
+func cleanCommit(ctx context.Context, outputs ...string) (string, error) {
+	git := func(args ...string) (string, error) { return output(exec.CommandContext(ctx, "git", args...)) }
+	root, err := git("rev-parse", "--show-toplevel")
+	if err != nil {
+		return "", err
+	}
+	paths := []string{"--", root}
+	for _, path := range outputs {
+		if inside, ok := strings.CutPrefix(path, root+"/"); ok {
+			paths = append(paths, ":(top,exclude)"+inside)
+		}
+	}
+	changes, err := git(append([]string{"status", "--porcelain", "--untracked-files=normal"}, paths...)...)
+	if err != nil {
+		return "", err
+	}
+	if changes != "" {
+		return "", fmt.Errorf("the figures must be of a clean commit, so commit or remove these changes:\n%s", changes)
+	}
+	return git(append([]string{"log", "-1", "--abbrev=12", "--format=%h"}, paths...)...)
+}
+
+// commit returns the commit of all records. It fails if they differ, or if one has none.
+func (b *book) commit() (string, error) {
+	steps := map[string][]string{}
+	for _, name := range slices.Sorted(maps.Keys(b.records)) {
+		of := b.records[name].Commit
+		steps[of] = append(steps[of], name)
+	}
+	if all := slices.Collect(maps.Keys(steps)); len(all) == 1 && all[0] != "" {
+		return all[0], nil
+	}
+	return "", fmt.Errorf("the reports in %s are not of one commit, so run \"make performance\": %q", b.dir, steps)
+}
