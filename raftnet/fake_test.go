@@ -277,6 +277,10 @@ func (g *group) start(id wire.NodeID) *replica {
 	r := &replica{id: id, store: raft.NewInmemStore(), snaps: raft.NewInmemSnapshotStore(), history: &history{pad: g.pad}, gate: &Gate{}}
 	opts := g.options
 	opts.Applied, opts.Gate = r.history.applied.Load, r.gate
+	opts.LastIndex = func() uint64 {
+		last, _ := r.store.LastIndex()
+		return last
+	}
 	opts.Members = func() (members []Member) {
 		if running := r.running.Load(); running != nil {
 			members, _ = Members(running)

@@ -14,6 +14,8 @@ import (
 const (
 	// sparePause is how long a spare follower goes without an append, give or take a half.
 	sparePause = 16 * time.Millisecond
+	// sparePauses is how many pauses may follow each other, until as many entries have gathered.
+	sparePauses = 6
 	// spareTime is how long it stays spare at most: another may have become the slower one.
 	spareTime = time.Second
 	// spareEntries is half of what raft puts into an append at most.
@@ -50,22 +52,46 @@ func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 	case now.After(p.spare.until), !t.opts.Busy():
 	case p.spare.heavy:
 		return
-	// The pauses of all shards end together, so that their appends share writes and syncs.
-	case p.unneededFor(now.Add(sparePause).Round(sparePause).Sub(now), lastOf(args)):
+	case p.unneededAfter(args):
 		return
 	}
 	p.spare = spareState{}
 	t.spare.CompareAndSwap(p, nil)
 }
 
-// unneededFor waits, and tells whether the others have committed more than was sent here.
-func (p *pipeline) unneededFor(pause time.Duration, sent uint64) bool {
-	timer := time.NewTimer(pause)
+// unneededAfter pauses, and reports whether the others have committed more than was sent here.
+//
+// At a moderate rate one pause gathers only one entry. So more pauses follow a small append, unless
+// an entry stays uncommitted for a whole pause, or two pauses pass without a new one.
+func (p *pipeline) unneededAfter(args *raft.AppendEntriesRequest) bool {
+	opts, sent := &p.t.opts, lastOf(args)
+	if opts.LastIndex == nil || appendSize(args) > opts.MaxAppendBytes/16 {
+		p.sleep()
+		return opts.Applied() > sent
+	}
+	earlier, before := uint64(0), sent // the log's end when the last two pauses began
+	for range sparePauses {
+		p.sleep()
+		last := opts.LastIndex()
+		if opts.Applied() < before {
+			return false
+		}
+		if last == earlier || last >= sent+sparePauses || p.t.hurry.Load() > 0 {
+			break
+		}
+		earlier, before = before, last
+	}
+	return opts.Applied() > sent
+}
+
+// sleep waits for one pause. Those of all shards end together, so that their appends share writes and syncs.
+func (p *pipeline) sleep() {
+	now := time.Now()
+	timer := time.NewTimer(now.Add(sparePause).Round(sparePause).Sub(now))
 	defer timer.Stop()
 	select {
 	case <-timer.C:
 	case <-p.ended:
 	case <-p.t.closed:
 	}
-	return p.t.opts.Applied() > sent
 }

@@ -71,3 +71,65 @@ func TestSpareFollower(t *testing.T) {
 		}
 	})
 }
+
+func TestSpareFollowerAtAModerateRate(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		g := newGroup(t, 1)
+		g.options.Busy = func() bool { return true }
+		g.net.set(func() { g.net.mu.fifo = true })
+		g.startAll()
+		defer g.stopAll()
+		l, written := g.leader(), 0
+		write := func(entries int) (longest time.Duration) {
+			for range entries {
+				time.Sleep(14 * time.Millisecond)
+				began := time.Now()
+				written++
+				g.write(l, written, written)
+				longest = max(longest, time.Since(began))
+			}
+			return longest
+		}
+		write(10)
+		before := g.net.count(kindAppend)
+		longest := write(300)
+		if appends := g.net.count(kindAppend) - before; appends > 390 || longest > 3*time.Millisecond {
+			t.Errorf("%d appends for 300 entries, and one took %v", appends, longest)
+		}
+		for l.trans.spare.Load() == nil && written < 1000 {
+			write(1)
+		}
+		spare := l.trans.spare.Load()
+		if spare == nil {
+			t.Fatal("no follower is spare")
+		}
+		for _, id := range g.others(l.id) {
+			if id != spare.to {
+				g.stop(id)
+			}
+		}
+		if longest := write(20); longest > 3*sparePause {
+			t.Errorf("with the spare follower alone an entry took %v", longest)
+		}
+	})
+}
+
+func TestConfirmTerm(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		g := newGroup(t, 1)
+		g.startAll()
+		defer g.stopAll()
+		l := g.leader()
+		term, follower := l.raft.CurrentTerm(), Server{Node: g.others(l.id)[0]}
+		if !l.trans.ConfirmTerm(follower.ID(), term) {
+			t.Error("the current term was not confirmed")
+		}
+		if l.trans.ConfirmTerm(follower.ID(), term-1) {
+			t.Error("an earlier term was confirmed")
+		}
+		g.stop(follower.Node)
+		if l.trans.ConfirmTerm(follower.ID(), term) {
+			t.Error("a stopped follower confirmed the term")
+		}
+	})
+}

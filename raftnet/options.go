@@ -40,6 +40,10 @@ type Options struct {
 	// get them at once.
 	Busy func() bool
 
+	// LastIndex returns the end of this replica's log. With it, that follower waits longer
+	// while entries are few and are committed without it. Nil: it does not.
+	LastIndex func() uint64
+
 	// Installs bounds how many snapshots this node receives at once; its
 	// transports share it. Default: one of its own, of 1.
 	Installs *Limiter

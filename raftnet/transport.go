@@ -69,8 +69,8 @@ func (t *Transport) Pause() { t.pending.close(ErrClosed) }
 // Resume ends that, unless the transport was closed.
 func (t *Transport) Resume() { t.pending.reopen(t.closed) }
 
-// Hurry adds n to the count of strong reads that wait. While there are any,
-// heartbeats and their answers are not held back.
+// Hurry adds n to the count of strong reads and leadership transfers that wait. While there are any,
+// heartbeats and their answers are not held back, and the spare follower's pauses are not extended.
 func (t *Transport) Hurry(n int) {
 	after := t.hurry.Add(int64(n))
 	if after <= 0 || after-int64(n) > 0 {
@@ -118,7 +118,7 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 		return t.call(&call{
 			to: wire.NodeID(target), answer: kindAppendAnswer, decode: decode,
 			repeat: t.opts.Round / 6, timeout: t.opts.Round, hurried: true,
-			send: func(id uint64) error { return t.sendHeartbeat(wire.NodeID(target), id, args) },
+			send: func(id uint64) error { return t.sendHeartbeat(wire.NodeID(target), id, args, t.hurry.Load() > 0) },
 		})
 	}
 	cut(args, t.opts.MaxAppendBytes)
@@ -133,8 +133,21 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 	})
 }
 
-func (t *Transport) sendHeartbeat(to wire.NodeID, id uint64, args *raft.AppendEntriesRequest) error {
-	urgent := t.hurry.Load() > 0
+// ConfirmTerm sends one follower a heartbeat at once, and reports whether it answered in the same term.
+// Only the replica that was elected in the term may call it. A lost heartbeat is not repeated.
+func (t *Transport) ConfirmTerm(follower raft.ServerID, term uint64) bool {
+	to, self := wire.NodeID(follower), []byte(t.LocalAddr()) // a server's id is also its address
+	args := raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}, Term: term}
+	var resp raft.AppendEntriesResponse
+	err := t.call(&call{
+		to: to, answer: kindAppendAnswer, repeat: t.opts.Round / 6, // with no timeout, it ends in place of the first repeat
+		decode: func(body []byte) error { return t.decodeAppendAnswer(body, &resp) },
+		send:   func(id uint64) error { return t.sendHeartbeat(to, id, &args, true) },
+	})
+	return err == nil && resp.Term == term
+}
+
+func (t *Transport) sendHeartbeat(to wire.NodeID, id uint64, args *raft.AppendEntriesRequest, urgent bool) error {
 	b := make([]byte, 0, headBytes+len(args.ID)+16)
 	b = appendHeartbeat(appendHead(b, kindHeartbeat, id), args, urgent)
 	if urgent {

@@ -8,12 +8,13 @@
 //   - fair_queue.go, proposer.go: commands wait in a bounded, fair queue; one
 //     goroutine packs whatever waits into one entry. One entry is in flight, a
 //     second only when a full one waits.
-//   - proposal_rounds.go: the shards of a busy node propose together.
+//   - group_commit.go, session_rates.go, background.go: how long a command waits
+//     for others, of its own shard and of the node's other shards.
 //   - fsm.go: what raft calls. It hands entries to the state machine and knows
 //     neither the replica nor what a command says.
 //   - leadership.go: who leads, the barrier of a new leader, handing over.
-//   - linearizable_read.go, leader_confirmation.go: strong reads. All reads that wait share one round of
-//     heartbeats, and only heartbeats sent after the round began count.
+//   - linearizable_read.go, leader_confirmation.go: strong reads. All reads that wait share one
+//     confirmation, and only heartbeats and entries sent after they began count.
 //   - snapshot_log_compaction.go: when the raft log is cut, counted in bytes.
 //   - hash_checkpoints.go, scrub.go: how forks between replicas and rot on one disk
 //     are found.

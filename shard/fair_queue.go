@@ -15,9 +15,10 @@ type Outcome struct {
 
 // call is one command on its way.
 type call struct {
-	key  uint64
-	cmd  []byte
-	done func(Outcome)
+	key      uint64
+	cmd      []byte
+	done     func(Outcome)
+	priority priority
 }
 
 // share is what one key holds of the queue's bounds.
@@ -35,7 +36,7 @@ type queue struct {
 	waiting      []call // from head on
 	head         int
 	waitingBytes int
-	foreground   int       // waiting calls that are not background commands
+	demand       demand    // of the waiting calls
 	due          time.Time // when waiting background commands start a round of their own
 	pending      share     // waiting and in flight
 	byKey        map[uint64]share
@@ -70,9 +71,8 @@ func (q *queue) push(c call) error {
 	q.pending.calls++
 	q.pending.bytes += size
 	q.waitingBytes += size
-	if !IsBackground(c.key) {
-		q.foreground++
-	} else if q.len() == q.foreground {
+	q.demand.add(c.priority, 1)
+	if c.priority == priorityBackground && q.len() == q.demand.total() {
 		q.due = time.Now().Add(backgroundDelay)
 	}
 	q.waiting = append(q.waiting, c)
@@ -87,7 +87,7 @@ func (q *queue) full() bool { return q.len() >= q.packCalls || q.waitingBytes >=
 
 // delay returns how much longer the waiting calls can do without a round of their own.
 func (q *queue) delay() time.Duration {
-	if q.foreground > 0 || q.full() {
+	if q.demand.total() > 0 || q.full() {
 		return 0
 	}
 	return time.Until(q.due)
@@ -102,9 +102,7 @@ func (q *queue) take(batch []call) []call {
 			break
 		}
 		q.waitingBytes -= len(c.cmd)
-		if !IsBackground(c.key) {
-			q.foreground--
-		}
+		q.demand.add(c.priority, -1)
 		batch = append(batch, *c)
 		*c = call{}
 		q.head++

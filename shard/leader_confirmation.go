@@ -1,13 +1,14 @@
 package shard
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 )
 
-// tap stands between raft and its transport and notes which nodes confirmed
+// observedTransport stands between raft and its transport and notes which nodes confirmed
 // this leader's term, in answer to a request sent after a given moment.
 //
 // It is needed because raft's VerifyLeader counts any success that arrives
@@ -17,7 +18,7 @@ import (
 //
 // It also hides the transport's Close from raft, which would otherwise close
 // what the replica was only lent.
-type tap struct {
+type observedTransport struct {
 	raft.Transport
 	raft.WithPreVote
 
@@ -28,16 +29,17 @@ type tap struct {
 		sync.Mutex
 		term  uint64
 		acked map[raft.ServerID]uint64 // the newest round that a node confirmed in this term
+		order []raft.ServerID          // who has confirmed the newest round, the fastest first
 		moved chan struct{}            // closed at the next confirmation; nil while nobody waits
 	}
 }
 
-func newTap(t raft.Transport, preVote raft.WithPreVote) *tap {
-	return &tap{Transport: t, WithPreVote: preVote}
+func observeTransport(t raft.Transport, preVote raft.WithPreVote) *observedTransport {
+	return &observedTransport{Transport: t, WithPreVote: preVote}
 }
 
 // pause has the transport wait for no answers while raft is shut down, if it can.
-func (t *tap) pause(on bool) {
+func (t *observedTransport) pause(on bool) {
 	p, ok := t.Transport.(interface {
 		Pause()
 		Resume()
@@ -53,7 +55,7 @@ func (t *tap) pause(on bool) {
 
 // AppendEntries implements raft.Transport. Heartbeats come through here; what
 // is pipelined does not, and is not needed.
-func (t *tap) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+func (t *observedTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	round := t.round.Load() // before it is sent
 	if err := t.Transport.AppendEntries(id, target, args, resp); err != nil {
 		return err
@@ -65,7 +67,7 @@ func (t *tap) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *r
 	return nil
 }
 
-func (t *tap) confirm(term uint64, id raft.ServerID, round uint64) {
+func (t *observedTransport) confirm(term uint64, id raft.ServerID, round uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if term < t.mu.term {
@@ -73,6 +75,9 @@ func (t *tap) confirm(term uint64, id raft.ServerID, round uint64) {
 	}
 	if term > t.mu.term || t.mu.acked == nil {
 		t.mu.term, t.mu.acked = term, make(map[raft.ServerID]uint64)
+	}
+	if round == t.round.Load() && !slices.Contains(t.mu.order, id) {
+		t.mu.order = append(t.mu.order, id)
 	}
 	t.mu.acked[id] = max(t.mu.acked[id], round)
 	if t.mu.moved != nil {
@@ -82,12 +87,29 @@ func (t *tap) confirm(term uint64, id raft.ServerID, round uint64) {
 }
 
 // begin starts a round: only what is sent from now on confirms it.
-func (t *tap) begin() uint64 { return t.round.Add(1) }
+func (t *observedTransport) begin() uint64 {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.mu.order = t.mu.order[:0]
+	return t.round.Add(1)
+}
+
+// fastest returns the voters that first confirmed the newest round, as many as a leader needs.
+func (t *observedTransport) fastest(voters []raft.ServerID) (ids []raft.ServerID) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, id := range t.mu.order {
+		if len(ids) < len(voters)/2 && slices.Contains(voters, id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
 
 // confirmed tells whether a majority of the voters, self among them, confirmed
 // the term in the round or a later one. If not, the channel is closed at the
 // next confirmation.
-func (t *tap) confirmed(term, round uint64, voters []raft.ServerID, self raft.ServerID) (bool, <-chan struct{}) {
+func (t *observedTransport) confirmed(term, round uint64, voters []raft.ServerID, self raft.ServerID) (bool, <-chan struct{}) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	votes := 0

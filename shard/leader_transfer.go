@@ -42,13 +42,17 @@ func (r *Replica) transfer(to wire.NodeID) error {
 	if err != nil {
 		return err
 	}
-	failed := &r.group.tap.transfers
+	failed := &r.group.transport.transfers
 	// An idle leader appends at least once per election timeout.
 	if !failed.await(r.ctx, successor.ID, r.opts.ElectionTimeout) {
 		return fmt.Errorf("transfer leadership of shard %d to %q: replication to it has stalled since the last attempt", r.place.Shard, to)
 	}
 	r.proposer.hold()
 	defer r.proposer.release()
+	if r.hurry != nil { // the successor may be the follower whose appends are delayed
+		r.hurry.Hurry(1)
+		defer r.hurry.Hurry(-1)
+	}
 	var future raft.Future
 	if to == "" {
 		future = instance.LeadershipTransfer()

@@ -58,24 +58,24 @@ func (f *failedTransfers) await(ctx context.Context, id raft.ServerID, limit tim
 }
 
 // AppendEntriesPipeline implements raft.Transport. Raft calls it when a follower has caught up.
-func (t *tap) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
+func (t *observedTransport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
 	pipeline, err := t.Transport.AppendEntriesPipeline(id, target)
 	if err != nil {
 		t.transfers.resume(id) // without pipelining, this is the only sign of progress
 		return nil, err
 	}
-	return &tappedPipeline{pipeline, &t.transfers, id}, nil
+	return &observedPipeline{pipeline, &t.transfers, id}, nil
 }
 
-// tappedPipeline reports that replication to a follower makes progress.
-type tappedPipeline struct {
+// observedPipeline reports that replication to a follower makes progress.
+type observedPipeline struct {
 	raft.AppendPipeline
 
 	transfers *failedTransfers
 	id        raft.ServerID
 }
 
-func (p *tappedPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+func (p *observedPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	future, err := p.AppendPipeline.AppendEntries(args, resp)
 	if err == nil {
 		p.transfers.resume(p.id)

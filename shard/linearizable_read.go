@@ -6,6 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/quorate/quorate/mutant"
 )
 
@@ -24,6 +26,10 @@ type reads struct {
 		closed  bool
 	}
 	wake chan struct{} // cap 1
+
+	// nearest are the followers that confirmed the last round within probeTimeout. It belongs to the
+	// goroutine that runs the rounds.
+	nearest []raft.ServerID
 }
 
 func (q *reads) add(answer chan readAnswer) error {
@@ -54,7 +60,7 @@ func (q *reads) take(closing bool) []chan readAnswer {
 
 // StrongRead returns once the state of this replica, which must be the leader,
 // holds everything that any leader answered before the call. Reads that wait at
-// the same time share one round of heartbeats. The index is one that a follower
+// the same time share one confirmation. The index is one that a follower
 // may be asked to have applied (see Applied) to answer the same read.
 func (r *Replica) StrongRead(ctx context.Context) (uint64, error) {
 	if err := r.refuse(); err != nil {
@@ -136,42 +142,109 @@ func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err err
 	}
 }
 
-// reverify is how long a round waits for confirmations of its own after raft
-// was content with older ones.
-const reverify = 20 * time.Millisecond
+const (
+	// entryWait is how soon the next entry must be expected to commit, for reads to wait for it. They
+	// give up after twice that.
+	entryWait = 5 * time.Millisecond
+	// probeTimeout is how long reads wait for the nearest followers before all are asked.
+	probeTimeout = 5 * time.Millisecond
+	// reverify is how long a round waits for confirmations of its own after raft
+	// was content with older ones.
+	reverify = 20 * time.Millisecond
+)
 
 // confirmLead returns the commit index of a moment at which this replica
-// certainly led in the term.
+// certainly led in the term. It tries the cheapest proof first. Timeouts only choose
+// among the proofs, each of which is a quorum's answer to something sent after the call.
 func (r *Replica) confirmLead(ctx context.Context, term uint64) (uint64, error) {
 	instance, ok := r.group.enter()
 	if !ok {
 		return 0, notLeader(r)
 	}
 	defer r.group.leave()
-	if r.hurry != nil {
-		r.hurry.Hurry(1)
-		defer r.hurry.Hurry(-1)
-	}
-	round := r.group.tap.begin()
+	round := r.group.transport.begin()
 	commit := instance.CommitIndex()
 	if mutant.On(mutant.UnverifiedRead) { // a planted bug, see package mutant
 		return commit, nil
 	}
-	for {
-		// It also makes raft send heartbeats at once.
+	if !leadsIn(instance, term) {
+		return 0, notLeader(r)
+	}
+	if (r.awaitNextEntry(ctx, instance) || r.probeNearest(ctx, term, round)) && leadsIn(instance, term) {
+		return commit, nil
+	}
+	return commit, r.heartbeatAll(ctx, instance, term, round)
+}
+
+func leadsIn(instance *raft.Raft, term uint64) bool {
+	return instance.State() == raft.Leader && instance.CurrentTerm() == term
+}
+
+// awaitNextEntry reports whether an entry that was not yet in the log has been applied. It waits only
+// if one is about to be proposed. An entry in flight proves nothing: its answers may be old.
+func (r *Replica) awaitNextEntry(ctx context.Context, instance *raft.Raft) bool {
+	next := instance.LastIndex() + 1
+	if !r.opts.Beat.commitsWithin(&r.proposer.participant, entryWait) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*entryWait)
+	defer cancel()
+	return r.progress.wait(ctx, next) == nil
+}
+
+// probeNearest sends heartbeats to just enough followers, and reports whether the round is confirmed.
+func (r *Replica) probeNearest(ctx context.Context, term, round uint64) bool {
+	if r.prober == nil || len(r.reads.nearest) == 0 {
+		return false
+	}
+	for _, id := range r.reads.nearest {
+		r.workers.Go(func() {
+			if r.prober.ConfirmTerm(id, term) {
+				r.group.transport.confirm(term, id, round)
+			}
+		})
+	}
+	return r.awaitQuorum(ctx, term, round, probeTimeout)
+}
+
+// heartbeatAll has Raft send heartbeats to all followers until the round is confirmed.
+func (r *Replica) heartbeatAll(ctx context.Context, instance *raft.Raft, term, round uint64) error {
+	if r.hurry != nil {
+		r.hurry.Hurry(1)
+		defer r.hurry.Hurry(-1)
+	}
+	for began := time.Now(); ctx.Err() == nil; {
+		r.reads.nearest = nil
 		if err := instance.VerifyLeader().Error(); err != nil || instance.CurrentTerm() != term {
-			return 0, notLeader(r)
+			return notLeader(r)
 		}
+		if r.awaitQuorum(ctx, term, round, reverify) {
+			if time.Since(began) >= probeTimeout {
+				r.reads.nearest = nil
+			}
+			return nil
+		}
+	}
+	return ErrClosed
+}
+
+// awaitQuorum reports whether a quorum confirms the round in time, and notes who was first.
+func (r *Replica) awaitQuorum(ctx context.Context, term, round uint64, limit time.Duration) bool {
+	timeout := time.NewTimer(limit)
+	defer timeout.Stop()
+	for {
 		voters, _ := r.group.servers()
-		confirmed, moved := r.group.tap.confirmed(term, round, voters, r.place.server().ID())
+		confirmed, moved := r.group.transport.confirmed(term, round, voters, r.place.server().ID())
 		if confirmed {
-			return commit, nil
+			r.reads.nearest = r.group.transport.fastest(voters)
+			return true
 		}
 		select {
 		case <-moved:
-		case <-time.After(reverify):
+		case <-timeout.C:
+			return false
 		case <-ctx.Done():
-			return 0, ErrClosed
+			return false
 		}
 	}
 }

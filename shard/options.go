@@ -36,7 +36,7 @@ type Options struct {
 	// Default 1.5 MiB: an object of a class with what is around it.
 	CommandBytes int
 
-	// Beat is shared by the replicas of a node, and keeps their rounds from
+	// Beat is the group commit that the replicas of a node share. It keeps their rounds from
 	// being many and small under load. Default: none, each goes as fast as it can.
 	Beat *Beat
 

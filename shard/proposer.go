@@ -19,25 +19,25 @@ const maxInFlight = 2
 // proposer brings commands into the raft log: one goroutine packs them into
 // entries and proposes these, another tells the answers in the same order.
 type proposer struct {
-	enter   func() (raftApplier, bool) // false while raft is being stopped
-	leave   func()                     // once for each enter, when raft has answered
-	refuse  func() error               // non-nil while this replica is not the leader
-	last    func() int64               // stamp of the last applied entry
-	clock   clock.Wall
-	ready   func() bool // whether clock may stamp entries
-	stuck   func()      // told that raft has refused for too long because of a transfer
-	limit   time.Duration
-	bundles func() bool
-	level   func() uint32
-	beat    *Beat
-	seat    seat
+	enter       func() (raftApplier, bool) // false while raft is being stopped
+	leave       func()                     // once for each enter, when raft has answered
+	refuse      func() error               // non-nil while this replica is not the leader
+	last        func() int64               // stamp of the last applied entry
+	clock       clock.Wall
+	ready       func() bool // whether clock may stamp entries
+	stuck       func()      // told that raft has refused for too long because of a transfer
+	limit       time.Duration
+	bundles     func() bool
+	level       func() uint32
+	groupCommit *Beat
+	participant participant
 
 	mu struct {
 		sync.Mutex
 		queue    *queue
 		inFlight int
 		held     int  // while above 0, nothing is proposed
-		resting  bool // the proposing goroutine waits for the beat
+		delayed  bool // the proposing goroutine waits for the group commit
 		closed   bool // nothing more is let in
 	}
 	wake    chan struct{} // cap 1: something the proposing goroutine waits for has changed
@@ -59,14 +59,14 @@ type raftApplier interface {
 type batch struct {
 	calls  []call
 	cmds   [][]byte
-	beat   uint64 // that it is of
+	cycle  uint64 // of the group commit; 0: none
 	entry  []byte
 	future raft.ApplyFuture // nil if it was not proposed
 	err    error            // why it was not
 }
 
 func (p *proposer) init(o Options) {
-	p.clock, p.beat, p.seat.wake = o.Clock, o.Beat, p.signal
+	p.clock, p.groupCommit, p.participant.wake = o.Clock, o.Beat, p.signal
 	p.ready, p.bundles, p.level = o.ClockReady, o.Bundles, o.Level
 	p.limit = 2 * o.ElectionTimeout
 	p.mu.queue = newQueue(o)
@@ -77,6 +77,7 @@ func (p *proposer) init(o Options) {
 
 // submit queues a call, or says why not.
 func (p *proposer) submit(c call) error {
+	c.priority = p.groupCommit.classify(c.key, c.cmd)
 	refusal := p.refuse()
 	p.mu.Lock()
 	switch {
@@ -94,11 +95,11 @@ func (p *proposer) submit(c call) error {
 		p.counters.refused.Add(1)
 		return err
 	}
-	if p.mu.resting && !IsBackground(c.key) {
-		p.beat.grow(&p.seat)
+	if p.mu.delayed {
+		p.groupCommit.grow(&p.participant, c.priority)
 	}
 	// The goroutine need not be woken for each call: only when it may act.
-	free := p.mu.inFlight == 0 && !p.mu.resting || p.mu.inFlight < maxInFlight && p.mu.queue.full()
+	free := p.mu.inFlight == 0 && !p.mu.delayed || p.mu.inFlight < maxInFlight && p.mu.queue.full()
 	act := p.mu.held == 0 && free
 	p.mu.Unlock()
 	if act {
@@ -168,7 +169,7 @@ func (p *proposer) next() (_ *batch, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	q := p.mu.queue
-	p.mu.resting = false
+	p.mu.delayed = false
 	if p.mu.closed {
 		refusal = ErrClosed
 	}
@@ -179,14 +180,14 @@ func (p *proposer) next() (_ *batch, more bool) {
 	if p.waitsLocked(urgent) {
 		return nil, true
 	}
-	number, now := p.beat.join(&p.seat, q.foreground, urgent)
+	cycle, now := p.groupCommit.join(&p.participant, q.demand, urgent)
 	if !now {
-		p.mu.resting = true
+		p.mu.delayed = true
 		return nil, true
 	}
 	b := p.batch()
 	b.calls = q.take(b.calls[:0])
-	b.beat, b.err = number, refusal
+	b.cycle, b.err = cycle, refusal
 	p.mu.inFlight++
 	return b, true
 }
@@ -197,7 +198,7 @@ func (p *proposer) waitsLocked(urgent bool) bool {
 	case p.mu.inFlight >= maxInFlight:
 		return true
 	case p.mu.held > 0 && !p.mu.closed:
-		p.beat.leave(&p.seat)
+		p.groupCommit.leave(&p.participant)
 		return true
 	case urgent:
 		return false
@@ -273,13 +274,16 @@ func (p *proposer) apply(b *batch) {
 func (p *proposer) answer() {
 	for b := range p.batches {
 		results, err := p.outcome(b)
-		p.beat.answered(b.beat)
+		p.groupCommit.answered(b.cycle)
 		// The next round starts before the callbacks of this one run.
 		p.mu.Lock()
 		p.mu.queue.answered(b.calls)
 		p.mu.inFlight--
+		more := p.mu.queue.len() > 0
 		p.mu.Unlock()
-		p.signal()
+		if more {
+			p.signal()
+		}
 		tell(b.calls, results, err)
 		b.reset()
 		select {

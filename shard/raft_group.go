@@ -50,11 +50,11 @@ type Stores struct {
 // and leave: raft never answers what it holds when it is shut down, so it is
 // shut down only when nobody waits.
 type group struct {
-	config  raft.Config
-	fsm     *fsm
-	stores  Stores
-	tap     *tap
-	changed chan struct{} // cap 1: the leader or this replica's role may have changed
+	config    raft.Config
+	fsm       *fsm
+	stores    Stores
+	transport *observedTransport
+	changed   chan struct{} // cap 1: the leader or this replica's role may have changed
 
 	current atomic.Pointer[raft.Raft]
 	mu      struct {
@@ -68,7 +68,7 @@ type group struct {
 // start makes a raft instance on what the stores hold.
 func (g *group) start() error {
 	config := g.config
-	r, err := raft.NewRaft(&config, g.fsm, g.stores.Log, g.stores.Stable, g.stores.Snapshots, g.tap)
+	r, err := raft.NewRaft(&config, g.fsm, g.stores.Log, g.stores.Stable, g.stores.Snapshots, g.transport)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
@@ -130,7 +130,7 @@ func (g *group) stop() error {
 	empty := g.mu.empty
 	g.mu.Unlock()
 	<-empty
-	g.tap.pause(true)
+	g.transport.pause(true)
 	if err := g.raft().Shutdown().Error(); err != nil {
 		return fmt.Errorf("shut raft down: %w", err)
 	}
@@ -142,7 +142,7 @@ func (g *group) restart() error {
 	if err := g.stop(); err != nil {
 		return err
 	}
-	g.tap.pause(false)
+	g.transport.pause(false)
 	if err := g.start(); err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func (g *group) bootstrap(voters []wire.NodeID) error {
 		return g.finishBootstrap(first)
 	}
 	config := g.config
-	if err := raft.BootstrapCluster(&config, g.stores.Log, g.stores.Stable, g.stores.Snapshots, g.tap, first); err != nil {
+	if err := raft.BootstrapCluster(&config, g.stores.Log, g.stores.Stable, g.stores.Snapshots, g.transport, first); err != nil {
 		return fmt.Errorf("found the raft group: %w", err)
 	}
 	return nil

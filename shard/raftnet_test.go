@@ -23,6 +23,8 @@ type frames struct {
 	rng     *rand.Rand
 	receive map[wire.NodeID]func(from wire.NodeID, frame []byte)
 	away    wire.NodeID // cut off
+
+	reliable bool // nothing is lost
 }
 
 func newFrames() *frames {
@@ -51,7 +53,7 @@ func (s socket) Send(to wire.NodeID, _ wire.ShardID, frame []byte, u raftnet.Urg
 	if s.away == s.self || s.away == to {
 		return errors.New("cut")
 	}
-	if s.rng.IntN(100) == 0 {
+	if !s.reliable && s.rng.IntN(100) == 0 {
 		return nil
 	}
 	frame = slices.Clone(frame)

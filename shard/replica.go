@@ -28,6 +28,7 @@ type Replica struct {
 	reads    reads
 	lead     lead
 	hurry    hurrier // nil if the transport has no such thing
+	prober   prober  // likewise
 	counters counters
 
 	ctx      context.Context //nolint:containedctx // the replica's own lifetime, ended by Close
@@ -45,6 +46,12 @@ type Replica struct {
 // that those of many groups travel together. Hurry adds to the number of
 // readers that wait for heartbeats; while there are any, none is held.
 type hurrier interface{ Hurry(delta int) }
+
+// prober is a transport that can send a heartbeat to one follower; Raft sends them only to all.
+// ConfirmTerm reports whether the follower answered in the term.
+type prober interface {
+	ConfirmTerm(follower raft.ServerID, term uint64) bool
+}
 
 // Open starts a replica on what its stores hold, or founds its group if they
 // are empty and place names voters. Stores, machine and transport are only
@@ -77,9 +84,10 @@ func newReplica(place Place, stores Stores, machine Machine, transport raft.Tran
 		stuck:    make(chan struct{}, 1),
 	}
 	r.hurry, _ = transport.(hurrier)
+	r.prober, _ = transport.(prober)
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	r.group = &group{
-		config: raftConfig(place.server(), opts), stores: stores, tap: newTap(transport, preVote),
+		config: raftConfig(place.server(), opts), stores: stores, transport: observeTransport(transport, preVote),
 		fsm:     &fsm{machine: machine, progress: r.progress, await: stores.Await, fatal: r.fatal},
 		changed: make(chan struct{}, 1),
 	}

@@ -108,8 +108,12 @@ func (s *Set) startRaft(r *Replica, net raftnet.Network, group *raftlog.Group, s
 	var opened atomic.Pointer[shard.Replica] // vote requests can arrive before shard.Open returns
 	r.Transport = raftnet.New(s.opts.Self.Node, r.ID, net, raftnet.Options{
 		Generation: r.Generation,
-		Gate:       gate, Disk: eager, Space: s.opts.Admission.Of(r.ID), Busy: s.beat.Busy,
+		Gate:       gate, Disk: eager, Space: s.opts.Admission.Of(r.ID), Busy: s.groupCommit.Busy,
 		Applied: func() uint64 { return r.State.Record().Applied }, Installs: s.installs, Logger: s.opts.Logger,
+		LastIndex: func() uint64 {
+			last, _ := group.LastIndex() // it is in memory
+			return last
+		},
 		Members: func() (members []raftnet.Member) {
 			if raft := opened.Load(); raft != nil {
 				members, _ = raft.Membership().Members()
@@ -141,7 +145,7 @@ func (s *Set) raftIdentity(r *Replica) shard.Place {
 
 func (s *Set) raftOptions(r *Replica) shard.Options {
 	o := s.opts.Tuning
-	o.Beat, o.Bundles = s.beat, func() bool { return cluster.KnowsBundles(s.opts.Meta.Table()) }
+	o.Beat, o.Bundles = s.groupCommit, func() bool { return cluster.KnowsBundles(s.opts.Meta.Table()) }
 	o.Level = func() uint32 { return cluster.ReachedLevel(s.opts.Meta.Table()) }
 	admission := s.opts.Admission.Of(r.ID)
 	o.Full, o.AdmitWhenFull = admission.Full, admission.AdmitCommand

@@ -28,9 +28,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unbatchedPerProcessor is the rate, in commands per second and processor, up to which each
-// command gets its own Raft round. A round costs a leader and two followers about 0.5 ms of CPU
-// time together, so such rounds take at most about a third of it.
+// unbatchedPerProcessor is the rate, in commands per second and processor, above which all commands
+// wait for the group commit; see [shard.Beat]. A round costs a leader and two followers about 0.5 ms of
+// CPU time together, so rounds of single commands take at most about a third of it.
 const unbatchedPerProcessor = 200
 
 // Meta is the node's copy of the meta group.
@@ -84,13 +84,13 @@ type Options struct {
 
 // Set holds all replicas of this node.
 type Set struct {
-	opts     Options
-	installs *raftnet.Limiter // bounds concurrent snapshot transfers
-	beat     *shard.Beat
-	indexes  *columns.Room
-	filters  *search.Cache
-	packed   *kernel.PackedCache
-	keys     *kernel.KeyFilter
+	opts        Options
+	installs    *raftnet.Limiter // bounds concurrent snapshot transfers
+	groupCommit *shard.Beat
+	indexes     *columns.Room
+	filters     *search.Cache
+	packed      *kernel.PackedCache
+	keys        *kernel.KeyFilter
 
 	loadingKeys atomic.Bool
 
@@ -110,7 +110,7 @@ func NewSet(opts Options) *Set {
 	s := &Set{
 		opts:          opts,
 		installs:      raftnet.NewLimiter(2),
-		beat:          shard.NewBeat(unbatchedPerProcessor * cmp.Or(opts.Processors, runtime.GOMAXPROCS(0))),
+		groupCommit:   shard.NewBeat(unbatchedPerProcessor * cmp.Or(opts.Processors, runtime.GOMAXPROCS(0))),
 		indexes:       columns.NewRoom(indexBytes(opts.Memory)),
 		filters:       search.NewCache(searchBytes(opts.Memory)),
 		packed:        kernel.NewPackedCache(packedBytes(opts.Memory)),

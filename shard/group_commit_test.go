@@ -2,7 +2,9 @@ package shard
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -36,11 +38,11 @@ func (d done) Error() error  { <-d.at; return nil }
 func (d done) Response() any { return d.results }
 func (done) Index() uint64   { return 0 }
 
-func newSlowRaft(beat *Beat, takes time.Duration) *slowRaft {
-	r := &slowRaft{takes: takes, began: time.Now(), rounds: make(chan string, 100)}
+func newSlowRaft(beat *Beat, takes time.Duration, pack int) *slowRaft {
+	r := &slowRaft{takes: takes, began: time.Now(), rounds: make(chan string, 2000)}
 	r.enter, r.leave = func() (raftApplier, bool) { return r, true }, func() {}
 	r.refuse, r.last = func() error { return nil }, func() int64 { return 0 }
-	r.init(Options{Beat: beat, PackCommands: 8}.withDefaults())
+	r.init(Options{Beat: beat, PackCommands: pack}.withDefaults())
 	go r.run()
 	go r.answer()
 	return r
@@ -70,9 +72,9 @@ func TestBeat(t *testing.T) {
 		virtual.Test(t, func(t *testing.T) {
 			beat := NewBeat(1)
 			if !c.calm {
-				beat.join(&seat{}, 2*calmBurst, true)
+				beat.join(&participant{}, demand{prompt: 2 * calmBurst}, true)
 			}
-			shards := map[rune]*slowRaft{'a': newSlowRaft(beat, c.takes), 'b': newSlowRaft(beat, 5*time.Millisecond)}
+			shards := map[rune]*slowRaft{'a': newSlowRaft(beat, c.takes, 8), 'b': newSlowRaft(beat, 5*time.Millisecond, 8)}
 			for _, to := range c.commands {
 				if r := shards[to]; r != nil {
 					_ = r.submit(call{cmd: []byte("x"), done: func(Outcome) {}}) // the rounds tell
@@ -96,6 +98,85 @@ func TestBeat(t *testing.T) {
 			}
 			if text := strings.Join(got, " "); text != c.want {
 				t.Errorf("%s: %s want %s", name, text, c.want)
+			}
+		})
+	}
+}
+
+// commandOf returns a command of a session, with each kind of idempotency key in turn.
+func commandOf(session int) []byte {
+	token := []kernel.Token{{}, {N: 300}, {Random: "key"}}[session%3]
+	h := kernel.Header{App: "app", Actor: "ann", Token: token, Origin: kernel.Origin{Node: "n1", Session: uint64(session)}}
+	return kernel.EncodeCommand(nil, h, kernel.Pass(0))
+}
+
+// send returns the latency of a session's command.
+func (r *slowRaft) send(t *testing.T, session int) time.Duration {
+	began, answered := time.Now(), make(chan struct{})
+	if err := r.submit(call{cmd: commandOf(session), done: func(Outcome) { close(answered) }}); err != nil {
+		t.Error(err)
+		return 0
+	}
+	<-answered
+	return time.Since(began)
+}
+
+// crowd sends one command from each of 1000 sessions, and returns the longest latency.
+func (r *slowRaft) crowd(t *testing.T, gap time.Duration) time.Duration {
+	latencies := make([]time.Duration, 1000)
+	var all sync.WaitGroup
+	for i := range latencies {
+		all.Go(func() { latencies[i] = r.send(t, 100+i) })
+		time.Sleep(gap)
+	}
+	all.Wait()
+	return slices.Max(latencies)
+}
+
+func TestSlowSessionsShareRounds(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		gap, latency time.Duration
+		rounds       int
+	}{
+		"low load":      {25 * ms, ms, 1000},
+		"moderate load": {5 * ms, 17 * ms, 370},
+		"high load":     {ms, 26 * ms, 80},
+	} {
+		virtual.Test(t, func(t *testing.T) {
+			r := newSlowRaft(NewBeat(400), ms, 256)
+			defer r.close()
+			if latency := r.crowd(t, c.gap); latency > c.latency || len(r.rounds) > c.rounds {
+				t.Errorf("%s: %d rounds and a latency of %v, want at most %d and %v", name, len(r.rounds), latency, c.rounds, c.latency)
+			}
+			time.Sleep(time.Second)
+			if first, second := r.send(t, 1), r.send(t, 2); first != ms || second != ms {
+				t.Errorf("after %s: lone commands took %v and %v", name, first, second)
+			}
+		})
+	}
+}
+
+// Session 0 stands for the server API and for the nodes' own commands.
+func TestSequentialSenderIsNotPaced(t *testing.T) {
+	const round, commands = 4 * time.Millisecond, 200
+	for session := range 2 {
+		virtual.Test(t, func(t *testing.T) {
+			r := newSlowRaft(NewBeat(400), round, 256)
+			defer r.close()
+			for range commands {
+				if took := r.send(t, session); took != round {
+					t.Fatalf("session %d alone: a command took %v", session, took)
+				}
+			}
+			var others sync.WaitGroup
+			defer others.Wait()
+			others.Go(func() { r.crowd(t, 7*time.Millisecond) })
+			for range commands {
+				time.Sleep(19 * time.Millisecond)
+				if took := r.send(t, session); took > 2*round { // one may be in flight
+					t.Fatalf("session %d among others: a command took %v", session, took)
+				}
 			}
 		})
 	}

@@ -1,0 +1,40 @@
+package shard
+
+import (
+	"sync/atomic"
+	"time"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+// A session is slow up to one command in each slowSessionGap, after a burst of slowSessionBurst.
+const (
+	slowSessionGap   = 200 * time.Millisecond
+	slowSessionBurst = 4
+)
+
+// sessionRates tells people from programs. A person does not notice a delay of a few milliseconds.
+// A program that waits for each response would lose most of its throughput, and the total rate
+// does not show the difference: one such program looks like thousands of people.
+//
+// Sessions share a fixed number of leaky buckets, and concurrent updates may be lost. A mistake
+// costs one Raft round or one delay.
+type sessionRates struct {
+	epoch   time.Time
+	drained [8192]atomic.Int64 // when a bucket is empty, in nanoseconds since epoch
+}
+
+// slow counts a command, and reports whether it is from a session that sends few of them.
+func (r *sessionRates) slow(command []byte) bool {
+	node, session := kernel.CommandSession(command)
+	if session == 0 {
+		return false
+	}
+	bucket := &r.drained[(xxhash.Sum64(node)+session)%uint64(len(r.drained))]
+	now := time.Since(r.epoch)
+	level := max(time.Duration(bucket.Load())-now, 0) + slowSessionGap
+	bucket.Store(int64(now + min(level, 2*slowSessionBurst*slowSessionGap)))
+	return level <= slowSessionBurst*slowSessionGap
+}
