@@ -282,12 +282,29 @@ func (t *teller) searchIn(ctx context.Context, part outlet.Part) error {
 	}
 }
 
+// caughtUp reports whether a move only advances the cursor, to the newest event. The Raft entry of the
+// next event then takes the move along.
+func (t *teller) caughtUp(m *outlet.Move) bool {
+	b := (*t.r.heard.Load())[t.key.app]
+	if b == nil || m.Upto == 0 || m.After == 0 || len(t.late)+len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) > 0 {
+		return false
+	}
+	events, known := b.after(m.Upto, 1, t.r.state.Reloads())
+	return known && len(events) == 0
+}
+
 // move notes what was told. It is tried until it is clear whether it was noted: what was told
 // would be told again.
 func (t *teller) move(ctx context.Context, m *outlet.Move) error {
 	m.Shard, m.Name, m.After = t.r.state.Slots().First, t.key.name, t.place.Moves
+	propose := t.propose
+	// A crash repeats what the cursor does not cover yet. Push sinks, which sift, would show that to
+	// users, and they save few cursors anyway.
+	if _, sifts := t.outlet.(Sieve); !sifts && t.r.opts.Background != nil && t.caughtUp(m) {
+		propose = t.r.opts.Background
+	}
 	for unclear := false; ; unclear = true {
-		err := t.propose(ctx, t.key.app, m)
+		err := propose(ctx, t.key.app, m)
 		place, failed := t.r.state.Outlets.Place(t.key.app, t.key.name)
 		if failed != nil {
 			return failed

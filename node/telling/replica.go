@@ -42,6 +42,9 @@ type Options struct {
 	// Sure returns which outlets the apps have by now, also if this node was not told yet;
 	// nil: that is not known.
 	Sure func(context.Context) (map[wire.AppID][]Outlet, error)
+	// Background saves a cursor that no event waits behind, and may delay that until the shard's next
+	// entry. Nil: it is proposed like any other command.
+	Background Propose
 }
 
 // Propose has the shard do something for an app. A refusal is an error.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -54,6 +53,8 @@ type outbox struct {
 func (o *outbox) run(ctx context.Context) {
 	r := o.replica
 	retryAt := map[wire.ShardID]time.Time{} // for shards that did not accept their rows
+	acks := &outboxAcks{prompt: o.propose, background: o.proposeInBackground, wake: func() { tasks.Signal(r.wakeOutbox) }}
+	defer acks.running.Wait()
 	r.RunLeaderJob(ctx, r.wakeOutbox, outboxInterval, func(ctx context.Context) (bool, error) {
 		if locked := !r.outboxPaused.Load() && r.LockOutbox(ctx) == nil; !locked {
 			return false, nil
@@ -61,26 +62,38 @@ func (o *outbox) run(ctx context.Context) {
 		defer r.UnlockOutbox()
 		now := time.Now()
 		maps.DeleteFunc(retryAt, func(_ wire.ShardID, at time.Time) bool { return !now.Before(at) })
-		batches, err := r.State.OutboxBatches(outboxRowsPerRound, func(target wire.Slot) bool {
-			return now.Before(retryAt[o.shardOf(target)])
-		})
-		if err == nil && len(batches) == 0 && len(retryAt) > 0 {
+		byShard, err := o.undelivered(acks.pending(), retryAt)
+		if err == nil && len(byShard) == 0 && len(retryAt) > 0 {
 			err = errBackingOff
 		}
-		if err != nil || len(batches) == 0 {
+		if err != nil || len(byShard) == 0 {
 			return false, err
-		}
-		byShard := map[wire.ShardID][]kernel.OutboxRow{}
-		for _, b := range batches {
-			id := o.shardOf(b.Target)
-			byShard[id] = append(byShard[id], b.Rows...)
 		}
 		delivered, failed := o.deliverAll(ctx, byShard)
 		for _, id := range failed {
 			retryAt[id] = time.Now().Add(propose.RetryDelay)
 		}
-		return true, o.acknowledge(ctx, delivered)
+		return true, acks.add(ctx, delivered)
 	})
+}
+
+// undelivered returns the rows of the next round by target shard. It leaves out rows that have been
+// delivered, and shards that have just failed.
+func (o *outbox) undelivered(delivered map[kernel.OutboxRef]bool, retryAt map[wire.ShardID]time.Time) (map[wire.ShardID][]kernel.OutboxRow, error) {
+	batches, err := o.replica.State.OutboxBatches(outboxRowsPerRound+len(delivered), func(target wire.Slot) bool {
+		_, failed := retryAt[o.shardOf(target)]
+		return failed
+	})
+	byShard := map[wire.ShardID][]kernel.OutboxRow{}
+	for _, b := range batches {
+		id := o.shardOf(b.Target)
+		for i := range b.Rows {
+			if !delivered[b.Rows[i].OutboxRef] {
+				byShard[id] = append(byShard[id], b.Rows[i])
+			}
+		}
+	}
+	return byShard, err
 }
 
 // deliverAll sends all commands of a round at once, and returns the rows that arrived and the shards
@@ -96,7 +109,7 @@ func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kern
 			all.Go(func() {
 				var err error
 				if mutant.On(mutant.AckBeforeDelivery) { // a planted bug, see package mutant
-					err = o.acknowledge(ctx, part)
+					err = o.propose(ctx, ackOf(part))
 				}
 				if err == nil {
 					err = o.propose(ctx, &kernel.DeliverOutbox{Rows: part})
@@ -133,15 +146,14 @@ func (o *outbox) shardOf(slot wire.Slot) wire.ShardID {
 	return r.Shard
 }
 
-// acknowledge deletes delivered rows from the outbox. Those of all target shards share their commands.
-func (o *outbox) acknowledge(ctx context.Context, rows []kernel.OutboxRow) error {
-	return tasks.All(slices.Collect(slices.Chunk(rows, deliverRows)), func(_ int, part []kernel.OutboxRow) error {
-		refs := make([]kernel.OutboxRef, len(part))
-		for i := range part {
-			refs[i] = part[i].OutboxRef
-		}
-		return o.propose(ctx, &kernel.AckOutbox{Rows: refs})
-	})
+func (o *outbox) proposeInBackground(ctx context.Context, c kernel.Command) error {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	_, err := propose.Background(ctx, o.router, jobQueue, c)
+	if err != nil {
+		o.replica.logger.Debug("outbox rows were not deleted", "error", err)
+	}
+	return err
 }
 
 func (o *outbox) propose(ctx context.Context, c kernel.Command) error {

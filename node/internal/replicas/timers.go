@@ -40,11 +40,23 @@ func (r *Replica) runTimers(ctx context.Context, router *route.Router, opts *Opt
 		next = time.Now().Add(pacer.delay(sweep.Timers, r.wall.Millis()))
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 		defer cancel()
-		result, err := propose.Internal(ctx, router, jobQueue, sweep)
+		submit := propose.Internal
+		if onlyCleansUp(sweep.Timers) {
+			submit = propose.Background
+		}
+		result, err := submit(ctx, router, jobQueue, sweep)
 		if err == nil {
 			opts.TimersFired(sweep.Timers)
 		}
 		return result.Count > 0, err // if none was swept, they wait for the next interval
+	})
+}
+
+// onlyCleansUp reports whether a sweep can be a background command: no user waits for it, and no
+// further sweep does.
+func onlyCleansUp(timers []kernel.Timer) bool {
+	return len(timers) < TimersPerSweep && !slices.ContainsFunc(timers, func(w kernel.Timer) bool {
+		return !state.DeletesByAge(w) || state.DeletesInSteps(w)
 	})
 }
 
@@ -73,7 +85,7 @@ func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool) (_ *
 
 // sweepPacer batches the sweeps of a busy shard.
 //
-// Each message to an idle chat sets two timers, and each of those takes several Raft rounds to reach the
+// A message to an idle chat may set two timers, and each of those takes several Raft rounds to reach the
 // members' lists. So sweeps wait for a tick of the wall clock: all shards then sweep at the same moment,
 // and share those rounds and their syncs. A backlog does not wait, and neither does a deletion in steps.
 type sweepPacer struct {

@@ -76,3 +76,19 @@ func TestDeletionsWaitForTrustedTime(t *testing.T) {
 		})
 	}
 }
+
+func TestBackgroundSweeps(t *testing.T) {
+	keys, disappearing, retention := kernel.Timer{Kind: 6}, kernel.Timer{Kind: 18}, kernel.Timer{Kind: 5}
+	if !onlyCleansUp([]kernel.Timer{keys}) {
+		t.Error("expired idempotency keys start a round")
+	}
+	for name, timers := range map[string][]kernel.Timer{
+		"a deadline":          {keys, disappearing},
+		"a deletion in steps": {retention},
+		"a backlog":           slices.Repeat([]kernel.Timer{keys}, TimersPerSweep),
+	} {
+		if onlyCleansUp(timers) {
+			t.Errorf("%s is delayed", name)
+		}
+	}
+}

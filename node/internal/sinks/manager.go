@@ -91,9 +91,18 @@ func (m *Manager) Run(ctx context.Context) error {
 
 // NewDelivery creates the event delivery and the hook queue of a replica that is being opened.
 func (m *Manager) NewDelivery(st *state.State, logger *slog.Logger) (*telling.Replica, *hookqueue.Replica) {
-	delivery := telling.New(st, telling.Options{Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer})
+	delivery := telling.New(st, telling.Options{
+		Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer, Background: m.saveCursor,
+	})
 	delivery.Want(m.current())
 	return delivery, m.newHookQueue(st, logger)
+}
+
+func (m *Manager) saveCursor(ctx context.Context, app wire.AppID, c kernel.Command) error {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	_, err := propose.BackgroundAs(ctx, m.opts.Router(), kernel.Header{App: app}, "outlets", c)
+	return err
 }
 
 // StartDelivery makes a replica deliver its events whenever it leads.

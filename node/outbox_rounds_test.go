@@ -1,0 +1,39 @@
+package node
+
+import (
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// A change of members takes three commands: the change, its delivery and the acknowledgement. The last
+// joins the next change's entry, and meanwhile the row is not delivered again.
+func TestOutboxAcknowledgementStartsNoRound(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		tom := c.dial("tom", c.nodes[0], nil)
+		defer c.shut(tom)
+		v := mustCreate(t, tom)
+		count := func() (commands, entries uint64, rows int) {
+			time.Sleep(3 * time.Second)
+			for _, n := range c.nodes {
+				for _, r := range n.node.shards.All() {
+					m := r.Raft.Metrics()
+					commands, entries, rows = commands+m.Commands, entries+m.Entries, rows+r.State.Waiting()
+				}
+			}
+			return commands, entries, rows
+		}
+		commandsBefore, entriesBefore, _ := count()
+		for _, name := range "abcdefghij" {
+			if _, err := v.Add(t.Context(), wire.UserID(name)); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(40 * time.Millisecond)
+		}
+		commands, entries, rows := count()
+		if commands, entries = commands-commandsBefore, entries-entriesBefore; commands != 30 || entries != 21 || rows != 0 {
+			t.Errorf("10 changes took %d commands in %d entries and left %d rows, want 30 in 21 and none", commands, entries, rows)
+		}
+	})
+}
