@@ -56,6 +56,13 @@ func (g *spaceGuard) paused() bool {
 	return !g.mu.pausedUntil.IsZero()
 }
 
+// awaited reports whether a call of compact is waiting.
+func (g *spaceGuard) awaited() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return len(g.mu.waiting) > 0
+}
+
 // resume ends the pause if it is time to, and reports whether it did.
 func (g *spaceGuard) resume() bool {
 	if !g.paused() {

@@ -22,7 +22,7 @@ const logShare = 4
 // logOptions are those of the log store: short-lived rows that are read back
 // from memory, so nothing is spent on compressing them.
 func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(newTableFS(fs, true), &s.logSide)
+	o := s.commonOptions(newTableFS(fs, true), &s.logSide, nil)
 	// Entries are deleted in ranges once a snapshot covers them, and read from
 	// memory until then. So tables wait in level 0 for their end: merging them
 	// before would cost more writing than all else together.
@@ -46,11 +46,11 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 // memory: without a write-ahead log that queue is lost in a crash, after the
 // install was acknowledged.
 func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(newTableFS(fs, false), &s.stateSide)
+	o := s.commonOptions(newTableFS(fs, false), &s.stateSide, s.statePacing())
 	o.DisableWAL = true
 	// Each flush has rows all over the keys, so each compaction of level 0 writes the level below anew.
 	// Pebble begins one after half as many flushes as this says.
-	o.L0CompactionThreshold = 24
+	o.L0CompactionThreshold = 2 * stateL0Depth
 	o.LBaseMaxBytes = 512 << 20
 	o.TargetFileSizes[0] = 8 << 20
 	lazy := s.opts.faults.lazyIngest
@@ -68,7 +68,7 @@ func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 	return o
 }
 
-func (s *Stores) commonOptions(fs vfs.FS, side *side) *pebble.Options {
+func (s *Stores) commonOptions(fs vfs.FS, side *side, pace *pacing) *pebble.Options {
 	upper := max(1, s.opts.Compactions)
 	o := &pebble.Options{
 		FS:                          guardedFS{fs, &side.space},
@@ -91,7 +91,7 @@ func (s *Stores) commonOptions(fs vfs.FS, side *side) *pebble.Options {
 		},
 	}
 	scheduler := s.compactions.join()
-	scheduler.paused = side.space.paused
+	scheduler.paused, scheduler.pacing = side.space.paused, pace
 	o.Experimental.CompactionScheduler = scheduler
 	return o
 }

@@ -30,6 +30,7 @@ type compactor struct {
 	stop   chan struct{}
 	done   sync.WaitGroup
 	paused func() bool // for lack of disk space; may be nil. Whoever ends the pause calls pokeAll
+	pacing *pacing     // nil: compactions run at full speed
 
 	running int  // guarded by shared.mu
 	refused bool // guarded by shared.mu: the store was told to wait
@@ -78,7 +79,7 @@ func (c *compactor) TrySchedule() (bool, pebble.CompactionGrantHandle) {
 	if !c.take(true) {
 		return false, nil
 	}
-	return true, c
+	return true, c.handle()
 }
 
 // UpdateGetAllowedWithoutPermission implements pebble.CompactionScheduler.
@@ -109,7 +110,7 @@ func (c *compactor) grant() {
 		}
 		for c.take(false) {
 			waiting, _ := c.db.GetWaitingCompaction()
-			if !waiting || !c.db.Schedule(c) {
+			if !waiting || !c.db.Schedule(c.handle()) {
 				c.give()
 				break
 			}
