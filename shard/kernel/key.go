@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 
@@ -111,6 +112,15 @@ func PrefixEnd(prefix []byte) []byte {
 		}
 	}
 	return nil
+}
+
+// isPrefixEnd reports whether end is the [PrefixEnd] of a prefix, without allocating.
+func isPrefixEnd(end, prefix []byte) bool {
+	last := len(prefix) - 1
+	for last >= 0 && prefix[last] == 0xff {
+		last--
+	}
+	return last >= 0 && len(end) == last+1 && end[last] == prefix[last]+1 && bytes.Equal(end[:last], prefix[:last])
 }
 
 // RecordKey is the key of a shard's record: the first key of its interval.

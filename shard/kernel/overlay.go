@@ -22,6 +22,7 @@ type overlay struct {
 	rows    [][]overlayRow // in chunks, so that a row stays where it is
 	count   int            // of rows
 	hashed  int            // rows that the table knows, or that were merged into earlier ones
+	tables  [256]bool      // that have a row; most reads are of the others
 	heads   map[uint32]*overlayRow
 	indexed int        // rows chained in heads, by slot and table, the newest first
 	cuts    []keyRange // range deletions in the batch
@@ -76,7 +77,7 @@ func (o *overlay) place(key []byte, hash uint64) uint64 {
 
 // find returns the row of a key, or nil.
 func (o *overlay) find(key []byte) *overlayRow {
-	if o.count == 0 {
+	if !o.tables[KeyTable(key)] {
 		return nil
 	}
 	o.hash()
@@ -105,6 +106,7 @@ func (o *overlay) add(key, value []byte) {
 	}
 	*o.at(o.count) = overlayRow{key: o.arena.keep(key), value: value}
 	o.sorted = append(o.sorted, placed(slotTable(key))<<32|placed(o.count))
+	o.tables[KeyTable(key)] = true
 	o.count++
 }
 
@@ -166,6 +168,9 @@ func (o *overlay) cutOut(lo, hi []byte) {
 // written returns the batch's own rows in [lo, hi), deleted ones too, in order.
 // Both ends are of one slot and table.
 func (o *overlay) written(lo, hi []byte) []*overlayRow {
+	if !o.tables[KeyTable(lo)] {
+		return nil
+	}
 	o.hash()
 	for ; o.indexed < o.count; o.indexed++ {
 		if r := o.at(o.indexed); r.key != nil {
@@ -200,13 +205,26 @@ func (o *overlay) clear() {
 		*o = newOverlay()
 		return
 	}
-	if o.hashed > 0 {
-		clear(o.table)
-	}
-	clear(o.heads)
+	o.clearIndexes()
+	clear(o.tables[:])
 	o.sorted, o.cuts = o.sorted[:0], o.cuts[:0]
 	o.count, o.hashed, o.indexed, o.bytes = 0, 0, 0, 0
 	o.arena.clear()
+}
+
+// clearIndexes takes time for the rows of this batch, not for the size that an earlier one has left.
+func (o *overlay) clearIndexes() {
+	if o.hashed >= fewRows {
+		clear(o.table)
+		clear(o.heads)
+		return
+	}
+	for i := o.hashed - 1; i >= 0; i-- { // the newest first, because its probe passes older rows
+		if r := o.at(i); r.key != nil {
+			o.table[o.place(r.key, r.hash)] = 0
+			delete(o.heads, slotTable(r.key))
+		}
+	}
 }
 
 // arena holds bytes that are dropped together.

@@ -106,7 +106,7 @@ func (m *rowMemory) groupOf(lo, hi []byte) []byte {
 	if len(lo) < 3 || m.hints[KeyTable(lo)].Filter == FilterKey {
 		return nil
 	}
-	if part := m.hints[KeyTable(lo)].Filter.of(lo); part != nil && (bytes.HasPrefix(hi, part) || bytes.Equal(hi, PrefixEnd(part))) {
+	if part := m.hints[KeyTable(lo)].Filter.of(lo); part != nil && (bytes.HasPrefix(hi, part) || isPrefixEnd(hi, part)) {
 		return part
 	}
 	return nil

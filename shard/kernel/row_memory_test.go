@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -299,4 +300,22 @@ func TestLoadingMissesNoGroup(t *testing.T) {
 			t.Errorf("the row is not found; loaded up to %x", p.memory.loaded)
 		}
 	})
+}
+
+// TestRecentRowDuringInstall changes the store before the shard's memory learns of it.
+func TestRecentRowDuringInstall(t *testing.T) {
+	p := newPlay(t, allSlots(), memoryOptions(1<<10))
+	key := ScopeOf("app", "tea").Number(nil, tableRecent, 1)
+	p.commitRows(t, func(t *Txn) { t.Put(key, []byte("old")) })
+	v, err := p.View()
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = errors.Join(p.db.Set(key, []byte("new"), pebble.NoSync), p.db.Set(p.recordKey, AppendRecord(nil, Record{Applied: 99}), pebble.NoSync))
+	if got := v.Get(key); string(got) != "old" {
+		t.Errorf("the view reads %q, want the row of its own commit", got)
+	}
+	if err = errors.Join(err, v.Close()); err != nil {
+		t.Fatal(err)
+	}
 }

@@ -6,7 +6,7 @@ import "math"
 type TableHint struct {
 	// Cached rows are small and read again and again. They are kept in the [PackedCache].
 	Cached bool
-	// Recent rows are mostly read soon after they were written. Apply stops at the newest level that has one.
+	// Recent rows are mostly read soon after they were written. A point read stops at the newest level that has one.
 	Recent bool
 	// Filter is the part of each key that is entered into the [KeyFilter].
 	Filter FilterPart

@@ -37,7 +37,7 @@ type Timer struct {
 }
 
 func (w Timer) key() []byte {
-	b := AppendTable(nil, KeySlot(w.Row), tableTimer)
+	b := AppendTable(make([]byte, 0, timerDueAt+8+len(w.Row)), KeySlot(w.Row), tableTimer)
 	b = append(binary.BigEndian.AppendUint64(b, uint64(w.Due)), byte(w.Kind))
 	return append(b, w.Row[2:]...)
 }

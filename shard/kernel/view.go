@@ -65,7 +65,9 @@ func (s *Source) End() []byte { return s.end }
 // not a Pebble snapshot: an iterator keeps the files it began with, while an
 // excise empties open snapshots.
 type View struct {
+	source *Source
 	it     *pebble.Iterator
+	seeks  bool       // see [View.rows]
 	lo, hi []byte     // the iterator's bounds: the shard
 	memory *rowMemory // nil: there is none for this record
 	record Record
@@ -108,11 +110,11 @@ const (
 // and after the iterator is made, that is taken as the iterator's.
 func (s *Source) open() (*View, error) {
 	before := s.shared.Load()
-	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end})
+	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end, KeyTypes: pebble.IterKeyTypeRangesOnly})
 	if err != nil {
 		return nil, fmt.Errorf("open an iterator of the state: %w", err)
 	}
-	v := &View{it: it, lo: s.start, hi: s.end}
+	v := &View{source: s, it: it, lo: s.start, hi: s.end}
 	if before != nil {
 		v.record, err = s.storedRecord()
 	}
@@ -129,6 +131,16 @@ func (s *Source) open() (*View, error) {
 		v.memory = m
 	}
 	return v, nil
+}
+
+// rows returns the iterator, ready to seek. Until then it is one of range keys, of which the store has none.
+// That pins the same data, and saves a view that memory answers about 1 KiB for each level of the store.
+func (v *View) rows() *pebble.Iterator {
+	if !v.seeks {
+		v.seeks = true
+		v.it.SetOptions(&pebble.IterOptions{LowerBound: v.lo, UpperBound: v.hi})
+	}
+	return v.it
 }
 
 // storedRecord reads the newest record in the store; the zero record if there is none.
@@ -192,9 +204,12 @@ func (v *View) Get(key []byte) []byte {
 		if value, known := v.memory.get(nil, key); known {
 			return value
 		}
+		if value, ok := v.getNewest(key); ok {
+			return value
+		}
 	}
 	var value []byte
-	if v.it.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
+	if v.rows().SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
 		value = bytes.Clone(v.value())
 	}
 	if v.check(); v.err == nil && v.memory != nil && v.scans == 0 {
@@ -203,10 +218,30 @@ func (v *View) Get(key []byte) []byte {
 	return value
 }
 
+// getNewest reads a [TableHint.Recent] row past the iterator, which would search every level of the store
+// for a row that the memtable has. It reports false if the store has moved on from the view's commit,
+// and for a sealed shard, whose heirs write its rows under other records.
+func (v *View) getNewest(key []byte) (value []byte, ok bool) {
+	s := v.source
+	if !v.memory.hints[KeyTable(key)].Recent || v.record.Sealed > 0 || !s.shared.Load().describes(&v.record) {
+		return nil, false
+	}
+	stored, closer, err := s.db.Get(key)
+	if err == nil {
+		value, err = append([]byte{}, stored...), closer.Close()
+	}
+	if err != nil && !errors.Is(err, pebble.ErrNotFound) {
+		v.Fail(fmt.Errorf("read a row: %w", err))
+		return nil, true
+	}
+	after, err := s.storedRecord() // a commit or an install reaches the store before the shared memory
+	return value, err == nil && v.memory.describes(&after)
+}
+
 // From returns the first row of the shard from a key on; nil: there is none. Both are valid until
 // the view is used again. Who asks for one row after another in their order is answered fast.
 func (v *View) From(lo []byte) (key, value []byte) {
-	if v.err != nil || !v.it.SeekGE(lo) {
+	if v.err != nil || !v.rows().SeekGE(lo) {
 		v.check()
 		return nil, nil
 	}
@@ -242,7 +277,7 @@ func (v *View) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 
 func (v *View) beginScan(lo, hi []byte) {
 	v.scans++
-	v.it.SetBounds(lo, hi)
+	v.rows().SetBounds(lo, hi)
 }
 
 func (v *View) endScan() {
