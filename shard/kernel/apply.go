@@ -147,7 +147,7 @@ func (b *applyBatch) end() (tell func(), err error) {
 // command is the dispatcher: recognise a repeated command, let it refuse or
 // change, remember the answer.
 func (t *Txn) command(h *Header, c Command) Result {
-	t.Header = h
+	t.Header, t.response = h, responseState{}
 	sub := c.Subject()
 	slot := sub.slot(h.App)
 	t.bundleFor(c, slot, sub.Root == "" || sub.Slots)
@@ -164,7 +164,7 @@ func (t *Txn) command(h *Header, c Command) Result {
 		return Refuse(Forbidden, "what is a user's own only he and the app may change")
 	}
 	t.Scope = Scope{Slot: slot, App: h.App, Root: sub.Root}
-	memory := tokenMemory{t: t, h: h, scope: t.Scope, Answers: sub.Answers}
+	memory := tokenMemory{t: t, token: h.Token, scope: t.Scope, Answers: sub.Answers}
 	if past, ok := memory.recall(); ok {
 		return past
 	}

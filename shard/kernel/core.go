@@ -32,6 +32,7 @@ type Core struct {
 	record   Record
 	broken   error // why Apply must not go on
 	subjects Subjects
+	deferrer Deferrer // the subjects, or nil
 
 	memory  rowMemory
 	rings   *Cache[tokenRing]
@@ -112,6 +113,7 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 	c.txn = newTxn(c)
 	c.rings = NewTieredCache(opts.Tokens, opts.Packed, Codec[tokenRing]{Pack: packRing, Unpack: unpackRing, Fail: c.txn.Fail})
 	c.subjects = subjects(c.txn)
+	c.deferrer, _ = c.subjects.(Deferrer)
 	c.decoder = NewDecoder(c.subjects.New)
 	c.settle = c.settled
 	if err := c.open(parent); err != nil {

@@ -71,7 +71,7 @@ func TestGolden(t *testing.T) {
 			}
 		case "keys":
 			s := Scope{Slot: 0x0102, App: "app", Root: "tea"}
-			native := tokenMemory{h: &Header{Token: Token{Instance: [16]byte{1, 2}}}, scope: s, Answers: Answers{Native: 0x1c}}
+			native := tokenMemory{token: Token{Instance: [16]byte{1, 2}}, scope: s, Answers: Answers{Native: 0x1c}}
 			random := tokenMemory{scope: s, Answers: Answers{Random: 0x24}}
 			fmt.Fprintf(&b, "native token: %x\n", native.nativeKey(nil, 300))
 			fmt.Fprintf(&b, "random token: %x\n", append(random.halfKey(nil, 44444), "dt"...))

@@ -51,9 +51,11 @@ func unpackRing(_, b []byte) (*tokenRing, error) {
 // all of them are out of the window.
 type tokenMemory struct {
 	t     *Txn
-	h     *Header
+	token Token
 	scope Scope
 	ring  *tokenRing
+
+	highestDeferred uint64 // see [Deferrer]
 
 	Answers
 }
@@ -62,9 +64,9 @@ type tokenMemory struct {
 // remembered one, or a refusal of a retry that is too old to be known.
 func (m *tokenMemory) recall() (Result, bool) {
 	switch {
-	case m.h.Token.isNative():
+	case m.token.isNative():
 		return m.recallNative()
-	case m.h.Token.Random != "":
+	case m.token.Random != "":
 		return m.recallRandom()
 	default:
 		return Result{}, false
@@ -72,10 +74,19 @@ func (m *tokenMemory) recall() (Result, bool) {
 }
 
 func (m *tokenMemory) recallNative() (Result, bool) {
-	t, n := m.t, m.h.Token.N
+	t, n := m.t, m.token.N
+	d := t.deferred(m.Native, m.scope, &t.Header.Token)
+	if d.Response != nil {
+		d.Response.Again = true
+		return *d.Response, true
+	}
+	if m.highestDeferred = d.Highest; d.Highest != 0 && n > d.Highest {
+		return m.unknown(d.Highest)
+	}
 	m.ring = m.findRing()
+	highest := max(d.Highest, m.ring.highest)
 	if n > m.ring.highest {
-		return m.unknown()
+		return m.unknown(highest)
 	}
 	t.WriteBundle(&m.ring.bundle)
 	for at := n; at-n <= min(tokenSpan-1, m.ring.highest-n); at++ {
@@ -97,19 +108,20 @@ func (m *tokenMemory) recallNative() (Result, bool) {
 			return Refuse(TooOld, "later commands have taken the token's place"), true
 		}
 	}
-	return m.unknown()
+	return m.unknown(highest)
 }
 
 // unknown decides about a token that has no row. Within the window its command
 // was refused or has not come yet, and is done now; below it nobody knows.
-func (m *tokenMemory) unknown() (Result, bool) {
-	if m.h.Token.N+wire.TokenWindow <= m.ring.highest || m.h.Age >= MaxNativeAge {
+func (m *tokenMemory) unknown(highest uint64) (Result, bool) {
+	m.t.response.newest = m.token.N > highest
+	if m.token.N+wire.TokenWindow <= highest || m.t.Header.Age >= MaxNativeAge {
 		return Refuse(TooOld, "the token is older than the window"), true
 	}
 	return Result{}, false
 }
 
-// findRing returns the instance's ring, read from its rows if need be.
+// findRing returns the instance's ring, read from its rows if need be. An empty one is not cached.
 func (m *tokenMemory) findRing() *tokenRing {
 	t := m.t
 	t.KeyBuf = m.ringKey(t.KeyBuf[:0])
@@ -126,7 +138,9 @@ func (m *tokenMemory) findRing() *tokenRing {
 		ring.highest = max(ring.highest, row.last())
 		return true
 	})
-	t.core.rings.Put(prefix, ring)
+	if ring.highest != 0 {
+		t.core.rings.Put(prefix, ring)
+	}
 	return ring
 }
 
@@ -136,12 +150,12 @@ func (m *tokenMemory) recallRandom() (Result, bool) {
 	if t.Jumps().hidesAges(t.Stamp) && !mutant.On(mutant.JumpForgetsKeys) { // a planted bug, see package mutant
 		return m.recallOfAnyAge()
 	}
-	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.h.Token.Random)
+	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.token.Random)
 	if !t.core.tokens.mayHave(t.KeyBuf, t.Stamp) {
 		return Result{}, false
 	}
 	for half := halfDay(t.Stamp); half >= halfDay(max(0, t.Stamp-tokenLife())); half-- {
-		t.KeyBuf = append(m.halfKey(t.KeyBuf[:0], half), m.h.Token.Random...)
+		t.KeyBuf = append(m.halfKey(t.KeyBuf[:0], half), m.token.Random...)
 		v := t.Get(t.KeyBuf)
 		if v == nil {
 			continue
@@ -169,7 +183,7 @@ func (m *tokenMemory) recallOfAnyAge() (Result, bool) {
 			return Result{}, false
 		}
 		half := next[0][:len(prefix)+halfBytes]
-		if v := t.Get(append(bytes.Clone(half), m.h.Token.Random...)); v != nil {
+		if v := t.Get(append(bytes.Clone(half), m.token.Random...)); v != nil {
 			result, err := AnswerIn(v)
 			t.Fail(err)
 			result.Again = true
@@ -183,10 +197,10 @@ func (m *tokenMemory) recallOfAnyAge() (Result, bool) {
 // a day: they are removed together.
 func (m *tokenMemory) rememberRandom(r *Result) {
 	t := m.t
-	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.h.Token.Random)
+	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.token.Random)
 	t.core.tokens.add(t.KeyBuf, t.Stamp)
 	half := m.halfKey(nil, halfDay(t.Stamp))
-	t.KeyBuf = append(append(t.KeyBuf[:0], half...), m.h.Token.Random...)
+	t.KeyBuf = append(append(t.KeyBuf[:0], half...), m.token.Random...)
 	t.ValBuf = appendTokenRow(t.ValBuf[:0], 0, t.Stamp, r)
 	t.Put(t.KeyBuf, t.ValBuf)
 	if t.core.halves.Get(half) != nil {
@@ -221,19 +235,30 @@ func (m *tokenMemory) halfKey(b []byte, half int64) []byte {
 func (m *tokenMemory) remember(r *Result) {
 	t := m.t
 	switch {
-	case m.h.Token.isNative():
-		m.rememberNative(r)
-		if m.ring.highest == 0 {
-			t.SetTimer(t.Stamp+tokenLife(), timerTokenRing, m.ringKey(nil))
+	case t.response.deferred:
+	case m.token.isNative():
+		if m.highestDeferred != 0 {
+			t.core.deferrer.FlushDeferred(m.scope)
+			m.ring = m.findRing()
 		}
-		m.ring.highest = max(m.ring.highest, m.h.Token.N)
-	case m.h.Token.Random != "":
+		m.addToRing(r)
+	case m.token.Random != "":
 		m.rememberRandom(r)
 	}
 }
 
+func (m *tokenMemory) addToRing(r *Result) {
+	m.rememberNative(r)
+	if t := m.t; m.ring.highest == 0 {
+		key := m.ringKey(nil)
+		t.SetTimer(t.Stamp+tokenLife(), timerTokenRing, key)
+		t.core.rings.Put(key, m.ring)
+	}
+	m.ring.highest = max(m.ring.highest, m.token.N)
+}
+
 func (m *tokenMemory) rememberNative(r *Result) {
-	t, n, b := m.t, m.h.Token.N, &m.ring.bundle
+	t, n, b := m.t, m.token.N, &m.ring.bundle
 	alone := len(r.Users) > 0 // an erasure looks for users in a row's first answer
 	if b.Open() && !alone && n > m.ring.highest && n-m.ring.first < tokenSpan {
 		b.Value = appendLaterAnswer(b.Value, n, r)
@@ -249,7 +274,7 @@ func (m *tokenMemory) rememberNative(r *Result) {
 }
 
 func (m *tokenMemory) ringKey(b []byte) []byte {
-	return append(m.scope.Key(b, m.Native), m.h.Token.Instance[:]...)
+	return append(m.scope.Key(b, m.Native), m.token.Instance[:]...)
 }
 
 func (m *tokenMemory) nativeKey(b []byte, n uint64) []byte { return append(m.ringKey(b), ringPlace(n)) }
@@ -296,7 +321,7 @@ func sweepTokenRing(t *Txn, ringKey []byte) bool {
 	if len(keys) == 0 {
 		return false
 	}
-	if newest+tokenLife() > t.TrustedTime() {
+	if newest = max(newest, t.lastDeferred(ringKey)); newest+tokenLife() > t.TrustedTime() {
 		t.SetTimer(newest+tokenLife(), timerTokenRing, ringKey)
 		return false
 	}

@@ -99,7 +99,7 @@ func (t *Txn) repairRandomToken(key, value []byte) int {
 		return 0
 	}
 	t.Delete(key)
-	m := tokenMemory{t: t, h: &Header{Token: Token{Random: string(rest[halfBytes:])}}, scope: scope, Answers: Answers{Random: KeyTable(key)}}
+	m := tokenMemory{t: t, token: Token{Random: string(rest[halfBytes:])}, scope: scope, Answers: Answers{Random: KeyTable(key)}}
 	m.rememberRandom(&row.result)
 	return 1
 }

@@ -20,8 +20,9 @@ type Txn struct {
 	Outbox bool  // it has added rows to the outbox
 
 	// Of the command.
-	Header *Header
-	Scope  Scope // whose rows it changes
+	Header   *Header
+	Scope    Scope // whose rows it changes
+	response responseState
 
 	// Scratch, for whoever writes a row.
 	KeyBuf, ValBuf []byte

@@ -21,6 +21,8 @@ type conversation struct {
 
 	given     uint64 // the round of [givenIDs] that has all of this conversation; 0: none has
 	manyGiven bool   // they are too many to be read
+
+	journalEnd journalEnd // if listed, that of the last sender: their next send need not read the journal
 }
 
 // head is what a send changes of a conversation, and what is left of it when it
@@ -51,6 +53,8 @@ type head struct {
 	// Of the fourth version, from format level 17: see chat_list_update.go.
 	listChanges uint64      // changes for chat lists that have no log entry; 0: the older rules still apply
 	listedSince wire.Offset // the last offset under the older rules
+
+	journal journal // of the fifth version, which is that of a head with one
 }
 
 // skip makes the log go on behind the next offsets.
@@ -93,7 +97,7 @@ type Property struct {
 }
 
 const (
-	headVersion = 4
+	headVersion = 5
 	infoVersion = 5
 	// graceVersion precedes the info of a conversation whose retention was shortened.
 	graceVersion = 6
@@ -115,6 +119,8 @@ const (
 // in the third one the gaps, and in the fourth
 //
 //	| list changes | listed since |
+//
+// The fifth ends with the [journal].
 func appendHead(b []byte, h *head) []byte {
 	version := byte(1)
 	if h.asked != 0 || h.bans != 0 || h.mutes != 0 || h.managers != 0 {
@@ -124,6 +130,9 @@ func appendHead(b []byte, h *head) []byte {
 		version = 3
 	}
 	if h.listChanges != 0 {
+		version = 4
+	}
+	if len(h.journal) > 0 {
 		version = headVersion
 	}
 	b = append(b, version, h.flags)
@@ -146,7 +155,10 @@ func appendHead(b []byte, h *head) []byte {
 	if b = appendGaps(b, h.gaps); version == 3 {
 		return b
 	}
-	return bin.AppendUvarint(bin.AppendUvarint(b, h.listChanges), uint64(h.listedSince))
+	if b = bin.AppendUvarint(bin.AppendUvarint(b, h.listChanges), uint64(h.listedSince)); version == 4 {
+		return b
+	}
+	return bin.AppendString(b, []byte(h.journal))
 }
 
 func decodeHead(b []byte) (head, error) {
@@ -167,6 +179,9 @@ func decodeHead(b []byte) (head, error) {
 	}
 	if version > 3 {
 		h.listChanges, h.listedSince = in.Uvarint(), wire.Offset(in.Uvarint())
+	}
+	if version > 4 {
+		h.journal = readJournal(in)
 	}
 	if err := in.Close(); err != nil {
 		return head{}, fmt.Errorf("decode a conversation's head: %w", err)
@@ -286,7 +301,12 @@ func readProperties(in *bin.Reader) []Property {
 
 // loadConversation reads a conversation, gone or not; nil when there was none.
 func loadConversation(r kernel.Reader, s kernel.Scope) *conversation {
-	b := r.Get(s.Key(nil, tableHead))
+	return loadConversationAt(r, s, s.Key(nil, tableHead))
+}
+
+// loadConversationAt is loadConversation with the head's key, which it overwrites.
+func loadConversationAt(r kernel.Reader, s kernel.Scope, key []byte) *conversation {
+	b := r.Get(key)
 	if b == nil {
 		return nil
 	}
@@ -296,7 +316,7 @@ func loadConversation(r kernel.Reader, s kernel.Scope) *conversation {
 		r.Fail(err)
 		return nil
 	}
-	if b = r.Get(s.Key(nil, tableInfo)); b == nil {
+	if b = r.Get(s.Key(key[:0], tableInfo)); b == nil {
 		return c // a tombstone
 	}
 	if c.info, err = decodeInfo(b); err != nil {
@@ -316,9 +336,9 @@ func (t *txn) conversation(s kernel.Scope) *conversation {
 	if c := t.conversations.Get(t.KeyBuf); c != nil {
 		return c
 	}
-	c := loadConversation(t, s)
+	c := loadConversationAt(t, s, t.KeyBuf)
 	if c != nil {
-		t.conversations.Put(s.Key(nil, tableHead), c)
+		t.conversations.Put(s.Key(t.KeyBuf[:0], tableHead), c)
 	}
 	return c
 }

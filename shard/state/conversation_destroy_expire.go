@@ -73,6 +73,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 	if outboxFull(t, c, users) {
 		return 0, kernel.Backlogged
 	}
+	c.flushJournal(t) // the tombstone names nobody, and retries still find their responses
 	c.head.flags |= headGone
 	if expired {
 		c.head.flags |= headExpired

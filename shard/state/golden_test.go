@@ -81,6 +81,8 @@ func forms() []sample {
 		formOf("info", info, func(i Info) []byte { return appendInfo(nil, &i) }, decodeInfo),
 		formOf("head, version 2", head{flags: headRoles, seq: 3, offset: 4, members: 2, asked: 3, bans: 300, mutes: 2, managers: 1},
 			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
+		formOf("head, version 5", head{seq: 302, offset: 312, timestamp: 1e12 + 900, count: 2, journal: sampleJournal()},
+			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
 		formOf("head, version 3", head{seq: 3, offset: 1<<32 + 4, gaps: gaps{{0, 2}, {4, 1<<32 + 4}}},
 			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
 		formOf("begin of new logs", wire.Offset(1<<32), func(o wire.Offset) []byte { return appendBegin(nil, o) }, decodeBegin),

@@ -149,7 +149,7 @@ func (t *txn) member(s kernel.Scope, user wire.UserID) *member {
 	}
 	if m == nil {
 		m = new(member)
-		t.members.Put(s.Name(nil, tableMember, string(user)), m)
+		t.members.Put(t.KeyBuf, m)
 	}
 	if memberScope(s) != s {
 		return m.followCommunity(t, s, user)

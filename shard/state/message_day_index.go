@@ -19,7 +19,8 @@ type DayRow struct {
 const dayVersion = 1
 
 func dayPrefix(slot wire.Slot, app wire.AppID, day uint32) []byte {
-	b := kernel.AppendShort(kernel.AppendTable(nil, slot, tableDay), app)
+	const usualRest = 48 // with a conversation's id
+	b := kernel.AppendShort(kernel.AppendTable(make([]byte, 0, len(app)+usualRest), slot, tableDay), app)
 	return binary.BigEndian.AppendUint32(b, day)
 }
 

@@ -52,8 +52,7 @@ func countDisappeared(r kernel.Reader, c *conversation, user wire.UserID, p wire
 	}
 	for _, one := range disappearedRuns(r, c.scope, p+1, math.MaxInt) {
 		after := max(one.From-1, p)
-		atEnd, atStart := exceptionSums(r, c.scope, user, one.Upto, after)
-		n += counted(one.Upto) - counted(after) + atEnd - atStart
+		n += counted(one.Upto) - counted(after) + c.exceptionsBetween(r, user, after, one.Upto)
 	}
 	return n
 }

@@ -7,9 +7,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SendMessage appends a message to a conversation. It writes the message. The
-// conversation's head, the sender's unread exception where unread is counted, and
-// the token are rows that the sends of one entry share.
+// SendMessage appends a message to a conversation. It usually writes two rows: the message,
+// and the head with its [journal], which the sends of one entry share.
 type SendMessage struct {
 	Conversation wire.ConversationID
 	From         wire.UserID // for the app: whom it speaks as; empty: itself. A user speaks as himself
@@ -247,7 +246,10 @@ func (c *conversation) send(t *txn, m *Message) {
 	if m.Is(TraitTallied) {
 		m.More.Audience = audience(t, c, m)
 	}
-	if m.Counted = policy.Unread && !m.Is(TraitUncounted|TraitThreadReply); m.Counted {
+	m.Counted = policy.Unread && !m.Is(TraitUncounted|TraitThreadReply)
+	if fitsJournal(t, m) {
+		c.addToJournal(t, m)
+	} else if m.Counted {
 		c.count(t, m)
 	}
 	c.keep(t, m, before)

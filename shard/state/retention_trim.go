@@ -92,6 +92,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	if upto <= floor {
 		return
 	}
+	c.trimJournal(t, upto)
 	users := map[wire.UserID]bool{}
 	days := map[int64][]byte{}
 	var last *Message

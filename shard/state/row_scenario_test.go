@@ -91,6 +91,9 @@ func (s *rowScenario) writeMessages() {
 	send(forgotten, SendMessage{})
 	send(forgotten, SendMessage{MentionAll: true})
 	s.done("", &DeleteMessage{Conversation: "tea", ID: send(forgotten, SendMessage{})})
+	if s.level >= journalLevel { // flushes the journal
+		send("ann", SendMessage{Targets: []wire.UserID{forgotten}})
+	}
 	s.done(forgotten, &React{Conversation: "tea", ID: id, Emoji: "+1"})
 	s.done(forgotten, &Acknowledge{Conversation: "tea", IDs: []wire.MessageID{id}})
 	s.done(forgotten, &Extend{Conversation: "tea", ID: id, Changes: []Extension{{Key: "k", Value: "v"}}})

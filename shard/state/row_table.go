@@ -15,7 +15,7 @@ var rowTable = [256]rowKind{
 	// Conversations.
 	tableHead: {
 		name: "Head", owner: ownerConversation, restore: restoreLast,
-		user:         namesNoUser("it holds counters"),
+		user:         userRule{owns: journalNamesUser, remove: eraseFromJournal},
 		conversation: rule{keepTombstone, "the id must never be used again"},
 		retention:    kept("it records how far the messages are trimmed"),
 	},

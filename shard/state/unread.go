@@ -78,18 +78,22 @@ func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64
 // countUnread is the arithmetic: (C(last) − C(p)) + (E(last) − E(p)) − R(p),
 // with p no lower than the retention floor.
 func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq) uint64 {
-	before := c.head.floorCount
-	if p > c.head.floorSeq {
-		m := loadMessage(v, c.scope, p)
-		if m == nil {
-			return 0 // a message that is neither trimmed nor there: not counted rather than guessed
+	p = max(p, c.head.floorSeq)
+	n, ok := c.head.journal.countAfter(user, p)
+	if !ok {
+		before := c.head.floorCount
+		if p > c.head.floorSeq {
+			m := loadMessage(v, c.scope, p)
+			if m == nil {
+				return 0 // a message that is neither trimmed nor there: not counted rather than guessed
+			}
+			before = m.Count
 		}
-		before = m.Count
-	} else {
-		p = c.head.floorSeq
+		n = int64(c.head.count-before) + c.exceptionsBetween(v, user, p, c.head.seq)
 	}
-	atLast, atP := exceptionSums(v, c.scope, user, c.head.seq, p)
-	n := int64(c.head.count-before) + atLast - atP
+	if n <= 0 {
+		return 0
+	}
 	n -= int64(loadRecalled(v, c.scope, user, p))
 	if n > 0 {
 		n -= countDisappeared(v, c, user, p)
@@ -117,9 +121,10 @@ func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 	}
 }
 
-// count counts a new message for unread. One for all raises C, and the sender
+// count counts a new message that does not fit the journal. One for all raises C, and the sender
 // is excepted; one for some is an exception of each of them.
 func (c *conversation) count(t *txn, m *Message) {
+	c.flushJournal(t)
 	if len(m.Targets) == 0 {
 		c.head.count++
 		if m.From != "" {

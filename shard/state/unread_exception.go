@@ -21,7 +21,8 @@ import (
 // (conversation, sequence) for a counted message that was recalled where that lowers unread;
 // it says for whom the message counted: all but its sender, or the targets but
 // the sender. A trim keeps each user's last exception at or below the floor, so
-// for p below the floor both C and E are taken at the floor.
+// for p below the floor both C and E are taken at the floor. The newest exceptions have no row
+// yet: they are in the head's [journal].
 
 // exceptions is the running sum of a user's unread exceptions, once read.
 type exceptions struct {
@@ -29,13 +30,14 @@ type exceptions struct {
 	sum    int64
 	bundle kernel.Bundle
 	last   wire.Seq // of the last exception
+	steps  int      // in the bundle
 }
 
 // exceptionRow is the decoded E row:
 //
 //	| version, 1 | sum | step | step | ... | 0 |
 //
-// Each step leads from the sequence in the key on to another own message of the same entry, which
+// Each step leads from the sequence in the key on to another own message, which
 // lowers the sum by one. A row without steps has the first version, and ends with the sum.
 type exceptionRow struct {
 	sum   int64
@@ -45,6 +47,8 @@ type exceptionRow struct {
 const (
 	exceptionVersion       = 1
 	exceptionBundleVersion = 2
+
+	maxSteps = kernel.MaxCommands - 1
 )
 
 func appendException(b []byte, sum int64) []byte {
@@ -64,7 +68,7 @@ func decodeException(b []byte) (exceptionRow, error) {
 	in := bin.NewReader(b)
 	version := kernel.ReadVersion(in, exceptionBundleVersion)
 	row := exceptionRow{sum: in.Varint()}
-	for version == exceptionBundleVersion && len(row.steps) < kernel.MaxCommands {
+	for version == exceptionBundleVersion && len(row.steps) <= maxSteps {
 		step := in.Uvarint()
 		if step == 0 {
 			break
@@ -88,7 +92,13 @@ func (r exceptionRow) after(distance uint64) int64 {
 	return r.sum - int64(len(r.steps))
 }
 
-// exceptionSums returns E(last) and E(p), where p is at most last: a user's running sums at the last
+// exceptionsBetween returns E(upto) − E(after).
+func (c *conversation) exceptionsBetween(r kernel.Reader, user wire.UserID, after, upto wire.Seq) int64 {
+	atEnd, atStart := exceptionSums(r, c.scope, user, upto, after)
+	return atEnd - atStart - c.head.journal.exceptions(user, after, upto)
+}
+
+// exceptionSums returns E(last) and E(p) without the journal, where p is at most last: a user's running sums at the last
 // exceptions at or below the two. It reads rows one by one only while they are few.
 func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wire.Seq) (atLast, atP int64) {
 	const few = 8
@@ -117,7 +127,7 @@ func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wi
 	return atLast, atP
 }
 
-// exceptionSum returns E(p).
+// exceptionSum returns E(p) without the journal.
 func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq) int64 {
 	sum, _ := exceptionSums(r, s, user, p, p)
 	return sum
@@ -125,19 +135,27 @@ func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq)
 
 // except adds to a user's running sum at the conversation's newest sequence.
 func (t *txn) except(c *conversation, user wire.UserID, delta int64) {
-	s, seq := c.scope, c.head.seq
+	c.flushJournal(t)
+	t.writeException(c, user, c.head.seq, delta)
+}
+
+// writeException adds to a user's running sum at a sequence, after which they have no row.
+func (t *txn) writeException(c *conversation, user wire.UserID, seq wire.Seq, delta int64) {
+	s := c.scope
 	e := &t.member(s, user).exceptions
 	// Rows at or below the floor may be gone: a direct chat can be destroyed and opened again.
 	if !e.known || e.last <= c.head.floorSeq && !e.bundle.Open() {
 		*e = exceptions{known: true, sum: exceptionSum(t, s, user, seq)}
 	}
 	e.sum += delta
-	if e.bundle.Open() && delta == -1 {
+	if e.bundle.Open() && delta == -1 && e.steps < maxSteps {
+		e.steps++
 		e.bundle.Value = appendStep(e.bundle.Value, uint64(seq-e.last))
 	} else {
 		t.KeyBuf = s.NameNumber(t.KeyBuf[:0], tableException, string(user), uint64(seq))
 		t.ValBuf = appendException(t.ValBuf[:0], e.sum)
 		t.OpenBundle(&e.bundle, t.KeyBuf, t.ValBuf)
+		e.steps = 0
 	}
 	e.last = seq
 }
