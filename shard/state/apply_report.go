@@ -26,7 +26,25 @@ func (s *sentMessage) tell() *Entry {
 type report struct {
 	Applied
 
-	sent []sentMessage
+	sent  []sentMessage
+	noted []listEntry
+}
+
+// listEntry is an entry of a chat list's feed, with its change.
+type listEntry struct {
+	entry  Entry
+	change ListChange
+}
+
+// newListEntry returns nil if there is no hook.
+func (t *txn) newListEntry(id wire.ConversationID, change ListChange) *Entry {
+	if t.told == nil {
+		return nil
+	}
+	t.told.noted = append(t.told.noted, listEntry{change: change}) // earlier ones stay where they are if this moves
+	e := &t.told.noted[len(t.told.noted)-1]
+	e.entry.Conversation, e.entry.List = id, &e.change
+	return &e.entry
 }
 
 // newReport takes one out of a pool, which an idle replica leaves to the collector.
@@ -42,9 +60,10 @@ func newReport(pool *sync.Pool, index uint64, stamp int64) *report {
 // release ends the report and the messages in it.
 func (r *report) release(pool *sync.Pool) {
 	clear(r.sent)
+	clear(r.noted)
 	clear(r.Appended)
 	clear(r.Dirty)
-	*r = report{Applied: Applied{Appended: r.Appended[:0], Dirty: r.Dirty[:0]}, sent: r.sent[:0]}
+	*r = report{Applied: Applied{Appended: r.Appended[:0], Dirty: r.Dirty[:0]}, sent: r.sent[:0], noted: r.noted[:0]}
 	pool.Put(r)
 }
 
@@ -65,7 +84,7 @@ func (t *txn) newMessage() *Message {
 
 // Applied is what one entry of the raft log changed that edges and sweepers
 // want to know. It and what it points to must not be changed. The lists Appended and Dirty, and
-// entries of the kind [EntryMessage], are valid only until the hook returns.
+// entries of the kind [EntryMessage] or with a [ListChange], are valid only until the hook returns.
 type Applied struct {
 	Index    uint64
 	Stamp    int64

@@ -23,7 +23,9 @@ const (
 )
 
 func listKey[S ~string](s kernel.Scope, what byte, rest S) []byte {
-	return append(append(s.Key(nil, tableLists), what), rest...)
+	const fixedBytes = 6
+	b := make([]byte, 0, fixedBytes+len(s.App)+len(s.Root)+len(rest))
+	return append(append(s.Key(b, tableLists), what), rest...)
 }
 
 func appendSeq(b []byte, seq wire.Seq) []byte {
@@ -68,7 +70,8 @@ func (c *ChatRow) Place() string {
 	} else if c.Pinned {
 		class = 2
 	}
-	return string(append(appendSeq([]byte{class}, wire.Seq(max(c.Active, c.Drafted))), c.Conversation...))
+	b := append(make([]byte, 0, placeHead+wire.MaxIDBytes), class)
+	return string(append(binary.BigEndian.AppendUint64(b, uint64(max(c.Active, c.Drafted))), c.Conversation...))
 }
 
 // placeHead is how much of a place stands before the conversation.

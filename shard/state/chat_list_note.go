@@ -80,8 +80,8 @@ func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) boo
 		c.Revision, c.Noted = n.Revision, nextChange(t, d.Changes)
 		n.copyTo(t, c, o.On)
 	})
-	change := &ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: added}
-	notifyFeed(t, s, FeedChats, &d.Changes, &Entry{Conversation: o.Conversation, List: change})
+	change := ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: added}
+	notifyFeed(t, s, FeedChats, &d.Changes, t.newListEntry(o.Conversation, change))
 	d.close(t)
 	return true
 }

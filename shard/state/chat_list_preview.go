@@ -1,7 +1,6 @@
 package state
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 
@@ -24,8 +23,12 @@ func (s *Standing) fields(f *form) { f.of(&s.Active, &s.Unread, &s.Quiet, &s.Abs
 const activeLook = 256
 
 func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
+	return standingAfter(r, c, m, readOf(r, c, m))
+}
+
+func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more := m.more()
-	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, readOf(r, c, m)), Quiet: m.Quiet, Absent: more.Dismissed}
+	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed}
 	looked := 0
 	listedBack(r, c, m, m.JoinedSeq, func(one *Message) bool {
 		if looked++; one == nil {
@@ -48,24 +51,28 @@ func listedBack(r kernel.Reader, c *conversation, m *Member, after wire.Seq, f f
 	if after >= last {
 		return
 	}
-	visit := func(key, value []byte) bool {
-		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
-		switch {
-		case err != nil:
-			r.Fail(err)
-			return false
-		case !one.asRecalled().visibleTo(m.User) || one.Is(TraitUnlisted): // a chat keeps its position when messages disappear
+	visit := func(one *Message) bool {
+		if !one.asRecalled().visibleTo(m.User) || one.Is(TraitUnlisted) { // a chat keeps its position when messages disappear
 			return f(nil)
-		default:
-			return f(one)
 		}
+		return f(one)
 	}
 	// Nearly always the newest is enough, and a point read costs a fraction of a scan.
-	newest := c.scope.Number(nil, tableMessage, uint64(last))
-	if value := r.Get(newest); value != nil && !visit(newest, value) || after+1 == last {
+	if newest := loadMessage(r, c.scope, last); newest != nil && !visit(newest) || after+1 == last {
 		return
 	}
-	r.ScanBack(c.scope.Number(nil, tableMessage, uint64(after)+1), newest, visit)
+	scanMessagesBack(r, c, SeqRange{after + 1, last - 1}, visit)
+}
+
+func scanMessagesBack(r kernel.Reader, c *conversation, within SeqRange, visit func(*Message) bool) {
+	lo, hi := c.scope.Number(nil, tableMessage, uint64(within.From)), c.scope.Number(nil, tableMessage, uint64(within.Upto)+1)
+	r.ScanBack(lo, hi, func(key, value []byte) bool {
+		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
+		if err != nil {
+			r.Fail(err)
+		}
+		return err == nil && visit(one)
+	})
 }
 
 // Mention is an unread message that mentions a member.
@@ -117,33 +124,34 @@ func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + 
 
 // previewOf returns a preview that is not full.
 func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
+	read := readOf(r, c, m)
 	return ChatPreview{
-		Conversation: c.id(), Standing: standingOf(r, c, m), Offset: c.head.offset, Seq: c.head.seq, Sent: c.lastArrived(r), Read: readOf(r, c, m),
+		Conversation: c.id(), Standing: standingAfter(r, c, m, read), Offset: c.head.offset, Seq: c.head.seq, Sent: c.lastArrived(r), Read: read,
 		Warm: c.head.flags&headWarm != 0, Changes: c.head.listChanges, Joined: m.JoinedOffset, Pushed: c.head.isPushed(),
 	}
 }
 
-// messageCache is a reader that keeps the last few message rows. A preview reads the same ones several
-// times, and so do the previews of all members.
+// messageCache is a reader for which [loadMessage] keeps the last few messages, which nobody may change.
+// A preview reads the same ones several times, and so do the previews of all members.
 type messageCache struct {
 	kernel.Reader
-	rows [4]row
-	next int
+	scope  kernel.Scope
+	recent [4]*Message
+	next   int
 }
 
-func (c *messageCache) Get(key []byte) []byte {
-	if kernel.KeyTable(key) != tableMessage {
-		return c.Reader.Get(key)
+func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
+	if c.scope != s {
+		*c = messageCache{Reader: c.Reader, scope: s}
 	}
-	for i := range c.rows {
-		if bytes.Equal(c.rows[i].key, key) {
-			return c.rows[i].value
+	for _, m := range c.recent {
+		if m != nil && m.Seq == seq {
+			return m
 		}
 	}
-	r := &c.rows[c.next%len(c.rows)]
-	r.key, r.value = append(r.key[:0], key...), c.Reader.Get(key)
-	c.next++
-	return r.value
+	c.next = (c.next + 1) % len(c.recent)
+	c.recent[c.next] = loadMessage(c.Reader, s, seq)
+	return c.recent[c.next]
 }
 
 // Add brings a full preview up to the next message for its member, as the state would.
@@ -205,7 +213,7 @@ func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
 		g.Avatar = c.info.Properties[i].Value
 	}
-	if IsPair(c.id()) {
+	if IsPair(c.id()) && g.Peer == "" {
 		b := loadBond(v, c.scope)
 		_, other := b.sides(m.User)
 		g.Peer = other.User

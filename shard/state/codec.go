@@ -45,13 +45,18 @@ func encodeRow(v formed) []byte {
 }
 
 func decodeRow(b []byte, v formed) error {
-	f := form{in: bin.NewReader(b)}
+	both := &struct { // one allocation
+		form
+		reader bin.Reader
+	}{reader: *bin.NewReader(b)}
+	f := &both.form
+	f.in = &both.reader
 	if _, ok := v.(extendable); ok {
 		f.extended = kernel.ReadVersion(f.in, 2) == 2
 	} else {
 		kernel.CheckVersion(f.in, 1)
 	}
-	if v.fields(&f); f.in.Close() == nil {
+	if v.fields(f); f.in.Close() == nil {
 		return nil
 	}
 	return kernel.CloseRow(f.in, fmt.Sprintf("%T", v))

@@ -237,6 +237,9 @@ func appendImported(b []byte, seq wire.Seq) []byte {
 
 // loadMessage reads the message at a sequence; nil when there is none.
 func loadMessage(r kernel.Reader, s kernel.Scope, seq wire.Seq) *Message {
+	if cache, ok := r.(*messageCache); ok {
+		return cache.load(s, seq)
+	}
 	b := r.Get(s.Number(nil, tableMessage, uint64(seq)))
 	if b == nil {
 		return nil

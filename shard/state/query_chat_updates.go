@@ -65,19 +65,22 @@ func (c *conversation) appendUpdates(updates []ChatUpdate, r kernel.Reader, d *D
 		users = c.allMembers(r)
 	}
 	after, messages := c.messagesSince(r, d)
-	for _, user := range users {
+	for i, user := range users {
 		m, ok := loadMember(r, c.scope, user)
 		if !ok {
 			continue
 		}
-		u := ChatUpdate{User: user, Preview: previewOf(r, c, &m), After: after, Start: c.streamStart(&m)}
+		updates = append(updates, ChatUpdate{User: user, Preview: previewOf(r, c, &m), After: after, Start: c.streamStart(&m)})
+		u := &updates[len(updates)-1]
+		if IsPair(c.id()) && len(users) == 2 {
+			u.Preview.Peer = users[1-i] // saves a read
+		}
 		u.Preview.fill(r, c, &m)
 		for _, one := range messages {
 			if one.Seq > m.JoinedSeq && one.visibleTo(user) && m.keeps(r, c, one.Seq) {
 				u.Messages = append(u.Messages, one)
 			}
 		}
-		updates = append(updates, u)
 	}
 	return updates
 }

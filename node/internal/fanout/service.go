@@ -127,8 +127,7 @@ func (s *Service) enqueue(idle []*queue, node wire.NodeID, r *record) []*queue {
 		s.queues[node] = q
 	}
 	if len(q.frame) < maxFrameBytes {
-		const idBytes = 128
-		q.frame = r.appendTo(slices.Grow(q.frame, idBytes+len(r.update)))
+		q.frame = r.appendTo(q.frame)
 	}
 	if q.sending {
 		return idle
@@ -140,13 +139,20 @@ func (s *Service) enqueue(idle []*queue, node wire.NodeID, r *record) []*queue {
 func (s *Service) flush(q *queue) {
 	s.mu.Lock()
 	frame := q.frame
-	q.frame, q.sending = nil, len(frame) > 0
+	if q.sending = len(frame) > 0; !q.sending {
+		s.mu.Unlock()
+		return
+	}
+	q.frame = nil
 	s.mu.Unlock()
-	if len(frame) > 0 {
-		s.cluster.CallAsync(q.node, route.MethodChatUpdates, frame, func(_ []byte, err error) {
-			s.logLoss(err)
-			s.flush(q)
-		})
+	s.cluster.CallAsync(q.node, route.MethodChatUpdates, frame, func(_ []byte, err error) {
+		s.logLoss(err)
+		s.flush(q)
+	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if q.frame == nil && cap(frame) <= sendBytes { // the call has copied it
+		q.frame = frame[:0]
 	}
 }
 
