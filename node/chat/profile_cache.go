@@ -85,26 +85,29 @@ func (c *profileCache) watch(key profileKey, w *peerWatch, face versionedFace) e
 	}
 	var sub *subscription
 	if p.sub == nil {
-		sub = &subscription{onBatch: func(b *tail.Batch) { c.fed(key, b) }}
+		sub = &subscription{onBatch: func(b *tail.Batch) { c.fed(key, b) }, onBehind: func(upto wire.Offset) { c.reach(key, upto) }}
 		p.sub = sub
 	}
 	c.mu.Unlock()
 	if c.put(key, face); sub == nil {
 		return nil
 	}
-	_, err := w.worker.subscribe(w.worker.feed(key.user, state.FeedProfile), sub, func(at tail.Started) (missed bool) {
-		c.change(key, func(p *profile) bool {
-			p.next, missed = at.Last+1, p.face.next != at.Last+1
-			return false
-		})
-		return missed
-	})
+	_, err := w.worker.subscribe(w.worker.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.reach(key, at.Last) })
 	if err != nil {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		p.sub, p.face = nil, versionedFace{}
 	}
 	return err
+}
+
+// reach records where a user's feed ends, and reports whether the face is of another offset.
+func (c *profileCache) reach(key profileKey, last wire.Offset) (differs bool) {
+	c.change(key, func(p *profile) bool {
+		p.next, differs = last+1, p.face.next != last+1
+		return false
+	})
+	return differs
 }
 
 // fed takes a batch of a user's feed. Most entries are about presence, and wake nobody.

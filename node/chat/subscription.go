@@ -13,6 +13,7 @@ import (
 type subscription struct {
 	// onBatch gets nil if something may have been missed, and a batch without entries if they are withheld.
 	onBatch  func(*tail.Batch)
+	onBehind func(upto wire.Offset) // optional: precedes such a nil, if the subscription goes on after an offset
 	onRead   func(wire.Seq)         // optional: the user's cursor in the conversation has moved
 	onUpdate func(*tail.ChatUpdate) // optional, for the feed of a chat list
 
@@ -55,6 +56,9 @@ func (s *subscription) close() {
 
 // Deliver implements tail.Sink.
 func (s *subscription) Deliver(b *tail.Batch) bool {
+	if b.Behind && s.onBehind != nil {
+		s.onBehind(b.Upto)
+	}
 	if s.ended.Store(b.Ended); b.Ended || b.Behind {
 		b = nil
 	}

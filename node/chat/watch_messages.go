@@ -49,8 +49,9 @@ type messageStream struct {
 
 // followedLog is a warm chat.
 type followedLog struct {
-	sub  *subscription
-	upto wire.Offset // covered
+	sub    *subscription
+	upto   wire.Offset // covered
+	behind bool        // it has to be read from there
 }
 
 func newMessageStream(c Client, to Pusher, steps *stepLimit, r *pb.WatchMessages) (*messageStream, error) {
@@ -119,6 +120,9 @@ func (s *messageStream) takeUpdate(u *tail.ChatUpdate) bool {
 		return true // the feed reports the membership
 	}
 	at, isAhead := s.ahead[hashChat(id)]
+	if isAhead && at.Upto < u.Start {
+		return false // the position is of an earlier membership, whose end the inbox has yet to report
+	}
 	if !isAhead {
 		if u.Stored.Inbox != s.next || u.Stored.Version.Epoch != s.epoch { // the row is not as of the position
 			return false
@@ -133,9 +137,9 @@ func (s *messageStream) takeStored(e *state.Entry) bool {
 	switch {
 	case c == nil, c.Cold == 0, s.followed[e.Conversation] != nil: // the warm chats may be others
 		return false
-	case c.Inbox < s.next:
+	case c.Inbox <= s.next:
 		return true
-	case c.Inbox > s.next, s.ahead[hashChat(e.Conversation)].Upto < c.Offset && !mutant.On(mutant.InboxEntrySkipped): // a planted bug, see package mutant
+	case c.Inbox > s.next+1, !c.Added, s.ahead[hashChat(e.Conversation)].Upto < c.Offset && !mutant.On(mutant.InboxEntrySkipped): // a planted bug, see package mutant
 		return false
 	}
 	s.pass(state.LogRange{Conversation: e.Conversation, Upto: c.Offset})
@@ -157,8 +161,9 @@ func (s *messageStream) takeBatch(b *tail.Batch) bool {
 	if !b.Behind && s.continues(state.LogRange{Conversation: id, After: b.After, Upto: b.Upto}, f.upto, messages) {
 		return true
 	}
-	f.sub.close()
-	delete(s.followed, id)
+	if f.behind = true; !f.sub.isOpen() {
+		delete(s.followed, id)
+	}
 	return false
 }
 
@@ -222,6 +227,10 @@ func (s *messageStream) flush(ctx context.Context) error {
 
 // follow subscribes to a warm chat that is covered up to an offset.
 func (s *messageStream) follow(id wire.ConversationID, upto wire.Offset) error {
+	if f := s.followed[id]; f != nil {
+		f.upto, f.behind = max(f.upto, upto), false
+		return nil
+	}
 	log := state.LogKey{App: s.App, Conversation: id}
 	sub, err := s.subscribe(tail.Request{Log: log, After: upto}, &subscription{onBatch: func(b *tail.Batch) {
 		if b == nil {
@@ -234,7 +243,7 @@ func (s *messageStream) follow(id wire.ConversationID, upto wire.Offset) error {
 		s.notify(func() { s.queue.add(event{batch: b}, size) })
 	}}, func(tail.Started) bool { return false })
 	if err == nil {
-		s.followed[id] = &followedLog{sub, upto}
+		s.followed[id] = &followedLog{sub: sub, upto: upto}
 	}
 	return err
 }

@@ -132,7 +132,7 @@ func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) 
 		if covered > row.Offset {
 			s.add(state.LogRange{Conversation: id, Upto: covered}, nil)
 		}
-		if s.followed[id] == nil {
+		if f := s.followed[id]; f == nil || f.behind {
 			ranges, byID[id] = append(ranges, state.LogRange{Conversation: id, After: covered, Upto: logEnd}), &row
 		}
 	}
@@ -183,9 +183,7 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 			if row := rows[r.Conversation]; p.Joined == 0 || row != nil && row.Joined != p.Joined {
 				continue
 			}
-			if p.Upto > max(r.After, p.Start) {
-				s.add(state.LogRange{Conversation: r.Conversation, After: r.After, Upto: p.Upto}, p.Messages)
-			}
+			s.addPage(r.After, p)
 			if r.After = p.Upto; p.More {
 				rest = append(rest, r)
 			} else {
@@ -201,4 +199,19 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 		ranges = rest
 	}
 	return ends, nil
+}
+
+// addPage adds the messages after an offset. In a small chat the position stops at the last of them. No inbox
+// entry need ever reach what follows, such as another member's private entry, and the chat would stay in the cursor.
+func (s *messageStream) addPage(after wire.Offset, p *state.MessagePage) {
+	upto := p.Upto
+	if p.Pushed {
+		if len(p.Messages) == 0 {
+			return
+		}
+		upto = p.Messages[len(p.Messages)-1].Offset
+	}
+	if upto > max(after, p.Start) {
+		s.add(state.LogRange{Conversation: p.Conversation, After: after, Upto: upto}, p.Messages)
+	}
 }

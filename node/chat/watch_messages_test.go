@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"reflect"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
@@ -46,10 +48,7 @@ func TestStreamOfManyChats(t *testing.T) {
 func TestStreamWaitsForItsClient(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		h := newTestHost(t)
-		id, d := h.befriend("ann"), h.device()
-		cool()
-		d.watchMessages()
-		cool()
+		id, d := h.befriend("ann"), h.streamingDevice()
 		d.setFull(true)
 		var want []wire.Seq
 		for range 600 {
@@ -65,10 +64,7 @@ func TestStreamWaitsForItsClient(t *testing.T) {
 func TestExpiredCursorIsAGap(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		h := newTestHost(t)
-		id, d := h.befriend("ann"), h.device()
-		cool()
-		d.watchMessages()
-		cool()
+		id, d := h.befriend("ann"), h.streamingDevice()
 		d.disconnect()
 		h.send(id)
 		h.do("", &state.SkipOffsets{Slots: slotOf("tom"), By: 1 << 32})
@@ -81,6 +77,86 @@ func TestExpiredCursorIsAGap(t *testing.T) {
 			t.Error("want one gap")
 		}
 		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: {3}})
+	})
+}
+
+// streamingDevice returns a device whose stream has begun, and has had nothing.
+func (h *testHost) streamingDevice() *device {
+	cool()
+	d := h.device()
+	d.watchMessages()
+	cool()
+	return d
+}
+
+func TestStreamThroughARejoin(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.group("small", 3), h.streamingDevice()
+		d.setFull(true) // so one step gets all that follows
+		h.send(id)
+		for _, c := range []kernel.Command{&state.RemoveMembers{Conversation: id, Users: []wire.UserID{"tom"}}, &state.AddMembers{Conversation: id, Users: []wire.UserID{"tom"}}} {
+			time.Sleep(100 * time.Millisecond)
+			h.do("", c)
+		}
+		time.Sleep(100 * time.Millisecond)
+		h.send(id)
+		synctest.Wait()
+		d.setFull(false)
+		cool()
+		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: {1, 2}})
+	})
+}
+
+func TestLostUpdateThatAnotherStreamHasPassed(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.group("small", 3), h.streamingDevice()
+		h.losesUpdates.Store(true)
+		sent := h.do("ann", &state.SendMessage{Conversation: id})
+		h.do("tom", &state.AdvanceInbox{User: "tom", Chats: []state.LogRange{{Conversation: id, Upto: sent.Offset}}})
+		cool()
+		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: {1}})
+	})
+}
+
+func TestIdleChatLeavesTheCursor(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.group("small", 3), h.streamingDevice()
+		d.disconnect()
+		h.send(id)
+		synctest.Wait()
+		h.do("ann", &state.Clear{Conversation: id})
+		for range 2 { // the second stream knows the chat only by its hash
+			d.watchMessages()
+			cool()
+		}
+		h.send(h.group("other", 3))
+		cool()
+		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: {1}, "other": {1}})
+		if at, _ := d.client.decodeCursor(streamCursor, d.cursor); len(at.ahead) > 1 {
+			t.Errorf("the cursor is %+v", at)
+		}
+	})
+}
+
+func TestStreamStaysSubscribedToABusyGroup(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.group("team", 40), h.streamingDevice()
+		h.latency.Store(20)
+		h.takeQueries()
+		var want []wire.Seq
+		for range 500 {
+			want = append(want, h.send(id))
+			time.Sleep(5 * time.Millisecond)
+		}
+		time.Sleep(time.Second)
+		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: want})
+		if queries := h.takeQueries(); queries > 5 {
+			t.Errorf("%d queries, want the list and the log twice, and the inbox's range", queries)
+		}
 	})
 }
 

@@ -85,6 +85,7 @@ func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 		if c := t.conversations.Get(row.key); c != nil {
 			c.head.skip(by)
 			c.Write(t.Txn) // at once, as below: the chain knows the order of writes
+			t.markAfterLoss(row.key, &c.head)
 			continue
 		}
 		h, err := decodeHead(row.value) // not into the cache: there may be very many
@@ -94,6 +95,7 @@ func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 		}
 		h.skip(by)
 		t.Put(row.key, appendHead(nil, &h))
+		t.markAfterLoss(row.key, &h)
 	}
 	for _, row := range t.rowsUnder(slot, tableUser) {
 		h, err := decodeUserHead(row.value)

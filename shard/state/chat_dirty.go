@@ -45,8 +45,7 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 		c.countChange()
 		users = nil
 	}
-	const timeBits = 16 // indexes repeat after a split or a restore
-	nonce := t.Index<<timeBits | t.Monotonic()%(1<<timeBits)
+	nonce := t.markNonce()
 	if c.marked != t.Index {
 		c.marked = t.Index
 		t.KeyBuf = c.scope.Key(t.KeyBuf[:0], tableDirty)
@@ -57,8 +56,21 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 	}
 }
 
-// reportRestoredMark reports the mark of a conversation whose head was just restored, if it has one.
-func (t *txn) reportRestoredMark(s kernel.Scope) {
+func (t *txn) markNonce() uint64 {
+	const timeBits = 16 // indexes repeat after a split or a restore
+	return t.Index<<timeBits | t.Monotonic()%(1<<timeBits)
+}
+
+// markAfterLoss marks a conversation whose members may have had updates for entries that are lost.
+func (t *txn) markAfterLoss(headKey []byte, h *head) {
+	if s, _, err := kernel.SplitKey(headKey); err == nil && h.isPushed() && h.flags&headGone == 0 {
+		t.Put(s.Key(nil, tableDirty), encodeRow(&dirtyRow{t.markNonce()}))
+		t.reportMark(s)
+	}
+}
+
+// reportMark reports a conversation's mark, if it has one, as a change for all members.
+func (t *txn) reportMark(s kernel.Scope) {
 	var row dirtyRow
 	if t.told != nil && loadRow(t, s.Key(nil, tableDirty), &row) {
 		t.told.Dirty = append(t.told.Dirty, DirtyChat{DirtyMark: DirtyMark{s.App, wire.ConversationID(s.Root), row.Nonce}})

@@ -31,11 +31,12 @@ type ListChange struct {
 	Revision uint64
 	Offset   wire.Offset
 	Totals   Totals
-	Inbox    uint64 // the number of the entry that it has added; 0: none
+	Inbox    uint64 // the number of the inbox's next entry
+	Added    bool   // the one before it is of this note
 }
 
 func (c *ListChange) fields(f *form) {
-	f.of(&c.Standing, &c.Cold, &c.Revision, &c.Offset, &c.Totals.Unread, &c.Totals.Loud, &c.Inbox)
+	f.of(&c.Standing, &c.Cold, &c.Revision, &c.Offset, &c.Totals.Unread, &c.Totals.Loud, &c.Inbox, &c.Added)
 }
 
 // takeChat stores a note, unless the row has a newer one.
@@ -80,7 +81,7 @@ func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) boo
 		c.Revision, c.Noted = n.Revision, nextChange(t, d.Changes)
 		n.copyTo(t, c, o.On)
 	})
-	change := ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: added}
+	change := ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: d.Inbox, Added: added}
 	notifyFeed(t, s, FeedChats, &d.Changes, t.newListEntry(o.Conversation, change))
 	d.close(t)
 	return true

@@ -28,22 +28,22 @@ func (d *chatList) inboxKey(number uint64) []byte {
 	return binary.BigEndian.AppendUint64(listKey(d.scope, listInbox, ""), number)
 }
 
-// appendToInbox returns the new entry's number, or 0 if the user has no inbox.
-func (d *chatList) appendToInbox(t *txn, r LogRange) uint64 {
+// appendToInbox reports whether the user has an inbox.
+func (d *chatList) appendToInbox(t *txn, r LogRange) bool {
 	if d.Inbox == 0 {
-		return 0
+		return false
 	}
 	if t.Put(d.inboxKey(d.Inbox), encodeRow(&r)); d.Inbox > maxInboxEntries {
 		t.Delete(d.inboxKey(d.Inbox - maxInboxEntries))
 	}
 	d.Inbox++
-	return d.Inbox - 1
+	return true
 }
 
 // advanceInbox is appendToInbox for a chat whose log may have grown. The caller writes the row.
-func (d *chatList) advanceInbox(t *txn, c *ChatRow, upto wire.Offset) uint64 {
+func (d *chatList) advanceInbox(t *txn, c *ChatRow, upto wire.Offset) (added bool) {
 	if upto <= c.Offset {
-		return 0
+		return false
 	}
 	grown := LogRange{c.Conversation, c.Offset, upto}
 	c.Offset = upto

@@ -194,12 +194,12 @@ func (b *backlog) published(mark state.DirtyMark, updates []state.ChatUpdate) {
 	}
 }
 
-// unstoredSince returns copies of the chats that have been unstored since a time or longer.
-func (b *backlog) unstoredSince(since time.Time) (chats []unstored) {
+// copies returns those of some unstored chats.
+func (b *backlog) copies(wanted func(*unstored) bool) (chats []unstored) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, u := range b.unstored {
-		if !u.since.After(since) {
+		if wanted(u) {
 			chats = append(chats, unstored{mark: u.mark, notes: slices.Clone(u.notes)})
 		}
 	}
@@ -222,7 +222,7 @@ func (b *backlog) stored(chats []unstored) (marks []state.DirtyMark) {
 		b.bytes -= u.size()
 		u.notes = slices.DeleteFunc(u.notes, func(n state.MemberNote) bool { return slices.Contains(done.notes, n) })
 		if len(u.notes) > 0 {
-			b.bytes += u.size()
+			b.bytes, u.since = b.bytes+u.size(), time.Now()
 			continue
 		}
 		marks = append(marks, u.mark)

@@ -157,6 +157,18 @@ func TestFailedCommandsAreRepeated(t *testing.T) {
 	})
 }
 
+func TestAcceptedLossUpdatesTheMembers(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		lost := state.ChatUpdate{User: "tom", Preview: state.ChatPreview{Joined: 2, Offset: 100, Standing: state.Standing{Unread: 7}}}
+		w.do("", &kernel.DeliverOutbox{Rows: []kernel.OutboxRow{new(lost.Note()).Row("app", w.chat)}})
+		w.wantStored(7)
+		slot := wire.SlotOf("app", string(w.chat))
+		w.do("", &state.SkipOffsets{Slots: wire.SlotRange{First: slot, Last: slot}, By: 1 << 32})
+		w.wantStored(0)
+	})
+}
+
 func TestBacklogIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b, batch := newBacklog(), make([]state.DirtyChat, 0, 10_000)
@@ -177,7 +189,7 @@ func TestBacklogIsBounded(t *testing.T) {
 		if _, needed := b.needsScan(); needed || len(b.order) == 0 {
 			t.Error("a full backlog scans or publishes")
 		}
-		chats := b.unstoredSince(time.Now())
+		chats := b.copies(func(*unstored) bool { return true })
 		for i := range chats {
 			chats[i].failed = true
 		}

@@ -60,7 +60,7 @@ func (s *Service) ServeRecovery(ctx context.Context, request []byte) (frame []by
 			continue
 		}
 		t.await(ctx, t.scanned) // what a longer scan finds is sent as usual
-		for _, c := range t.backlog.unstoredSince(time.Now()) {
+		for _, c := range t.backlog.copies(func(*unstored) bool { return true }) {
 			for _, n := range c.notes {
 				r := record{ChatRef: state.ChatRef{App: c.mark.App, User: n.User, Conversation: c.mark.Conversation}, revision: n.Revision}
 				if slots.Contains(r.slot()) && len(frame) < maxFrameBytes {

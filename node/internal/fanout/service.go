@@ -72,7 +72,9 @@ func (s *Service) runTerm(ctx context.Context, sh *Shard, t *term) {
 	defer cancel()
 	p := &publisher{chats: sh.chats, backlog: t.backlog, send: s.send, logger: s.logger}
 	jobs.Go(func() { p.run(ctx, sync.OnceFunc(func() { close(t.scanned) })) })
-	jobs.Go(func() { s.runStore(ctx, sh, t.backlog) })
+	st := &storer{cluster: s.cluster, backlog: t.backlog, permits: sh.storing, logger: s.logger, failed: make(chan struct{}, 1)}
+	jobs.Go(func() { st.run(ctx) })
+	jobs.Go(func() { st.runRetries(ctx) })
 	jobs.Go(func() { s.recoverRecent(ctx, sh.chats.Slots(), t) })
 	t.await(ctx, nil)
 }

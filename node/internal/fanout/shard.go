@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 
+	"golang.org/x/sync/semaphore"
+
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
@@ -14,8 +16,8 @@ import (
 type Shard struct {
 	chats   state.Chats
 	hub     *tail.Hub
-	elected chan struct{} // capacity 1
-	storing chan struct{} // a lock, held while members' rows are stored
+	elected chan struct{}       // capacity 1
+	storing *semaphore.Weighted // each job holds a permit while it stores members' rows
 
 	mu   sync.Mutex
 	term *term // nil: the replica does not lead
@@ -33,7 +35,7 @@ type term struct {
 
 // NewShard returns the part of a replica that does not lead yet.
 func NewShard(st *state.State, hub *tail.Hub) *Shard {
-	return &Shard{chats: st.Chats, hub: hub, elected: make(chan struct{}, 1), storing: make(chan struct{}, 1)}
+	return &Shard{chats: st.Chats, hub: hub, elected: make(chan struct{}, 1), storing: semaphore.NewWeighted(storeJobs)}
 }
 
 // Lead reports a change of leadership.
@@ -86,17 +88,10 @@ func (t *term) await(ctx context.Context, event <-chan struct{}) bool {
 }
 
 // Pause waits until no members' rows are being stored, and stores none until Resume.
-func (s *Shard) Pause(ctx context.Context) error {
-	select {
-	case s.storing <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
+func (s *Shard) Pause(ctx context.Context) error { return s.storing.Acquire(ctx, storeJobs) }
 
 // Resume undoes a successful Pause.
-func (s *Shard) Resume() { <-s.storing }
+func (s *Shard) Resume() { s.storing.Release(storeJobs) }
 
 // Backlog returns how many conversations have a change that this leader has yet to store.
 func (s *Shard) Backlog() int {
