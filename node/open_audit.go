@@ -7,9 +7,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/propose"
-	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -43,9 +42,12 @@ func (n *Node) proposeAudit(ctx context.Context, app wire.AppID, c kernel.Comman
 	return err
 }
 
+// auditQuery reads a page of the audit log.
+var auditQuery = query.NewKind("audit", query.Audit, query.JSON[audit.Query](), query.JSON[state.AuditPage]()) //nolint:gochecknoglobals // a kind of query
+
 func (n *Node) auditLog() *audit.Log {
-	return &audit.Log{Recorder: n.audit, Propose: n.proposeAudit, Query: func(ctx context.Context, request []byte) ([]byte, error) {
-		return n.router.Query(ctx, route.Query{Slot: state.AuditSlot, Request: append([]byte{peer.QueryAudit}, request...)})
+	return &audit.Log{Recorder: n.audit, Propose: n.proposeAudit, Query: func(ctx context.Context, q *audit.Query) (state.AuditPage, error) {
+		return query.One(ctx, n.shardClient.Queries(), auditQuery, query.Header{Slot: state.AuditSlot}, *q)
 	}}
 }
 

@@ -44,7 +44,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.shardClient = shardclient.New(shardclient.Options{
 		Table: n.tables.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
 	})
-	n.cursors = cursors.New(n.router, n.table)
+	n.cursors = cursors.New(n.router, n.shardClient)
 	n.scheduled = scheduled.NewSender(n.shardClient, n.env.Logger)
 	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.tables.Table}
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}

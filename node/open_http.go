@@ -60,7 +60,7 @@ func (n *Node) web() WebHandlers {
 	}
 	own := http.NewServeMux()
 	access.Mount(own, n.routes(access.Operator, servers))
-	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey}, people.Options{Ask: people.Servers(servers), Dialer: servers, Counts: host.CountLoginAttempts, Logger: n.env.Logger}, upstream.New(servers))
+	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey}, people.Options{Ask: people.Servers(servers), Dialer: servers, Queries: new(host.Queries()), Logger: n.env.Logger}, upstream.New(servers))
 	return WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
 		Lean:     func(s *transport.LeanSocket) { n.lean.Serve(s) },

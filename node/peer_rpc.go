@@ -31,7 +31,7 @@ func (n *Node) peerServer() *peer.Server {
 	}
 	maps.Copy(methods, n.reportCalls())
 	maps.Copy(methods, n.clockCalls())
-	guard := edges.Guard{Table: n.table, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) }}
+	guard := edges.Guard{Table: n.table, ForbidsQuery: n.queryTable().ForbidsEdges, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) }}
 	return &peer.Server{
 		Authorize: guard.Authorize,
 		Self:      n.cfg.Node, Methods: methods, Refuse: n.peers.RefuseRemoved, NotServing: n.notServing, Tasks: &n.peerTasks, Timeout: propose.Timeout,

@@ -1,7 +1,7 @@
 // Package ask defines the read queries that protocol frontends send to a shard, and
 // executes them on the replica. A query combines several reads of the state in one round trip.
 //
-// Queries travel between nodes as JSON, so that the nodes may run different releases: an
+// Nodes may run different releases, so both formats of a query, JSON and binary, name its fields: an
 // unknown field is ignored, and an unknown query is refused. A query concerns one shard. A
 // caller that needs several splits its query by the shard of each root.
 //

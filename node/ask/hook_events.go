@@ -44,7 +44,7 @@ type HookLetter struct {
 func (q *HookEvents) answer(e executor, a *Answer) error {
 	list := &HookEventList{Shard: e.st.Slots().First}
 	a.HookEvents = list
-	counts := q.After == nil
+	counts := len(q.After) == 0
 	err := e.st.Documents.Letters(e.app, q.After[list.Shard], func(cursor []byte, l *document.Event) bool {
 		if list.Dead++; len(list.Letters) < document.MaxSettled {
 			list.Letters = append(list.Letters, HookLetter{l.Class, l.Object.ID, l.Hook, l.Number, l.Since, l.Tries, l.Reason})

@@ -134,6 +134,9 @@ func (q *Objects) answer(e executor, a *Answer) error {
 		if !e.meter.Spend(objectWork(o, &s.order)) {
 			return errWork()
 		}
+		if len(o.Columns) == 0 {
+			o.Columns = nil // as in JSON, so that all formats give the same answer
+		}
 		a.Objects.Objects = append(a.Objects.Objects, *o)
 	}
 	return nil

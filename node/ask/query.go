@@ -197,6 +197,19 @@ func Execute(ctx context.Context, from Source, app wire.AppID, user wire.UserID,
 	if err := json.Unmarshal(question, &r); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a question: %v", err)
 	}
+	a, err := r.Run(ctx, from, app, user)
+	if err != nil {
+		return nil, err
+	}
+	b, err := json.Marshal(a)
+	if err != nil {
+		return nil, fmt.Errorf("encode an answer: %w", err)
+	}
+	return b, nil
+}
+
+// Run is [Execute] without the encoding. It does not change the request.
+func (r *Request) Run(ctx context.Context, from Source, app wire.AppID, user wire.UserID) (*Answer, error) {
 	q := r.set()
 	if q == nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "this node does not know the question")
@@ -211,11 +224,7 @@ func Execute(ctx context.Context, from Source, app wire.AppID, user wire.UserID,
 		return nil, errWork()
 	}
 	a.Work = e.meter.Used()
-	b, err := json.Marshal(&a)
-	if err != nil {
-		return nil, fmt.Errorf("encode an answer: %w", err)
-	}
-	return b, nil
+	return &a, nil
 }
 
 // awaited is an error when nobody waits for the answer any more, or a search has used its allowance.

@@ -3,13 +3,10 @@ package door
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
-	"sync"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/lean/where"
 	"github.com/quorate/quorate/wire"
 )
@@ -18,8 +15,6 @@ const (
 	// maxWhole is how many conversations a shard is asked for in full, of which only
 	// a page is wanted.
 	maxWhole = 200
-	// shardsAtOnce is how many shards are asked at the same time.
-	shardsAtOnce = 8
 )
 
 // Search looks for conversations of an app.
@@ -255,42 +250,4 @@ func (s *Search) page(found []match) []ask.Document {
 		page[i] = *found[i].document
 	}
 	return page
-}
-
-// Asker is for whom questions are asked.
-type Asker struct {
-	App  wire.AppID
-	User wire.UserID // empty: the app
-}
-
-// ConversationIDs converts the roots that [AskEach] passes to its callback.
-func ConversationIDs(roots []string) []wire.ConversationID {
-	ids := make([]wire.ConversationID, len(roots))
-	for i, root := range roots {
-		ids[i] = wire.ConversationID(root)
-	}
-	return ids
-}
-
-// AskEach asks the shards of roots, each about those that are its own and about as many
-// at once as any question may name, and returns their answers in no order. If one does
-// not answer, neither does it.
-func AskEach(ctx context.Context, log Log, by Asker, roots []string, question func(roots []string) *ask.Request) ([]*ask.Answer, error) {
-	var divided [][]string
-	for _, group := range log.Divide(by.App, roots) {
-		divided = slices.AppendSeq(divided, slices.Chunk(group, ask.MaxSynced))
-	}
-	answers, errs := make([]*ask.Answer, len(divided)), make([]error, len(divided))
-	places := make(chan struct{}, shardsAtOnce)
-	ctx = budget.Share(ctx, min(len(divided), shardsAtOnce))
-	var all sync.WaitGroup
-	for i, some := range divided {
-		places <- struct{}{}
-		all.Go(func() {
-			defer func() { <-places }()
-			answers[i], errs[i] = log.Ask(ctx, by.App, by.User, some[0], question(some))
-		})
-	}
-	all.Wait()
-	return answers, errors.Join(errs...)
 }

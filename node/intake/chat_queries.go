@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -97,21 +98,20 @@ func retryStale(attempt func() error) (err error) {
 	return err
 }
 
-// divider is a Host that knows which ids share a shard, so that one query serves many.
-type divider interface {
-	Divide(app wire.AppID, roots []string) [][]string
+// grouping makes groups of ids that fit one query.
+func (t *taking) grouping() query.Grouping {
+	shards, ok := t.host.(query.Divider)
+	if !ok {
+		shards = unknownShards{}
+	}
+	return query.Grouping{Shards: shards, App: t.app, Size: ask.MaxCandidates, Parallel: sideBySide}
 }
 
-// byShard divides the ids of conversations or users into groups that fit one query.
-func (t *taking) byShard(ids []string) (groups [][]string) {
-	d, ok := t.host.(divider)
-	if !ok {
-		return slices.Collect(slices.Chunk(ids, 1))
-	}
-	for _, shard := range d.Divide(t.app, ids) {
-		groups = slices.AppendSeq(groups, slices.Chunk(shard, ask.MaxCandidates))
-	}
-	return groups
+// unknownShards gives each id its own query, for a Host that does not know which ids share a shard.
+type unknownShards struct{}
+
+func (unknownShards) Divide(_ wire.AppID, roots []string) [][]string {
+	return slices.Collect(slices.Chunk(roots, 1))
 }
 
 // userSet is a set of users.
@@ -128,30 +128,22 @@ func (s userSet) add(users ...wire.UserID) {
 // erased returns those of the users who were erased here. An erasure also removes a user from every
 // merge base, so without this check the source would seem to have added them.
 func (t *taking) erased(ctx context.Context, users userSet) (userSet, error) {
-	ids := make([]string, 0, len(users))
-	for u := range users {
-		if u != "" {
-			ids = append(ids, string(u))
-		}
-	}
-	groups := t.byShard(ids)
-	answers, errs := make([]*ask.ImportsAnswer, len(groups)), make([]error, len(groups))
-	tasks.ForEach(len(groups), sideBySide, func(i int) {
-		q := &ask.Imports{}
-		for _, id := range groups[i] {
-			q.Erased = append(q.Erased, wire.UserID(id))
-		}
-		answers[i], errs[i] = t.query(ctx, groups[i][0], q)
-	})
-	erased := userSet{}
-	for i, err := range errs {
-		switch {
+	ids := slices.DeleteFunc(slices.Collect(maps.Keys(users)), func(u wire.UserID) bool { return u == "" })
+	found, err := query.Collect(ctx, t.grouping(), ids, func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
+		switch a, err := t.query(ctx, string(group[0]), &ask.Imports{Erased: group}); {
 		case err == nil:
-			erased.add(answers[i].Erased...)
-		case !unfit(err) || len(groups[i]) > 1: // a single invalid id is refused again with its line
+			return a.Erased, nil
+		case unfit(err) && len(group) == 1: // a single invalid id is refused again with its line
+			return nil, nil
+		default:
 			return nil, err
 		}
+	})
+	if err != nil {
+		return nil, err
 	}
+	erased := userSet{}
+	erased.add(found...)
 	return erased, nil
 }
 

@@ -12,6 +12,8 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
@@ -263,23 +265,19 @@ func (t *taking) address(ctx context.Context, lines []line) []line {
 
 // presets returns the kinds of those conversations that are here.
 func (t *taking) presets(ctx context.Context, ids []string) (map[wire.ConversationID]state.Preset, error) {
-	groups := t.byShard(ids)
-	answers, errs := make([]*ask.Answer, len(groups)), make([]error, len(groups))
-	tasks.ForEach(len(groups), sideBySide, func(i int) {
-		q := &ask.Kinds{}
-		for _, id := range groups[i] {
-			q.Of = append(q.Of, wire.ConversationID(id))
+	kinds, err := query.Collect(ctx, t.grouping(), door.ConversationIDs(ids), func(ctx context.Context, group []wire.ConversationID) ([]ask.Kind, error) {
+		a, err := t.host.Ask(ctx, t.app, "", string(group[0]), &ask.Request{Kinds: &ask.Kinds{Of: group}})
+		if err != nil {
+			return nil, err
 		}
-		answers[i], errs[i] = t.host.Ask(ctx, t.app, "", groups[i][0], &ask.Request{Kinds: q})
+		return a.Kinds.Kinds, nil
 	})
-	if err := cmp.Or(errs...); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	presets := map[wire.ConversationID]state.Preset{}
-	for _, a := range answers {
-		for _, k := range a.Kinds.Kinds {
-			presets[k.Conversation] = k.Preset
-		}
+	for _, k := range kinds {
+		presets[k.Conversation] = k.Preset
 	}
 	return presets, nil
 }

@@ -5,9 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
 )
@@ -56,21 +58,30 @@ const (
 // errCount is returned for a question that no node asks.
 var errCount = errors.New("people: a malformed question about tries")
 
-// Answer answers a question of another node.
+// CountQuery takes a try or a rate limit to the [Counter] of a shard's leader.
+var CountQuery = query.NewKind("login_attempts", query.LoginAttemptsJSON, query.JSON[countQuestion](), query.JSON[countAnswer]()).WithBinary(query.LoginAttempts) //nolint:gochecknoglobals // a kind of query
+
+// Answer answers a question that came through [Counts].
 func (c *Counter) Answer(question []byte) ([]byte, error) {
 	var q countQuestion
-	if json.Unmarshal(question, &q) != nil || len(q.Tallies) > maxTallies {
+	if json.Unmarshal(question, &q) != nil {
 		return nil, errCount
 	}
-	for _, one := range q.Tallies {
-		if len(one.Key) > maxKey {
-			return nil, errCount
-		}
+	a, err := c.Count(q)
+	if err != nil {
+		return nil, err
 	}
-	var a countAnswer
+	return json.Marshal(a)
+}
+
+// Count is the handler of [CountQuery].
+func (c *Counter) Count(q countQuestion) (a countAnswer, _ error) {
+	if len(q.Tallies) > maxTallies || slices.ContainsFunc(q.Tallies, func(one tally) bool { return len(one.Key) > maxKey }) {
+		return a, errCount
+	}
 	if q.Limit != nil {
 		if !q.Limit.valid() {
-			return nil, errCount
+			return a, errCount
 		}
 		a.Limit = &limitResult{q.Limit.apply(c.limits)}
 	} else if q.Ended != "" {
@@ -81,7 +92,7 @@ func (c *Counter) Answer(question []byte) ([]byte, error) {
 			a = countAnswer{Locked: max(locked.After.Milliseconds(), 1)}
 		}
 	}
-	return json.Marshal(a)
+	return a, nil
 }
 
 // try is something that somebody tries, with a part for each place where it is counted.
@@ -102,7 +113,7 @@ func (p *People) begin(ctx context.Context, app wire.AppID, bounds []bound) (*tr
 	t := &try{people: p, app: app}
 	for _, b := range bounds {
 		if n := len(t.parts); n == 0 || t.parts[n-1].name != b.at {
-			t.parts = append(t.parts, part{name: b.at, here: p.opts.Counts == nil})
+			t.parts = append(t.parts, part{name: b.at, here: p.countsAlone()})
 		}
 		last := &t.parts[len(t.parts)-1]
 		last.tallies = append(last.tallies, tally{Key: digest(string(app), b.at, b.more)[:maxKey/2], Most: b.most})
@@ -166,19 +177,24 @@ func (t *try) end(ctx context.Context, how outcome) {
 }
 
 func (t *try) ask(ctx context.Context, one *part, ended outcome) (countAnswer, error) {
-	return t.people.opts.Counts.query(ctx, t.app, one.name, countQuestion{Tallies: one.tallies, Ended: ended})
+	return t.people.queryCounter(ctx, t.app, one.name, countQuestion{Tallies: one.tallies, Ended: ended})
 }
 
-// query sends a query to the node that counts for a name.
-func (c Counts) query(ctx context.Context, app wire.AppID, name string, q countQuestion) (countAnswer, error) {
+func (p *People) countsAlone() bool { return p.opts.Counts == nil && p.opts.Queries == nil }
+
+// queryCounter sends a query to the node that counts for a name.
+func (p *People) queryCounter(ctx context.Context, app wire.AppID, name string, q countQuestion) (countAnswer, error) {
 	ctx, cancel := context.WithTimeout(ctx, countPatience)
 	defer cancel()
+	if p.opts.Queries != nil {
+		return query.One(ctx, *p.opts.Queries, CountQuery, query.To(app, "", name), q)
+	}
 	var a countAnswer
 	question, err := json.Marshal(q)
 	if err != nil {
 		return a, fmt.Errorf("write a question about tries: %w", err)
 	}
-	answer, err := c(ctx, app, name, question)
+	answer, err := p.opts.Counts(ctx, app, name, question)
 	if err != nil {
 		return a, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/mailer"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/wechat"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/outbound"
@@ -47,6 +48,8 @@ type Options struct {
 	Since func(ctx context.Context, app wire.AppID, id string) (int64, error)
 	// Counts finds the node that counts tries for all nodes. Nil: this one counts for itself.
 	Counts Counts
+	// Queries takes the place of Counts in a node.
+	Queries *query.Client
 	// Unlisted says of accounts that are brought in that no role has them in a list of its own, as roles
 	// had once: then they say themselves that they are in none.
 	Unlisted bool

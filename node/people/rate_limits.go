@@ -67,7 +67,7 @@ type usage struct {
 }
 
 func newUsage(p *People, v *Visit, limit door.RateLimit) *usage {
-	u := &usage{people: p, local: p.opts.Counts == nil}
+	u := &usage{people: p, local: p.countsAlone()}
 	if !v.By.Node {
 		u.request = ratelimit.Request{Limit: limit.Limit, App: string(v.App), Address: v.From, Amount: 1}
 	}
@@ -82,7 +82,7 @@ func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError 
 	query := &limitQuery{op, u.request}
 	var refusal *ratelimit.ExceededError
 	if !u.local {
-		a, err := u.people.opts.Counts.query(ctx, wire.AppID(u.request.App), u.request.Limit.Name, countQuestion{Limit: query})
+		a, err := u.people.queryCounter(ctx, wire.AppID(u.request.App), u.request.Limit.Name, countQuestion{Limit: query})
 		if u.local = err != nil || a.Limit == nil; !u.local {
 			refusal = a.Limit.Refusal
 		}

@@ -2,7 +2,6 @@ package attachments
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -11,11 +10,10 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/internal/userban"
-	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -39,40 +37,35 @@ func (s *Service) settings(id wire.AppID) door.FileSettings {
 	return door.ParseSettings(app.Settings).Files
 }
 
-// query asks a shard for the files that a user may see.
-type query struct {
+// filesRequest asks a shard for the files that a user may see.
+type filesRequest struct {
 	Conversation wire.ConversationID
 	IDs          []string
 	Now          int64
 	Parts        bool // return them too
 }
 
-// Answer is the shard's side of a query of kind [peer.QueryFiles].
-func Answer(st *state.State, from route.Query) ([]byte, error) {
-	var q query
-	if err := json.Unmarshal(from.Request, &q); err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a query for files: %v", err)
-	}
+// FilesQuery returns a file or nil for each id.
+var FilesQuery = query.NewKind("files", query.FilesJSON, query.JSON[filesRequest](), query.JSON[[]*state.File]()).WithBinary(query.Files) //nolint:gochecknoglobals // a kind of query
+
+// Answer is the handler of [FilesQuery].
+func Answer(st *state.State, from query.Header, q filesRequest) ([]*state.File, error) {
 	found, err := st.Files.Get(state.Reader{App: from.App, Conversation: q.Conversation, User: from.User}, q.IDs, q.Now)
-	if err != nil {
-		return nil, protocol.FromRefusal("", err)
-	}
 	for _, file := range found {
 		if file != nil && !q.Parts {
 			file.Parts = nil
 		}
 	}
-	return json.Marshal(found)
+	return found, err
 }
 
 // find returns a file or nil for each id.
 func (s *Service) find(ctx context.Context, r state.Reader, ids []string, parts bool) (found []*state.File, _ error) {
-	request, _ := json.Marshal(query{r.Conversation, ids, s.Shards.Millis(), parts}) // never fails
-	response, err := s.Shards.RawQuery(ctx, peer.QueryFiles, route.Query{Slot: wire.SlotOf(r.App, string(r.Conversation)), App: r.App, User: r.User, Request: request})
+	found, err := query.One(ctx, s.Shards.Queries(), FilesQuery, query.To(r.App, r.User, r.Conversation), filesRequest{r.Conversation, ids, s.Shards.Millis(), parts})
 	if err != nil {
 		return nil, err
 	}
-	if json.Unmarshal(response, &found) != nil || len(found) != len(ids) {
+	if len(found) != len(ids) {
 		return nil, errors.New("a malformed list of files from another node")
 	}
 	return found, nil

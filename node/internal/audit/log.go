@@ -2,7 +2,6 @@ package audit
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"time"
 
@@ -19,7 +18,7 @@ const pageTimeout = 5 * time.Second
 type Log struct {
 	Recorder *Recorder
 	// Query has [Answer] called at the leader of the log's shard.
-	Query func(ctx context.Context, request []byte) ([]byte, error)
+	Query func(context.Context, *Query) (state.AuditPage, error)
 	// Propose commits a command about an app.
 	Propose func(context.Context, wire.AppID, kernel.Command) error
 }
@@ -34,16 +33,11 @@ func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error
 	flushCtx, cancelFlush := context.WithTimeout(ctx, replicationWait)
 	defer cancelFlush()
 	_ = l.Recorder.flush(flushCtx) // full disks can still be read
-	request, err := json.Marshal(q)
-	if err != nil {
-		return page, err
-	}
-	response, err := l.Query(ctx, request)
+	page, err := l.Query(ctx, q)
 	if err != nil {
 		return page, fmt.Errorf("read the audit log from the shard with slot %d: %w", state.AuditSlot, err)
 	}
-	err = json.Unmarshal(response, &page)
-	return page, err
+	return page, nil
 }
 
 // Waiting returns how many entries this node holds because the shard takes no writes.

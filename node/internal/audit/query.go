@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"encoding/json"
 	"math"
 	"slices"
 	"strings"
@@ -70,18 +69,10 @@ func (q *Query) matcher() func(*state.AuditEntry) bool {
 }
 
 // Answer is the shard's side of [Log.Read].
-func Answer(st *state.State, request []byte) ([]byte, error) {
-	var q Query
-	if err := json.Unmarshal(request, &q); err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a query of the audit log: %v", err)
-	}
+func Answer(st *state.State, q *Query) (state.AuditPage, error) {
 	view, err := st.View()
 	if err != nil {
-		return nil, err
+		return state.AuditPage{}, err
 	}
-	page := state.ReadAudit(view, q.AuditRange, q.matcher())
-	if err := view.Close(); err != nil {
-		return nil, err
-	}
-	return json.Marshal(page)
+	return state.ReadAudit(view, q.AuditRange, q.matcher()), view.Close()
 }

@@ -139,7 +139,7 @@ func TestFullBacklogIsCountedAndSparesOperators(t *testing.T) {
 func TestErasureWaitsForTheBacklog(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		r, s := start(t, nil)
-		log := Log{Recorder: r, Query: func(context.Context, []byte) ([]byte, error) { return []byte("{}"), nil }}
+		log := Log{Recorder: r, Query: func(context.Context, *Query) (state.AuditPage, error) { return state.AuditPage{}, nil }}
 		s.down.Store(true)
 		r.Begin(ban())
 		if log.Pseudonymize(t.Context(), "app", "jerry") == nil {

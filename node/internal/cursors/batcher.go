@@ -8,11 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/propose"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -32,7 +30,7 @@ var errFull = errors.New("too many cursor moves are pending")
 // Batcher collects cursor moves, and keeps only the furthest of each member.
 type Batcher struct {
 	router *route.Router
-	table  func() *cluster.Table
+	shards query.Divider
 
 	mu      sync.Mutex
 	waiting map[cursorKey]state.CursorMove
@@ -45,8 +43,8 @@ type cursorKey struct {
 }
 
 // New returns a batcher, which proposes nothing until it runs.
-func New(router *route.Router, table func() *cluster.Table) *Batcher {
-	return &Batcher{router: router, table: table, waiting: map[cursorKey]state.CursorMove{}}
+func New(router *route.Router, shards query.Divider) *Batcher {
+	return &Batcher{router: router, shards: shards, waiting: map[cursorKey]state.CursorMove{}}
 }
 
 // Add queues a move. Its ids must be valid, or the whole command that it joins is dropped.
@@ -74,56 +72,51 @@ func (c *Batcher) Len() int {
 func (c *Batcher) Run(ctx context.Context) error {
 	ticks := time.NewTicker(flushInterval)
 	defer ticks.Stop()
+	var proposing sync.WaitGroup
+	defer proposing.Wait()
 	for {
 		select {
 		case <-ticks.C:
-			c.flush()
+			c.flush(ctx, &proposing)
 		case <-ctx.Done():
-			c.flush()
+			c.flush(ctx, &proposing)
 			return nil
 		}
 	}
 }
 
-// batchKey groups the moves of one app in one shard.
-type batchKey struct {
-	app  wire.AppID
-	part wire.Slot // see cluster.Route
-}
-
-func (c *Batcher) flush() {
+// flush does not wait, so that a shard without a leader delays no other.
+func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) {
 	c.mu.Lock()
 	waiting := c.waiting
 	c.waiting = map[cursorKey]state.CursorMove{}
 	c.mu.Unlock()
 
-	byShard := map[batchKey][]state.CursorMove{}
+	byApp := map[wire.AppID][]state.CursorMove{}
 	for k, m := range waiting {
-		owner, ok := c.table().Route(wire.SlotOf(k.app, string(k.conversation)))
-		if !ok {
-			continue
-		}
-		p := batchKey{k.app, owner.Part}
-		byShard[p] = append(byShard[p], m)
+		byApp[k.app] = append(byApp[k.app], m)
 	}
-	for p, moves := range byShard {
-		for len(moves) > 0 {
-			n := min(len(moves), movesPerCommand)
-			c.send(p.app, moves[:n])
-			moves = moves[n:]
-		}
+	for app, moves := range byApp {
+		proposing.Go(func() { Move(ctx, c.shards, app, moves, c.propose) })
 	}
 }
 
-// send proposes the moves of one shard without waiting. A lost move only leaves the cursor behind
-// until the client's next one.
-func (c *Batcher) send(app wire.AppID, moves []state.CursorMove) {
-	change, err := protocol.Encode("cursor.move", "cursors", kernel.Header{App: app}, &state.MoveCursors{Moves: moves})
-	if err != nil {
-		return
-	}
-	c.router.Submit(route.Command{
-		Slot: change.Slot, Key: shard.KeyOf(app, change.Root), Encoded: change.Encoded, Deadline: time.Now().Add(propose.Timeout),
-		Done: func(kernel.Result, error) {},
+func (c *Batcher) propose(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	return propose.BackgroundAs(ctx, c.router, h, "cursors of "+string(h.App), command)
+}
+
+// ProposeFunc proposes a command, and waits for a bounded time. It proposes even if ctx is done.
+type ProposeFunc func(context.Context, kernel.Header, kernel.Command) (kernel.Result, error)
+
+// Move proposes lazy moves to all their shards at once, and waits. A split loses none of them. If a
+// shard stays unavailable, its cursors stay behind until the clients' next moves.
+func Move(ctx context.Context, shards query.Divider, app wire.AppID, moves []state.CursorMove, submit ProposeFunc) {
+	grouping := query.Grouping{Shards: shards, App: app, Size: movesPerCommand, Parallel: len(moves)}
+	root := func(m state.CursorMove) string { return string(m.Conversation) }
+	_ = query.EachOf(ctx, grouping, moves, root, func(ctx context.Context, group []state.CursorMove) error {
+		_, err := query.Moved(submit(ctx, kernel.Header{App: app}, &state.MoveCursors{Moves: group}))
+		return err
 	})
 }

@@ -3,7 +3,6 @@ package edges
 import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
@@ -14,6 +13,8 @@ type Guard struct {
 	Table func() *cluster.Table
 	// IsEdge must not rely on the table alone, which may be older than the caller.
 	IsEdge func(wire.NodeID) bool
+	// ForbidsQuery reports whether only storage nodes may send the queries with a number.
+	ForbidsQuery func(number byte) bool
 }
 
 // Authorize returns why an RPC is refused, or nil. It does not block.
@@ -22,7 +23,7 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 		return nil
 	}
 	var app wire.AppID
-	forbidden := !allowed(method) || method == route.MethodQuery && route.QueryKind(body) == peer.QueryAudit
+	forbidden := !allowed(method) || method == route.MethodQuery && g.ForbidsQuery(route.QueryKind(body))
 	if method == route.MethodPropose {
 		app, forbidden = route.InspectProposal(body)
 	}

@@ -2,13 +2,13 @@ package memberreplay
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
@@ -28,8 +28,8 @@ type Replayer struct {
 }
 
 // New returns a replayer.
-func New(table func() *cluster.Table, query QueryFunc, router *route.Router, logger *slog.Logger) *Replayer {
-	return &Replayer{table: table, query: query, router: router, logger: logger}
+func New(table func() *cluster.Table, askSlot QueryFunc, router *route.Router, logger *slog.Logger) *Replayer {
+	return &Replayer{table: table, query: askSlot, router: router, logger: logger}
 }
 
 // Run replays all memberships of all apps once, and then waits until ctx is done.
@@ -101,19 +101,20 @@ func (r *Replayer) replayPage(ctx context.Context, app wire.AppID, slot wire.Slo
 	if err != nil {
 		return nil, err
 	}
-	byShard := map[wire.ShardID][]kernel.OutboxRow{}
-	for _, m := range a.Members.All {
-		row := m.Told(app)
-		target, _ := r.table().Route(row.Target())
-		byShard[target.Shard] = append(byShard[target.Shard], row)
-	}
-	for _, rows := range byShard {
+	grouping := query.Grouping{Shards: query.Client{Table: r.table}, App: app, Parallel: 1}
+	err = query.EachOf(ctx, grouping, a.Members.All, func(m state.Joined) string { return string(m.User) }, func(ctx context.Context, group []state.Joined) error {
+		rows := make([]kernel.OutboxRow, len(group))
+		for i, m := range group {
+			rows[i] = m.Told(app)
+		}
 		for len(rows) > 0 {
 			n := replicas.RowsPerCommand(rows)
-			_, failed := propose.Internal(ctx, r.router, "chores", &kernel.DeliverOutbox{Rows: rows[:n]})
-			err = errors.Join(err, failed)
+			if _, err := query.Moved(propose.Internal(ctx, r.router, "chores", &kernel.DeliverOutbox{Rows: rows[:n]})); err != nil {
+				return err
+			}
 			rows = rows[n:]
 		}
-	}
+		return nil
+	})
 	return a.Members.All, err
 }

@@ -3,10 +3,12 @@ package operations
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	shardquery "github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -84,29 +86,39 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, 
 	if err := proto.Unmarshal(request, req); err != nil {
 		return nil, true, wire.Errorf(wire.CodeInvalid, "", "decode request: %v", err)
 	}
+	response, err := Answer(st, shardquery.Header{App: app, User: user, AtLeast: atLeast}, req)
+	if errors.Is(err, shardquery.ErrBehind) {
+		return nil, false, nil
+	}
+	if err == nil {
+		frame, err = shardclient.NativeQuery.Formats[0].Response.Append(nil, response)
+	}
+	return frame, true, err
+}
+
+// Answer is the handler of [shardclient.NativeQuery].
+func Answer(st *state.State, h shardquery.Header, req *pb.Request) (none shardclient.NativeResponse, _ error) {
 	op := Of(req)
 	if op == nil || op.Query == nil {
-		return nil, true, errUnknown
+		return none, errUnknown
 	}
-	c := op.newCall(protocol.Caller{App: app, User: user}, req)
+	c := op.newCall(protocol.Caller{App: h.App, User: h.User}, req)
 	q := op.Query(c)
 	if c.Err != nil {
-		return nil, true, c.Err
+		return none, c.Err
 	}
-	reader := state.Reader{App: app, Conversation: q.conversation, User: user}
-	if atLeast > 0 {
-		at, err := st.Last(logOf(reader))
-		if err != nil || at.Last < atLeast {
-			return nil, err != nil, err
+	reader := state.Reader{App: h.App, Conversation: q.conversation, User: h.User}
+	if h.AtLeast > 0 {
+		if at, err := st.Last(logOf(reader)); err != nil || at.Last < h.AtLeast {
+			return none, cmp.Or(err, shardquery.ErrBehind)
 		}
 	}
 	resp, err := q.answer(st, reader)
 	if err != nil {
-		return nil, true, protocol.FromRefusal(op.Label, err)
+		return none, protocol.FromRefusal(op.Label, err)
 	}
 	resp.Id = req.GetId()
-	frame, err = proto.Marshal(&pb.ServerFrame{Body: &pb.ServerFrame_Response{Response: resp}})
-	return frame, true, err
+	return shardclient.NativeResponse{Response: resp}, nil
 }
 
 // logOf returns the log of the reader's conversation, or without one the reader's own.

@@ -5,11 +5,8 @@ import (
 	"context"
 	"strconv"
 
-	"google.golang.org/protobuf/proto"
-
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/route"
+	shardquery "github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -55,29 +52,19 @@ func markViewers(ctx context.Context, c *call) (*pb.Response, error) {
 	return queryViewers(ctx, c, r.GetConversation())
 }
 
-// queryViewers sends the request to [ExecuteViewers] on the room's leader.
+// queryViewers sends the request to [AnswerViewers] on the room's leader.
 func queryViewers(ctx context.Context, c *call, room string) (*pb.Response, error) {
 	if c.Conversation(room); c.Err != nil {
 		return nil, c.Err
 	}
-	request, err := proto.Marshal(c.req)
-	if err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, c.Op, "encode request: %v", err)
-	}
-	encoded, err := c.Shards.RawQuery(ctx, peer.QueryViewers, route.Query{Slot: wire.SlotOf(c.caller.App, room), App: c.caller.App, User: c.caller.User, Request: request})
-	if err != nil {
-		return nil, err
-	}
-	resp := &pb.Response{}
-	return resp, proto.Unmarshal(encoded, resp)
+	return shardquery.One(ctx, c.Shards.Queries(), ViewersQuery, shardquery.To(c.caller.App, c.caller.User, room), c.req)
 }
 
-// ExecuteViewers answers list_viewers and mark_viewers from the hub of the room's leader.
-func ExecuteViewers(st *state.State, hub *tail.Hub, q route.Query, nowMillis int64) ([]byte, error) {
-	req := &pb.Request{}
-	if err := proto.Unmarshal(q.Request, req); err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, "", "decode request: %v", err)
-	}
+// ViewersQuery carries list_viewers and mark_viewers.
+var ViewersQuery = shardquery.NewKind("viewers", shardquery.Viewers, shardquery.Proto[pb.Request](), shardquery.Proto[pb.Response]()) //nolint:gochecknoglobals // a kind of query
+
+// AnswerViewers is the handler of [ViewersQuery]. It reads the hub of the room's leader.
+func AnswerViewers(st *state.State, hub *tail.Hub, q shardquery.Header, req *pb.Request, nowMillis int64) (*pb.Response, error) {
 	list, mark := req.GetListViewers(), req.GetMarkViewers()
 	reader := state.Reader{App: q.App, User: q.User, Conversation: wire.ConversationID(cmp.Or(list.GetConversation(), mark.GetConversation()))}
 	access, err := st.RoomAccess(reader)
@@ -97,10 +84,7 @@ func ExecuteViewers(st *state.State, hub *tail.Hub, q route.Query, nowMillis int
 	default:
 		resp.GetDone().Skipped, err = applyMark(hub, logOf(reader), mark)
 	}
-	if err != nil {
-		return nil, protocol.FromRefusal("", err)
-	}
-	return proto.Marshal(resp)
+	return resp, err
 }
 
 func fillViewers(page *pb.ViewerPage, hub *tail.Hub, log state.LogKey, r *pb.ListViewers, nowMillis int64) error {

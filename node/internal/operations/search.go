@@ -5,10 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/internal/fairqueue"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/search"
-	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -20,10 +17,7 @@ func viaSearch(handler func(search.Client, context.Context, *pb.Request) (*pb.Re
 			return nil, err
 		}
 		defer permits.Release(by)
-		query := func(ctx context.Context, id wire.ConversationID, request []byte) ([]byte, error) {
-			return c.Shards.RawQuery(ctx, peer.QuerySearch, route.Query{Slot: wire.SlotOf(by.App, string(id)), App: by.App, User: by.User, Request: request})
-		}
-		return handler(search.Client{Chat: c.Shards.Chat(c.caller), Query: query}, ctx, c.req)
+		return handler(search.Client{Chat: c.Shards.Chat(c.caller), Queries: c.Shards.Queries()}, ctx, c.req)
 	})
 }
 

@@ -1,17 +1,17 @@
 package presence
 
 import (
+	"bytes"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/replicas"
-	"github.com/quorate/quorate/node/internal/shardclient"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -51,6 +51,29 @@ type Connection struct {
 	Background bool        `json:"background,omitempty"`
 }
 
+// connectionsRPC has the formats of route.MethodConnections, which carry no number.
+var connectionsRPC = query.NewKind("connections", 0, query.JSON[ConnectionsRequest](), query.JSON[[]Connection]()).WithBinary(0) //nolint:gochecknoglobals // a lookup table
+
+// ConnectionsFormatOf returns the format of an encoded [ConnectionsRequest], and of its response.
+func ConnectionsFormatOf(body []byte) query.Format[ConnectionsRequest, []Connection] {
+	if bytes.HasPrefix(body, []byte("{")) {
+		return connectionsRPC.Formats[0]
+	}
+	return connectionsRPC.Formats[1]
+}
+
+func (c *Client) callConnections(ctx context.Context, node wire.NodeID, r ConnectionsRequest) ([]Connection, error) {
+	format := connectionsRPC.FormatAt(c.Table().Level())
+	body, err := format.Request.Append(nil, r)
+	if err == nil {
+		body, err = c.Peers.Call(ctx, node, route.MethodConnections, body)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return format.Response.Decode(body)
+}
+
 // Devices returns the devices of some users. The shards' leaders know the logins, and which nodes the
 // users are connected to. Those nodes know the sessions. While some node is too old for that, a user
 // who is online has one session without a device, in the foreground.
@@ -74,7 +97,7 @@ func (c *Client) devices(ctx context.Context, app wire.AppID, users []wire.UserI
 		}
 		return all, err
 	}
-	stored, err := shardclient.InOneEpoch(c.Table, func(t *cluster.Table) ([]storedDevices, error) { return c.queryDevices(ctx, t, app, users) })
+	stored, err := c.queryDevices(ctx, app, users)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +135,7 @@ func (c *Client) connections(ctx context.Context, app wire.AppID, byNode map[wir
 	for _, node := range slices.Sorted(maps.Keys(byNode)) {
 		running.Go(func() {
 			for part := range slices.Chunk(byNode[node], maxQueried) {
-				some, _ := peer.Call[[]Connection](ctx, c.Peers.Call, node, route.MethodConnections, ConnectionsRequest{App: app, Users: part, Ping: ping})
+				some, _ := c.callConnections(ctx, node, ConnectionsRequest{App: app, Users: part, Ping: ping})
 				mu.Lock()
 				all = append(all, some...)
 				mu.Unlock()
@@ -125,50 +148,62 @@ func (c *Client) connections(ctx context.Context, app wire.AppID, byNode map[wir
 
 // storedDevices is what a shard's leader knows of one user.
 type storedDevices struct {
-	user    wire.UserID
+	user    wire.UserID // set by the caller
 	devices state.Devices
 	nodes   []wire.NodeID // that have sessions
 }
 
-func (c *Client) queryDevices(ctx context.Context, table *cluster.Table, app wire.AppID, users []wire.UserID) ([]storedDevices, error) {
-	queries, err := queriesByShard(table, app, users, queryDevices, maxDevicesQueried)
-	if err != nil {
-		return nil, err
-	}
-	parts := make([][]storedDevices, len(queries))
-	err = tasks.All(queries, func(i int, q shardQuery) error {
-		response, err := c.Router.Query(ctx, route.Query{Slot: q.slot, App: app, Request: q.request.encode()})
-		if err != nil {
-			return err
-		}
-		in := bin.NewReader(response)
-		for _, user := range q.request.users {
-			s := storedDevices{user: user, devices: state.ReadDevices(in)}
-			for range in.Count(maxListed) {
-				s.nodes = append(s.nodes, wire.NodeID(in.String()))
-			}
-			parts[i] = append(parts[i], s)
-		}
-		return in.Close()
-	})
-	return slices.Concat(parts...), err
-}
-
-// answerDevices writes | devices | count | node ... | for each user.
-func answerDevices(h *replicas.Replica, app wire.AppID, users []wire.UserID) (b []byte, _ error) {
-	for _, user := range users {
-		nodes, known := h.Hub.Edges(app, user)
-		if !known {
-			return nil, errNewLeader
-		}
-		devices, err := h.State.Devices(app, user)
+func (c *Client) queryDevices(ctx context.Context, app wire.AppID, users []wire.UserID) ([]storedDevices, error) {
+	return query.Collect(ctx, c.grouping(app, maxDevicesQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]storedDevices, error) {
+		found, err := query.One(ctx, c.queries(), DevicesQuery, query.To(app, "", group[0]), request{kind: queryDevices, users: group})
 		if err != nil {
 			return nil, err
 		}
-		b = bin.AppendUvarint(state.AppendDevices(b, &devices), uint64(len(nodes)))
-		for _, node := range nodes {
+		if len(found.devices) != len(group) {
+			return nil, fmt.Errorf("another node sent the devices of %d users, want %d", len(found.devices), len(group))
+		}
+		for i, user := range group {
+			found.devices[i].user = user
+		}
+		return found.devices, nil
+	})
+}
+
+func answerDevices(h *replicas.Replica, app wire.AppID, users []wire.UserID) (response, error) {
+	all := make([]storedDevices, len(users))
+	for i, user := range users {
+		nodes, known := h.Hub.Edges(app, user)
+		if !known {
+			return response{}, errNewLeader
+		}
+		devices, err := h.State.Devices(app, user)
+		if err != nil {
+			return response{}, err
+		}
+		all[i] = storedDevices{devices: devices, nodes: nodes}
+	}
+	return response{devices: all}, nil
+}
+
+// encodeDevices writes | devices | count | node ... | for each user.
+func encodeDevices(all []storedDevices) (b []byte) {
+	for i := range all {
+		b = bin.AppendUvarint(state.AppendDevices(b, &all[i].devices), uint64(len(all[i].nodes)))
+		for _, node := range all[i].nodes {
 			b = bin.AppendString(b, node)
 		}
 	}
-	return b, nil
+	return b
+}
+
+func decodeDevices(b []byte) (r response, _ error) {
+	in := bin.NewReader(b)
+	for in.Len() > 0 && in.Err() == nil && len(r.devices) < maxQueried {
+		s := storedDevices{devices: state.ReadDevices(in)}
+		for range in.Count(maxListed) {
+			s.nodes = append(s.nodes, wire.NodeID(in.String()))
+		}
+		r.devices = append(r.devices, s)
+	}
+	return r, in.Close()
 }

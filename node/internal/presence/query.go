@@ -1,9 +1,11 @@
 package presence
 
 import (
+	"context"
+
 	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -27,39 +29,58 @@ const (
 // seem to be offline.
 var errNewLeader = wire.Errorf(wire.CodeUnavailable, "", "the leader is too new to know who is online")
 
-// query is encoded as
+// Query and DevicesQuery have the same number, request and handler. Only their responses differ.
 //
-//	| peer.QueryPresence | version 1 | kind, 1 | conversation | limit | count | user ... |
-type query struct {
+//nolint:gochecknoglobals // kinds of queries
+var (
+	Query = query.NewKind("presence", query.Presence, query.Custom(request.encode, decodeQuery), query.Custom(encodeResponse, decodeResponse))
+
+	DevicesQuery = &query.Kind[request, response]{Name: "presence_devices", Formats: []query.Format[request, response]{{
+		Number: query.Presence, Borrowed: true, Request: Query.Formats[0].Request, Response: query.Custom(encodeResponse, decodeDevices),
+	}}}
+)
+
+// request is encoded as
+//
+//	| version 1 | kind, 1 | conversation | limit | count | user ... |
+type request struct {
 	kind         byte
 	conversation wire.ConversationID
 	limit        int
 	users        []wire.UserID
 }
 
-func (q query) encode() []byte {
-	b := bin.AppendString([]byte{peer.QueryPresence, 1, q.kind}, q.conversation)
+func (q request) encode() []byte {
+	b := bin.AppendString([]byte{1, q.kind}, q.conversation)
 	b = bin.AppendUvarint(b, uint64(q.limit))
 	return appendUsers(b, q.users)
 }
 
-// decodeQuery decodes everything after the first byte.
-func decodeQuery(b []byte) (query, error) {
+func decodeQuery(b []byte) (request, error) {
 	r := bin.NewReader(b)
 	if v := r.Byte(); v != 1 {
 		r.Fail(bin.ErrRange)
 	}
-	q := query{kind: r.Byte(), conversation: wire.ConversationID(r.String()), limit: int(min(r.Uvarint(), maxListed))}
+	q := request{kind: r.Byte(), conversation: wire.ConversationID(r.String()), limit: int(min(r.Uvarint(), maxListed))}
 	q.users = readUsers(r, maxQueried)
 	return q, r.Close()
 }
 
-// encodeResponse writes | version 1 | count | count of users | user ... |.
-func encodeResponse(p door.Presents) []byte {
+type response struct {
+	door.Presents
+
+	devices []storedDevices // only for queryDevices: one for each user of the request
+}
+
+// encodeResponse writes the devices, or | version 1 | count | count of users | user ... |.
+func encodeResponse(p response) []byte {
+	if p.devices != nil {
+		return encodeDevices(p.devices)
+	}
 	return appendUsers(bin.AppendUvarint([]byte{1}, uint64(p.Count)), p.Users)
 }
 
-func decodeResponse(b []byte) (door.Presents, error) {
+func decodeResponse(b []byte) (response, error) {
 	r := bin.NewReader(b)
 	if v := r.Byte(); v != 1 {
 		r.Fail(bin.ErrRange)
@@ -69,7 +90,7 @@ func decodeResponse(b []byte) (door.Presents, error) {
 		r.Fail(bin.ErrRange)
 	}
 	p := door.Presents{Count: int(count), Users: readUsers(r, max(maxQueried, maxListed))}
-	return p, r.Close()
+	return response{Presents: p}, r.Close()
 }
 
 func appendUsers(b []byte, users []wire.UserID) []byte {
@@ -89,12 +110,8 @@ func readUsers(r *bin.Reader, most int) []wire.UserID {
 }
 
 // Answer answers a presence query on the shard's leader.
-func Answer(h *replicas.Replica, app wire.AppID, request []byte) ([]byte, error) {
-	q, err := decodeQuery(request)
-	if err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a presence query: %v", err)
-	}
-	var p door.Presents
+func Answer(_ context.Context, h *replicas.Replica, from query.Header, q request) (p response, _ error) {
+	app := from.App
 	var known bool
 	switch q.kind {
 	case queryOnline:
@@ -108,17 +125,17 @@ func Answer(h *replicas.Replica, app wire.AppID, request []byte) ([]byte, error)
 		const op = "room.present"
 		info, err := h.State.Conversation(app, q.conversation)
 		if err != nil {
-			return nil, protocol.FromRefusal(op, err)
+			return p, protocol.FromRefusal(op, err)
 		}
 		if info.Policy.Preset != state.PresetRoom {
-			return nil, wire.Errorf(wire.CodeInvalid, op, "the conversation is not a chat room")
+			return p, wire.Errorf(wire.CodeInvalid, op, "the conversation is not a chat room")
 		}
 		p.Count, p.Users, known = h.Hub.Present(state.LogKey{App: app, Conversation: q.conversation}, q.limit)
 	default:
-		return nil, wire.Errorf(wire.CodeInvalid, "", "a presence query of an unknown kind")
+		return p, wire.Errorf(wire.CodeInvalid, "", "a presence query of an unknown kind")
 	}
 	if !known {
-		return nil, errNewLeader
+		return p, errNewLeader
 	}
-	return encodeResponse(p), nil
+	return p, nil
 }

@@ -11,13 +11,19 @@ import (
 // FuzzPresence hands a node anything in place of a presence query, or of
 // its answer.
 func FuzzPresence(f *testing.F) {
-	f.Add(query{kind: queryOnline, users: []wire.UserID{"ann", "ben"}}.encode()[1:])
-	f.Add(query{kind: queryRoom, conversation: "tea", limit: 50}.encode()[1:])
-	f.Add(encodeResponse(door.Presents{Count: 7, Users: []wire.UserID{"ann"}}))
+	f.Add(request{kind: queryOnline, users: []wire.UserID{"ann", "ben"}}.encode())
+	f.Add(request{kind: queryRoom, conversation: "tea", limit: 50}.encode())
+	f.Add(encodeResponse(response{Presents: door.Presents{Count: 7, Users: []wire.UserID{"ann"}}}))
+	f.Add(encodeDevices([]storedDevices{{nodes: []wire.NodeID{"n1"}}}))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if q, err := decodeQuery(b); err == nil {
-			if again, err := decodeQuery(q.encode()[1:]); err != nil || !bytes.Equal(again.encode(), q.encode()) {
+			if again, err := decodeQuery(q.encode()); err != nil || !bytes.Equal(again.encode(), q.encode()) {
 				t.Errorf("%x became %+v, and that %+v, %v", b, q, again, err)
+			}
+		}
+		if p, err := decodeDevices(b); err == nil {
+			if again, err := decodeDevices(encodeDevices(p.devices)); err != nil || len(again.devices) != len(p.devices) {
+				t.Errorf("%x became %+v, and that %+v, %v", b, p, again, err)
 			}
 		}
 		if p, err := decodeResponse(b); err == nil {

@@ -28,7 +28,7 @@ const (
 //	struct   | key, 2 | length | value | for each field that is not zero, then | 0, 2 |
 //	pointer  | is set, 1 | value |
 //	list     | count | value ... |
-//	map      | count | key, value ... |, sorted by its string keys
+//	map      | count | key, value ... |, in no order
 //
 // Numbers are varints, and strings and bytes follow their length. A field's key is a hash of its JSON
 // name, and unknown keys are skipped. So a type may change in the ways that JSON allows.
@@ -84,8 +84,8 @@ func layoutOf(t reflect.Type, known map[reflect.Type]*layout) *layout {
 		*l = arrayLayout(layoutOf(t.Elem(), known))
 	case t.Kind() == reflect.Slice && t.Elem().Kind() != reflect.Uint8:
 		*l = listLayout(layoutOf(t.Elem(), known))
-	case t.Kind() == reflect.Map && t.Key().Kind() == reflect.String:
-		*l = mapLayout(layoutOf(t.Elem(), known))
+	case t.Kind() == reflect.Map:
+		*l = mapLayout(layoutOf(t.Key(), known), layoutOf(t.Elem(), known))
 	default:
 		*l = scalarLayout(t)
 	}
@@ -175,14 +175,12 @@ func listLayout(elem *layout) layout {
 	}
 }
 
-func mapLayout(elem *layout) layout {
+func mapLayout(keys, elem *layout) layout {
 	return layout{
 		write: func(b []byte, v reflect.Value) []byte {
-			keys := v.MapKeys()
-			slices.SortFunc(keys, func(x, y reflect.Value) int { return cmp.Compare(x.String(), y.String()) })
-			b = bin.AppendUvarint(b, uint64(len(keys)))
-			for _, key := range keys {
-				b = elem.write(bin.AppendString(b, key.String()), v.MapIndex(key))
+			b = bin.AppendUvarint(b, uint64(v.Len()))
+			for key, value := range v.Seq2() {
+				b = elem.write(keys.write(b, key), value)
 			}
 			return b
 		},
@@ -190,7 +188,8 @@ func mapLayout(elem *layout) layout {
 			v.Set(reflect.MakeMap(v.Type()))
 			key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
 			for n := in.Count(math.MaxInt); n > 0 && in.Err() == nil; n-- {
-				key.SetString(in.String())
+				key.SetZero()
+				keys.read(in, key)
 				value.SetZero()
 				elem.read(in, value)
 				v.SetMapIndex(key, value)

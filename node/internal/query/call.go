@@ -74,7 +74,7 @@ func (c *call[Request, Response]) kindOf() any { return c.kind }
 
 // Encode implements [route.TypedRequest].
 func (c *call[Request, Response]) Encode() ([]byte, error) {
-	c.sentAs = c.kind.formatAt(c.table().Level())
+	c.sentAs = c.kind.FormatAt(c.table().Level())
 	encoded, err := c.sentAs.Request.Append(append(make([]byte, 0, 128), c.sentAs.Number), c.request)
 	if err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "encode the query %s: %v", c.kind.Name, err)

@@ -61,24 +61,93 @@ type Grouping struct {
 // [wire.CodeStaleRoute] if a split has divided the group. When work returns that code, Each groups
 // those ids again and repeats it for the new groups. For commands, see [Moved].
 func Each[S ~string](ctx context.Context, g Grouping, ids []S, work func(ctx context.Context, group []S) error) error {
-	return EachOf(ctx, g, ids, func(id S) string { return string(id) }, work)
+	return EachOf(ctx, g, ids, asRoot[S], work)
 }
 
 // EachOf is [Each] for items that each belong to a conversation or user, their root.
 func EachOf[T any](ctx context.Context, g Grouping, items []T, root func(T) string, work func(ctx context.Context, group []T) error) error {
-	s := scatter[T]{g, root, work}
-	groups := s.divide(items)
-	parallel := min(len(groups), cmp.Or(g.Parallel, defaultParallel))
-	if parallel <= 1 {
-		return s.inTurn(ctx, groups, 0)
+	return scatter[T]{g, root, func(ctx context.Context, _ int, group []T) error { return work(ctx, group) }}.runAll(ctx, divide(g, items, root))
+}
+
+// Collect is [Each] for work that has results. It returns those of the calls that succeeded, group
+// by group, even if others failed.
+func Collect[S ~string, T any](ctx context.Context, g Grouping, ids []S, work func(ctx context.Context, group []S) ([]T, error)) ([]T, error) {
+	groups := Groups(g, ids)
+	results := make([][]T, len(groups))
+	err := EachGroup(ctx, g, groups, func(ctx context.Context, i int, group []S) error {
+		some, err := work(ctx, group)
+		if err == nil {
+			results[i] = append(results[i], some...)
+		}
+		return err
+	})
+	return slices.Concat(results...), err
+}
+
+// Groups is the first half of [Each], for a caller that keeps its groups over several rounds.
+func Groups[S ~string](g Grouping, ids []S) [][]S { return divide(g, ids, asRoot[S]) }
+
+// EachGroup is the second half of [Each]. Work gets groups[i] or, after a split, its parts in turn.
+func EachGroup[S ~string](ctx context.Context, g Grouping, groups [][]S, work func(ctx context.Context, i int, group []S) error) error {
+	return scatter[S]{g, asRoot[S], work}.runAll(ctx, groups)
+}
+
+func asRoot[S ~string](id S) string { return string(id) }
+
+// Moved passes on the outcome of a command for a group. If a split has divided the group, the shard
+// has refused the whole command, and Moved returns the error on which [Each] regroups.
+func Moved(result kernel.Result, err error) (kernel.Result, error) {
+	if result.Refusal == kernel.Moved {
+		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
 	}
+	return result, err
+}
+
+func divide[T any](g Grouping, items []T, root func(T) string) (groups [][]T) {
+	if len(items) == 1 {
+		return [][]T{{items[0]}}
+	}
+	roots := make([]string, len(items))
+	for i, item := range items {
+		roots[i] = root(item)
+	}
+	parts, partOf := g.Shards.Divide(g.App, roots), make(map[string]int, len(roots))
+	for i, part := range parts {
+		for _, id := range part {
+			partOf[id] = i
+		}
+	}
+	shards := make([][]T, len(parts))
+	for _, item := range items {
+		i := partOf[root(item)]
+		shards[i] = append(shards[i], item)
+	}
+	for _, shard := range shards {
+		groups = slices.AppendSeq(groups, slices.Chunk(shard, cmp.Or(g.Size, math.MaxInt)))
+	}
+	return groups
+}
+
+// scatter is one call of [EachOf] or [EachGroup].
+type scatter[T any] struct {
+	Grouping
+
+	root func(T) string
+	work func(context.Context, int, []T) error
+}
+
+func (s scatter[T]) runAll(ctx context.Context, groups [][]T) error {
+	if len(groups) == 1 {
+		return s.run(ctx, 0, groups[0], 0)
+	}
+	parallel := min(len(groups), cmp.Or(s.Parallel, defaultParallel))
 	ctx = budget.Share(ctx, parallel)
 	errs, permits := make([]error, len(groups)), make(chan struct{}, parallel)
 	var running sync.WaitGroup
 	for i, group := range groups {
 		permits <- struct{}{}
 		running.Go(func() {
-			errs[i] = s.run(ctx, group, 0)
+			errs[i] = s.run(ctx, i, group, 0)
 			<-permits
 		})
 	}
@@ -86,64 +155,14 @@ func EachOf[T any](ctx context.Context, g Grouping, items []T, root func(T) stri
 	return errors.Join(errs...)
 }
 
-// Moved passes on the outcome of a command for a group. If a split has divided the group, the shard
-// has refused the whole command, and Moved returns the error on which [Each] regroups.
-func Moved(result kernel.Result, err error) (kernel.Result, error) {
-	if err == nil && result.Refusal == kernel.Moved {
-		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
-	}
-	return result, err
-}
-
-// scatter is one call of [EachOf].
-type scatter[T any] struct {
-	Grouping
-
-	root func(T) string
-	work func(context.Context, []T) error
-}
-
-func (s scatter[T]) divide(items []T) (groups [][]T) {
-	if len(items) == 1 {
-		return [][]T{{items[0]}}
-	}
-	roots := make([]string, len(items))
-	for i, item := range items {
-		roots[i] = s.root(item)
-	}
-	parts, partOf := s.Shards.Divide(s.App, roots), make(map[string]int, len(roots))
-	for i, part := range parts {
-		for _, root := range part {
-			partOf[root] = i
-		}
-	}
-	shards := make([][]T, len(parts))
-	for _, item := range items {
-		i := partOf[s.root(item)]
-		shards[i] = append(shards[i], item)
-	}
-	for _, shard := range shards {
-		groups = slices.AppendSeq(groups, slices.Chunk(shard, cmp.Or(s.Size, math.MaxInt)))
-	}
-	return groups
-}
-
-func (s scatter[T]) inTurn(ctx context.Context, groups [][]T, regroups int) error {
-	var errs []error
-	for _, group := range groups {
-		errs = append(errs, s.run(ctx, group, regroups))
-	}
-	return errors.Join(errs...)
-}
-
 // run works on one group. What a split makes of it runs in turn, so that Parallel holds.
-func (s scatter[T]) run(ctx context.Context, group []T, regroups int) error {
+func (s scatter[T]) run(ctx context.Context, i int, group []T, regroups int) error {
 	span := wire.SlotRange{First: wire.Slots - 1}
 	for _, item := range group {
 		slot := wire.SlotOf(s.App, s.root(item))
 		span.First, span.Last = min(span.First, slot), max(span.Last, slot)
 	}
-	err := s.work(context.WithValue(ctx, spanKey{}, span), group)
+	err := s.work(context.WithValue(ctx, spanKey{}, span), i, group)
 	if wire.CodeOf(err) != wire.CodeStaleRoute {
 		return err
 	}
@@ -151,7 +170,11 @@ func (s scatter[T]) run(ctx context.Context, group []T, regroups int) error {
 	if regroups == maxRegroups || clock.Sleep(ctx, delay) != nil {
 		return &wire.Error{Code: wire.CodeUnavailable, Text: "a shard is being split: try again", Err: err}
 	}
-	return s.inTurn(ctx, s.divide(group), regroups+1)
+	var errs []error
+	for _, part := range divide(s.Grouping, group, s.root) {
+		errs = append(errs, s.run(ctx, i, part, regroups+1))
+	}
+	return errors.Join(errs...)
 }
 
 // spanKey is the context key of the slots from a group's lowest to its highest. They travel in the

@@ -10,7 +10,12 @@
 //   - No shard answers for ids that a split has given to another: [Each] groups them again.
 package query
 
-import "encoding/json"
+import (
+	"encoding/json"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+)
 
 // Kind is one kind of query. It is identified by its address, and never changed.
 type Kind[Request, Response any] struct {
@@ -29,7 +34,19 @@ type Format[Request, Response any] struct {
 	Response Codec[Response]
 }
 
-func (k *Kind[Request, Response]) formatAt(level uint32) *Format[Request, Response] {
+// NewKind returns a kind with one format.
+func NewKind[Request, Response any](name string, number byte, request Codec[Request], response Codec[Response]) *Kind[Request, Response] {
+	return &Kind[Request, Response]{Name: name, Formats: []Format[Request, Response]{{Number: number, Request: request, Response: response}}}
+}
+
+// WithBinary returns a kind that also has the [Binary] format, from [BinaryLevel] on.
+func (k *Kind[Request, Response]) WithBinary(number byte) *Kind[Request, Response] {
+	format := Format[Request, Response]{Number: number, Level: BinaryLevel, Request: Binary[Request](), Response: Binary[Response]()}
+	return &Kind[Request, Response]{Name: k.Name, Formats: append(slices.Clip(k.Formats), format)}
+}
+
+// FormatAt returns the format that nodes send at a format level.
+func (k *Kind[Request, Response]) FormatAt(level uint32) *Format[Request, Response] {
 	i := len(k.Formats) - 1
 	for i > 0 && k.Formats[i].Level > level {
 		i--
@@ -58,4 +75,23 @@ func JSON[T any]() Codec[T] {
 			return v, err
 		},
 	}
+}
+
+// Proto returns the codec of a protobuf message.
+func Proto[T any, P interface {
+	*T
+	proto.Message
+}]() Codec[P] {
+	return Codec[P]{
+		Append: func(b []byte, m P) ([]byte, error) { return proto.MarshalOptions{}.MarshalAppend(b, m) },
+		Decode: func(b []byte) (P, error) {
+			m := P(new(T))
+			return m, proto.Unmarshal(b, m)
+		},
+	}
+}
+
+// Custom returns the codec of an encoding that cannot fail.
+func Custom[T any](encode func(T) []byte, decode func([]byte) (T, error)) Codec[T] {
+	return Codec[T]{Append: func(b []byte, v T) ([]byte, error) { return append(b, encode(v)...), nil }, Decode: decode}
 }

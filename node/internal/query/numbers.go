@@ -2,17 +2,22 @@ package query
 
 // The numbers of the formats. Nodes of other releases rely on them: never reuse one.
 const (
-	Native        byte = 1  // a request of the native protocol
-	User          byte = 2  // a user's ban, sign-out, tag and profile
-	AskJSON       byte = 3  // a request of package ask
-	Presence      byte = 4  // who is online, and with which devices
-	LoginAttempts byte = 5  // failed logins, which a shard's leader counts in memory
-	ChatJSON      byte = 6  // any query of package chat
-	UserDevices   byte = 7  // as User, and the user's devices
-	Search        byte = 8  // messages or names in some conversations
-	FilesJSON     byte = 9  // the files that a user may see
-	Viewers       byte = 13 // the viewers of a room
-	Audit         byte = 16 // a page of the audit log
+	Native            byte = 1  // a request of the native protocol
+	User              byte = 2  // a user's ban, sign-out, tag and profile
+	AskJSON           byte = 3  // a request of package ask
+	Presence          byte = 4  // who is online, and with which devices
+	LoginAttemptsJSON byte = 5  // failed logins, which a shard's leader counts in memory
+	ChatJSON          byte = 6  // any query of package chat
+	UserDevices       byte = 7  // as User, and the user's devices
+	Search            byte = 8  // messages or names in some conversations
+	FilesJSON         byte = 9  // the files that a user may see
+	Viewers           byte = 13 // the viewers of a room
+	Audit             byte = 16 // a page of the audit log
+
+	// The binary formats of 3, 9 and 5.
+	Ask           byte = 20
+	Files         byte = 21
+	LoginAttempts byte = 22
 )
 
 // The numbers of package chat's binary formats.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"golang.org/x/sync/semaphore"
 
@@ -33,6 +34,7 @@ type Rules struct {
 // Row is a kind with its rules and its handler.
 type Row[R Replica] struct {
 	kind    any
+	name    string
 	numbers []byte
 	rules   Rules
 	serve   func(context.Context, R, route.Query) ([]byte, error)
@@ -40,7 +42,7 @@ type Row[R Replica] struct {
 
 // Handle returns a row of a [Table].
 func Handle[R Replica, Request, Response any](kind *Kind[Request, Response], rules Rules, handler func(context.Context, R, Header, Request) (Response, error)) Row[R] {
-	row, formats := Row[R]{kind: kind, rules: rules}, map[byte]Format[Request, Response]{}
+	row, formats := Row[R]{kind: kind, name: kind.Name, rules: rules}, map[byte]Format[Request, Response]{}
 	for _, f := range kind.Formats {
 		if !f.Borrowed {
 			row.numbers, formats[f.Number] = append(row.numbers, f.Number), f
@@ -86,6 +88,15 @@ func NewTable[R Replica](rows ...Row[R]) *Table[R] {
 		}
 	}
 	return t
+}
+
+// Names returns the sorted names of the kinds.
+func (t *Table[R]) Names() (names []string) {
+	for _, row := range t.byKind {
+		names = append(names, row.name)
+	}
+	slices.Sort(names)
+	return names
 }
 
 // ForbidsEdges reports whether only storage nodes may send a format. It is false for an unknown

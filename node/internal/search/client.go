@@ -3,16 +3,12 @@ package search
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
-	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -33,9 +29,8 @@ const (
 // Client searches for one caller.
 type Client struct {
 	// Chat names the caller, and reads their lists.
-	Chat chat.Client
-	// Query runs [Execute] at the leader of a conversation's shard.
-	Query func(ctx context.Context, id wire.ConversationID, query []byte) ([]byte, error)
+	Chat    chat.Client
+	Queries query.Client
 }
 
 func pageLimit(asked uint32) int { return int(min(cmp.Or(asked, defaultLimit), protocol.MaxIDs)) }
@@ -81,66 +76,14 @@ func (c Client) conversations(ctx context.Context, named string) (all []wire.Con
 	return nil, wire.Errorf(wire.CodeLimit, "", "the user has more than %d conversations: search in one at a time", maxConversations)
 }
 
-// part is the conversations of one query to a shard.
-type part struct {
-	ids  []wire.ConversationID
-	next position // where the search of their messages continues
+func (c Client) grouping() query.Grouping {
+	return query.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: conversationsPerQuery, Parallel: concurrentQueries}
 }
 
-// divide splits a part by shard and size.
-func (c Client) divide(whole part) (parts []part) {
-	for _, shard := range c.Chat.Host.Divide(c.Chat.App, convert[string](whole.ids)) {
-		for ids := range slices.Chunk(shard, conversationsPerQuery) {
-			parts = append(parts, part{convert[wire.ConversationID](ids), whole.next})
-		}
-	}
-	return parts
-}
-
-func convert[To, From ~string](ids []From) []To {
-	out := make([]To, len(ids))
-	for i, id := range ids {
-		out[i] = To(id)
-	}
-	return out
-}
-
-// errMoved is returned if a shard is split during a search. Clients retry by themselves.
-var errMoved = wire.Errorf(wire.CodeUnavailable, "", "a shard was split during the search: retry")
-
-// queryEach sends a query for each part, and passes the results to take, one at a time.
-func (c Client) queryEach(ctx context.Context, parts []part, query func(*part) shardQuery, take func(*part, *shardResult)) error {
-	var mu sync.Mutex
-	queries, ctx := errgroup.WithContext(ctx)
-	queries.SetLimit(concurrentQueries)
-	for i := range parts {
-		queries.Go(func() error {
-			result, err := c.query(ctx, query(&parts[i]))
-			if err == nil {
-				mu.Lock()
-				defer mu.Unlock()
-				take(&parts[i], result)
-			}
-			return err
-		})
-	}
-	return queries.Wait()
-}
-
-func (c Client) query(ctx context.Context, q shardQuery) (*shardResult, error) {
-	encoded, err := json.Marshal(q)
-	if err == nil {
-		encoded, err = c.Query(ctx, q.Conversations[0], encoded)
-	}
-	if err != nil {
-		return nil, err
-	}
-	result := &shardResult{}
-	if err := json.Unmarshal(encoded, result); err != nil {
-		return nil, fmt.Errorf("decode the result of a search: %w", err)
-	}
+func (c Client) query(ctx context.Context, q shardQuery) (shardResult, error) {
+	result, err := query.One(ctx, c.Queries, ShardQuery, query.To(c.Chat.App, c.Chat.User, q.Conversations[0]), q)
 	if result.Moved {
-		return nil, errMoved
+		err = wire.Errorf(wire.CodeStaleRoute, "", "a shard was split during the search")
 	}
-	return result, nil
+	return result, err
 }

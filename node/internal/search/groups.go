@@ -4,8 +4,10 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -58,7 +60,12 @@ func (c Client) findGroups(ctx context.Context, s *nameSearch, all []wire.Conver
 // names returns the names of those conversations that the caller may read.
 func (c Client) names(ctx context.Context, ids []wire.ConversationID) (map[wire.ConversationID]string, error) {
 	names := make(map[wire.ConversationID]string, len(ids))
-	return names, c.queryEach(ctx, c.divide(part{ids: ids}),
-		func(p *part) shardQuery { return shardQuery{Conversations: p.ids} },
-		func(_ *part, result *shardResult) { maps.Copy(names, result.Names) })
+	var mu sync.Mutex
+	return names, query.Each(ctx, c.grouping(), ids, func(ctx context.Context, group []wire.ConversationID) error {
+		result, err := c.query(ctx, shardQuery{Conversations: group})
+		mu.Lock()
+		defer mu.Unlock()
+		maps.Copy(names, result.Names)
+		return err
+	})
 }

@@ -5,11 +5,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -84,20 +86,13 @@ func (c Client) gather(ctx context.Context, conversation string, q messageQuery,
 	if err != nil {
 		return nil, err
 	}
-	found, open := &page{limit: q.Limit}, c.divide(part{ids, q.Start})
-	query := func(p *part) shardQuery {
-		own := q
-		own.Start, own.Work = p.next, q.Work/time.Duration(len(open))
-		return shardQuery{Conversations: p.ids, Strict: conversation != "", Messages: &own}
-	}
-	take := func(p *part, result *shardResult) {
-		p.next = result.Page.Next
-		for _, h := range result.Page.Hits {
-			found.add(h)
-		}
+	found := &page{limit: q.Limit}
+	var open []part
+	for _, group := range query.Groups(c.grouping(), ids) {
+		open = append(open, part{group, q.Start})
 	}
 	for len(open) > 0 && b.step() {
-		if err := c.queryEach(ctx, open, query, take); err != nil {
+		if open, err = c.round(ctx, open, q, conversation != "", found); err != nil {
 			return nil, err
 		}
 		var wanted []part
@@ -114,4 +109,36 @@ func (c Client) gather(ctx context.Context, conversation string, q messageQuery,
 		found.endAt(p.next)
 	}
 	return found, nil
+}
+
+// part is the conversations of one query to a shard.
+type part struct {
+	ids  []wire.ConversationID
+	next position // where the search of their messages continues
+}
+
+// round searches each part once, and adds the hits to found. It returns where the parts continue.
+// After a split there are more of them.
+func (c Client) round(ctx context.Context, open []part, q messageQuery, strict bool, found *page) (rest []part, err error) {
+	groups := make([][]wire.ConversationID, len(open))
+	for i, p := range open {
+		groups[i] = p.ids
+	}
+	var mu sync.Mutex
+	err = query.EachGroup(ctx, c.grouping(), groups, func(ctx context.Context, i int, ids []wire.ConversationID) error {
+		own := q
+		own.Start, own.Work = open[i].next, q.Work/time.Duration(len(open))
+		result, err := c.query(ctx, shardQuery{Conversations: ids, Strict: strict, Messages: &own})
+		if err != nil {
+			return err
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		rest = append(rest, part{ids, result.Page.Next})
+		for _, h := range result.Page.Hits {
+			found.add(h)
+		}
+		return nil
+	})
+	return rest, err
 }

@@ -1,16 +1,18 @@
 package search
 
 import (
-	"encoding/json"
+	"cmp"
+	"context"
 	"errors"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
-// shardQuery is about some conversations of one shard. It travels as JSON.
+// shardQuery is about some conversations of one shard.
 type shardQuery struct {
 	Conversations []wire.ConversationID
 	// Strict fails the query for a conversation that the user may not read. Otherwise that one is
@@ -26,27 +28,29 @@ type shardResult struct {
 	Names map[wire.ConversationID]string
 }
 
-// Execute answers an encoded query of a [Client] from a replica.
-func Execute(st *state.State, index *Index, app wire.AppID, user wire.UserID, encoded []byte) ([]byte, error) {
-	var q shardQuery
-	if err := json.Unmarshal(encoded, &q); err != nil {
-		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a search: %v", err)
+// ShardQuery searches some conversations of one shard.
+var ShardQuery = query.NewKind("search", query.Search, query.JSON[shardQuery](), query.JSON[shardResult]()) //nolint:gochecknoglobals // a kind of query
+
+// Handler returns the handler of [ShardQuery], given where a replica has its state and its index.
+func Handler[R any](parts func(R) (*state.State, *Index)) func(context.Context, R, query.Header, shardQuery) (shardResult, error) {
+	return func(_ context.Context, replica R, h query.Header, q shardQuery) (shardResult, error) {
+		st, index := parts(replica)
+		return q.execute(st, index, h.App, h.User)
 	}
+}
+
+func (q *shardQuery) execute(st *state.State, index *Index, app wire.AppID, user wire.UserID) (shardResult, error) {
 	reloads := st.Reloads()
 	view, err := st.View()
 	if err != nil {
-		return nil, err
+		return shardResult{}, err
 	}
 	result, err := q.answer(source{view: view, index: index, reloads: reloads, app: app}, user)
-	switch failure := view.Close(); {
-	case errors.Is(failure, kernel.ErrNotHere):
-		result = shardResult{Moved: true}
-	case failure != nil:
-		return nil, failure
-	case err != nil:
-		return nil, err
+	failure := view.Close()
+	if errors.Is(failure, kernel.ErrNotHere) {
+		return shardResult{Moved: true}, nil
 	}
-	return json.Marshal(result)
+	return result, cmp.Or(failure, err)
 }
 
 // source is what a query reads.

@@ -6,6 +6,8 @@ import (
 
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/shard/state/statetest"
@@ -72,11 +74,20 @@ func (*world) Divide(_ wire.AppID, roots []string) [][]string {
 
 func (w *world) client(user wire.UserID) Client {
 	return Client{
-		Chat: chat.Client{Host: w, Asker: protocol.Caller{App: testApp, User: user}},
-		Query: func(_ context.Context, _ wire.ConversationID, query []byte) ([]byte, error) {
-			return Execute(w.st.State, w.index, testApp, user, query)
-		},
+		Chat:    chat.Client{Host: w, Asker: protocol.Caller{App: testApp, User: user}},
+		Queries: query.Client{Router: localRouter{w}},
 	}
+}
+
+// localRouter answers every query from the world's state.
+type localRouter struct{ w *world }
+
+func (localRouter) Ended() bool { return false }
+
+func (r localRouter) Query(ctx context.Context, q route.Query) ([]byte, error) {
+	handler := Handler(func(localRouter) (*state.State, *Index) { return r.w.st.State, r.w.index })
+	response, _, err := query.NewTable(query.Handle(ShardQuery, query.Rules{}, handler)).Serve(ctx, r, q)
+	return response, err
 }
 
 // find returns all of ben's results.
@@ -89,9 +100,9 @@ func (w *world) find(r *pb.SearchMessages) (all []*pb.Message) {
 	}
 }
 
-func (w *world) expect(query string, want int) {
+func (w *world) expect(text string, want int) {
 	w.t.Helper()
-	if got := len(w.find(&pb.SearchMessages{Query: query})); got != want {
-		w.t.Errorf("%q finds %d messages, want %d", query, got, want)
+	if got := len(w.find(&pb.SearchMessages{Query: text})); got != want {
+		w.t.Errorf("%q finds %d messages, want %d", text, got, want)
 	}
 }

@@ -2,7 +2,6 @@ package sessions
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 	"sync"
@@ -91,8 +90,9 @@ func (m *Manager) ListDevices(ctx context.Context, app wire.AppID, user wire.Use
 
 // ServeConnections answers a [presence.ConnectionsRequest].
 func (m *Manager) ServeConnections(ctx context.Context, body []byte) ([]byte, error) {
-	var req presence.ConnectionsRequest
-	if err := json.Unmarshal(body, &req); err != nil {
+	format := presence.ConnectionsFormatOf(body)
+	req, err := format.Request.Decode(body)
+	if err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a request for connections: %v", err)
 	}
 	var pings sync.WaitGroup
@@ -104,7 +104,7 @@ func (m *Manager) ServeConnections(ctx context.Context, body []byte) ([]byte, er
 		})
 	}
 	pings.Wait()
-	return json.Marshal(m.registry.connections(req.App, req.Users))
+	return format.Response.Append(nil, m.registry.connections(req.App, req.Users))
 }
 
 func deviceSettings(t *cluster.Table, id wire.AppID) door.DeviceSettings {

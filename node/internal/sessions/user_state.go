@@ -4,15 +4,14 @@ import (
 	"context"
 	"errors"
 
-	"github.com/quorate/quorate/node/internal/peer"
-	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// userState is the response to a query of kind peer.QueryUser, whose request is a tag:
+// userState is the response to a [UserQuery], whose request is a tag:
 //
 //	| version 2 | valid after | session that holds the tag | banned, 1 |
 //
@@ -23,7 +22,7 @@ type userState struct {
 	banned     bool
 	face       *session.Face
 
-	devices state.Devices // a query of kind peer.QueryUserDevices has | length, the above | devices |
+	devices state.Devices // a [UserDevicesQuery] has | length, the above | devices |
 }
 
 const userStateVersion = 2
@@ -53,22 +52,32 @@ func decodeUserState(b []byte) (userState, error) {
 	return a, nil
 }
 
+// UserDevicesQuery reads what a sign-in needs of a user. UserQuery is its predecessor, without the devices.
+//
+//nolint:gochecknoglobals // kinds of queries
+var (
+	UserDevicesQuery = query.NewKind("user_devices", query.UserDevices, tagCodec(), query.Custom(encodeUserDevices, decodeUserDevices))
+	UserQuery        = query.NewKind("user", query.User, tagCodec(), query.Custom(userState.encode, decodeUserState))
+)
+
+func tagCodec() query.Codec[string] {
+	return query.Custom(func(tag string) []byte { return []byte(tag) }, func(b []byte) (string, error) { return string(b), nil })
+}
+
 func (m *Manager) queryUser(ctx context.Context, app wire.AppID, user wire.UserID, tag string) (userState, error) {
-	q := route.Query{Slot: wire.SlotOf(app, string(user)), App: app, User: user, Request: []byte(tag)}
-	encoded, err := m.opts.Shards.RawQuery(ctx, peer.QueryUserDevices, q)
-	if err == nil {
-		return decodeUserDevices(encoded)
-	}
+	shards, to := m.opts.Shards.Queries(), query.To(app, user, user)
+	a, err := query.One(ctx, shards, UserDevicesQuery, to, tag)
 	if wire.CodeOf(err) != wire.CodeInvalid {
-		return userState{}, err
+		return a, err
 	}
 	// The leader is of an earlier release, so no devices are recorded.
-	if encoded, err = m.opts.Shards.RawQuery(ctx, peer.QueryUser, q); err != nil {
-		return userState{}, err
-	}
-	a, err := decodeUserState(encoded)
+	a, err = query.One(ctx, shards, UserQuery, to, tag)
 	a.devices = state.Devices{ValidAfter: a.validAfter, Banned: a.banned}
 	return a, err
+}
+
+func encodeUserDevices(a userState) []byte {
+	return state.AppendDevices(bin.AppendString(nil, a.encode()), &a.devices)
 }
 
 func decodeUserDevices(b []byte) (userState, error) {
@@ -95,25 +104,14 @@ func (m *Manager) Face(ctx context.Context, app wire.AppID, user wire.UserID) (*
 	return &u.face.Face, nil
 }
 
-// AnswerUser is the shard's side of a query of kind peer.QueryUser.
-func AnswerUser(st *state.State, app wire.AppID, user wire.UserID, tag string) ([]byte, error) {
-	a, err := readUserState(st, app, user, tag)
-	return a.encode(), err
-}
-
-// AnswerUserDevices is the shard's side of a query of kind peer.QueryUserDevices.
-func AnswerUserDevices(st *state.State, app wire.AppID, user wire.UserID, tag string) ([]byte, error) {
-	a, err := readUserState(st, app, user, tag)
-	return state.AppendDevices(bin.AppendString(nil, a.encode()), &a.devices), err
-}
-
-func readUserState(st *state.State, app wire.AppID, user wire.UserID, tag string) (userState, error) {
-	held, err := st.Sessions(app, user)
+// AnswerUser is the handler of [UserQuery] and [UserDevicesQuery].
+func AnswerUser(st *state.State, h query.Header, tag string) (userState, error) {
+	held, err := st.Sessions(h.App, h.User)
 	if err != nil {
 		return userState{}, err
 	}
 	a := userState{validAfter: held.ValidAfter, banned: held.Banned, devices: *held.Logins()}
-	profile, err := st.People.Card(app, user)
+	profile, err := st.People.Card(h.App, h.User)
 	if err != nil {
 		return userState{}, err
 	}

@@ -6,7 +6,6 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/apps"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/route"
@@ -39,7 +38,7 @@ func (h chatHost) Queries() query.Client {
 func (h chatHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, request []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
-	return h.RawQuery(ctx, peer.QueryChat, route.Query{Slot: wire.SlotOf(app, root), App: app, User: user, Request: request})
+	return h.opts.Router.Query(ctx, route.Query{Slot: wire.SlotOf(app, root), App: app, User: user, Request: append([]byte{query.ChatJSON}, request...)})
 }
 
 func (h chatHost) Settings(app wire.AppID) door.ChatSettings {

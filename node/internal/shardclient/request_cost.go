@@ -1,8 +1,8 @@
 package shardclient
 
 import (
-	"bytes"
 	"context"
+	"reflect"
 	"time"
 
 	"github.com/quorate/quorate/node/ask"
@@ -44,8 +44,15 @@ func withAllowance(ctx context.Context, r *ask.Request) (*ask.Request, error) {
 }
 
 // chargeQuery charges a query that a shard has answered or refused.
-func chargeQuery(ctx context.Context, r *ask.Request, encoded, answer []byte, searched int64) {
-	work := queryWork + ask.AnswerWork*int64(len(encoded)+len(answer)) + searched
+func chargeQuery(ctx context.Context, r *ask.Request, a *ask.Answer, err error) {
+	b := budget.Of(ctx)
+	if b == nil {
+		return
+	}
+	var request, answer size
+	request.add(reflect.ValueOf(r))
+	answer.add(reflect.ValueOf(a))
+	work := queryWork + ask.AnswerWork*(request.bytes+answer.bytes) + searchWork(r, a, err)
 	switch {
 	case r.Searches():
 	case r.Classes != nil:
@@ -53,11 +60,39 @@ func chargeQuery(ctx context.Context, r *ask.Request, encoded, answer []byte, se
 	case r.Sync != nil:
 		work += syncWork * int64(len(r.Sync.Conversations))
 	default:
-		work += fieldWork * int64(bytes.Count(answer, []byte(`,"`)))
+		work += fieldWork * answer.fields
 	}
-	b := budget.Of(ctx)
 	b.Charge(work)
-	b.Hold(int64(len(answer)))
+	b.Hold(answer.bytes)
+}
+
+// size estimates a value as JSON. It does not depend on how the value has travelled, so a request
+// costs the same on every node.
+type size struct{ bytes, fields int64 }
+
+// The bytes that JSON adds to a field of a struct, and to an element of a list or a map.
+const fieldBytes, elementBytes = 15, 4
+
+func (s *size) add(v reflect.Value) {
+	switch kind := v.Kind(); {
+	case kind == reflect.Pointer:
+		s.add(v.Elem())
+	case kind == reflect.String, kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
+		s.bytes += int64(v.Len())
+	case kind == reflect.Slice, kind == reflect.Map:
+		for key, element := range v.Seq2() {
+			s.bytes, s.fields = s.bytes+elementBytes, s.fields+1
+			s.add(key)
+			s.add(element)
+		}
+	case kind == reflect.Struct:
+		for i := range v.NumField() {
+			if field := v.Field(i); field.Kind() != reflect.Pointer || !field.IsNil() {
+				s.bytes, s.fields = s.bytes+fieldBytes, s.fields+1
+				s.add(field)
+			}
+		}
+	}
 }
 
 // searchWork is what a shard has done for a search. A refusal does not say how much.

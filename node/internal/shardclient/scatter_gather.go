@@ -4,11 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/internal/fairqueue"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )
@@ -29,26 +27,10 @@ func (c *Client) askAll(ctx context.Context, by fairqueue.Caller, r *ask.Request
 		return nil, err
 	}
 	defer permits.Release(by)
-	return InOneEpoch(c.opts.Table, func(t *cluster.Table) ([]*ask.Answer, error) {
-		shards := t.Shards()
-		answers, each := make([]*ask.Answer, len(shards)), budget.Share(ctx, len(shards))
-		err := tasks.All(shards, func(i int, sh cluster.Shard) (err error) {
-			answers[i], err = c.AskSlot(each, route.Query{Slot: sh.First, App: by.App, User: by.User}, r)
-			return err
-		})
-		return slices.DeleteFunc(answers, func(a *ask.Answer) bool { return a == nil }), err
+	answers, err := query.All(ctx, c.Queries(), func(ctx context.Context, slot wire.Slot) (*ask.Answer, error) {
+		return c.AskSlot(ctx, route.Query{Slot: slot, App: by.App, User: by.User}, r)
 	})
-}
-
-// InOneEpoch repeats a query to several shards if any were split or merged meanwhile. Otherwise slots
-// would be missed, or counted twice.
-func InOneEpoch[T any](table func() *cluster.Table, query func(*cluster.Table) (T, error)) (T, error) {
-	for {
-		before := table()
-		if answer, err := query(before); table().Epoch() == before.Epoch() {
-			return answer, err
-		}
-	}
+	return slices.DeleteFunc(answers, func(a *ask.Answer) bool { return a == nil }), err
 }
 
 // LargestShare returns the fraction of all slots that the largest shard has. It lets a search ask each

@@ -8,6 +8,8 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/cursors"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -63,20 +65,20 @@ func (c *client) resolvePlaces(ctx context.Context, places []ask.PlaceIn) []plac
 		}
 		byID[root] = p
 	}
-	var found []placed
-	for _, group := range c.host().Divide(c.app, roots) {
+	found, _ := query.Collect(ctx, query.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (some []placed, _ error) {
 		q := &ask.Places{}
 		for _, root := range group {
 			q.Of = append(q.Of, byID[root])
 		}
 		a, err := c.host().Ask(ctx, c.app, c.user, group[0], &ask.Request{Places: q})
 		if err != nil || a.Places == nil || len(a.Places.Seqs) != len(group) {
-			continue
+			return nil, err
 		}
 		for i, seq := range a.Places.Seqs {
-			found = append(found, placed{q.Of[i].Conversation, seq})
+			some = append(some, placed{q.Of[i].Conversation, seq})
 		}
-	}
+		return some, nil
+	})
 	return found
 }
 
@@ -101,8 +103,6 @@ const (
 	// maxAcks is how many wait at most. Beyond it they are dropped: the next ones
 	// say as much and more.
 	maxAcks = 100_000
-	// acksPerCommand bounds one command.
-	acksPerCommand = 500
 )
 
 // acks gathers what clients have got, until there is a command to make of it: of
@@ -141,6 +141,8 @@ func (a *acks) add(k ackKey, seq wire.Seq) {
 
 // run sends what is gathered until nothing is.
 func (a *acks) run(ctx context.Context) {
+	var proposing sync.WaitGroup
+	defer proposing.Wait()
 	for {
 		_ = clock.Sleep(ctx, ackEvery)
 		a.mu.Lock()
@@ -151,7 +153,7 @@ func (a *acks) run(ctx context.Context) {
 		if len(waiting) == 0 {
 			return
 		}
-		a.send(waiting)
+		a.send(ctx, waiting, &proposing)
 		if ctx.Err() != nil {
 			return
 		}
@@ -159,35 +161,17 @@ func (a *acks) run(ctx context.Context) {
 }
 
 // send makes commands of acknowledgements.
-func (a *acks) send(waiting map[ackKey]wire.Seq) {
-	moves := map[wire.AppID]map[string][]state.CursorMove{}
+func (a *acks) send(ctx context.Context, waiting map[ackKey]wire.Seq, proposing *sync.WaitGroup) {
+	moves := map[wire.AppID][]state.CursorMove{}
 	for k, seq := range waiting {
 		if k.device != "" {
 			c := &state.MoveDeviceCursor{Conversation: k.conversation, User: k.user, Device: k.device, Delivered: seq}
 			a.host.Submit(kernel.Header{App: k.app}, c, func(kernel.Result, error) {})
 			continue
 		}
-		if moves[k.app] == nil {
-			moves[k.app] = map[string][]state.CursorMove{}
-		}
-		root := string(k.conversation)
-		moves[k.app][root] = append(moves[k.app][root], state.CursorMove{Conversation: k.conversation, User: k.user, Delivered: seq})
+		moves[k.app] = append(moves[k.app], state.CursorMove{Conversation: k.conversation, User: k.user, Delivered: seq})
 	}
-	for app, byRoot := range moves {
-		roots := make([]string, 0, len(byRoot))
-		for root := range byRoot {
-			roots = append(roots, root)
-		}
-		for _, group := range a.host.Divide(app, roots) {
-			var all []state.CursorMove
-			for _, root := range group {
-				all = append(all, byRoot[root]...)
-			}
-			for len(all) > 0 {
-				n := min(len(all), acksPerCommand)
-				a.host.Submit(kernel.Header{App: app}, &state.MoveCursors{Moves: all[:n:n]}, func(kernel.Result, error) {})
-				all = all[n:]
-			}
-		}
+	for app, all := range moves {
+		proposing.Go(func() { cursors.Move(ctx, a.host, app, all, a.host.Change) })
 	}
 }

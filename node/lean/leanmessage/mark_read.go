@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -96,13 +97,14 @@ func (c *client) markRead(ctx context.Context, places []placed) {
 		}
 		byRoot[root] = max(byRoot[root], p.seq)
 	}
-	for _, group := range c.host().Divide(c.app, roots) {
-		c.markReadInShard(ctx, group, byRoot)
-	}
+	// The protocol has no reply. After a failure the conversations stay unread, and the user reads again.
+	_ = query.Each(ctx, query.Grouping{Shards: c.host(), App: c.app, Parallel: 1}, roots, func(ctx context.Context, group []string) error {
+		return c.markReadInShard(ctx, group, byRoot)
+	})
 }
 
 // markReadInShard moves the cursors in the conversations of one shard.
-func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map[string]wire.Seq) {
+func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map[string]wire.Seq) error {
 	move := &state.MoveCursors{}
 	all := make([]wire.ConversationID, 0, len(group))
 	followed := true
@@ -116,15 +118,16 @@ func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map
 	}
 	moved := 0
 	if len(move.Moves) > 0 {
-		r, err := c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, move)
+		r, err := query.Moved(c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, move))
 		if err != nil || r.Refusal != kernel.None {
-			return // he may not, or reads again
+			return err
 		}
 		moved = int(r.Count)
 	}
 	if moved < len(group) || !followed {
 		c.askUnread(ctx, all)
 	}
+	return nil
 }
 
 // maxRead answers how far the others have read, and got, a conversation.

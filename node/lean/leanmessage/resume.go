@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -259,42 +260,15 @@ func followedAt(s *ask.State) *followed {
 
 // syncConversations asks about conversations, each at its shard.
 func (c *client) syncConversations(ctx context.Context, ids []wire.ConversationID, q ask.Sync) ([]ask.State, error) {
-	roots := make([]string, len(ids))
-	for i, id := range ids {
-		roots[i] = string(id)
-	}
-	var parts [][]string
-	for _, group := range c.host().Divide(c.app, roots) {
-		for len(group) > 0 {
-			n := min(len(group), syncPart)
-			parts = append(parts, group[:n])
-			group = group[n:]
-		}
-	}
-	var (
-		mu     sync.Mutex
-		states []ask.State
-		failed error
-		all    sync.WaitGroup
-	)
-	places := make(chan struct{}, syncsAtOnce)
-	for _, part := range parts {
-		places <- struct{}{}
-		all.Go(func() {
-			defer func() { <-places }()
-			one, err := c.syncPart(ctx, part, q)
-			mu.Lock()
-			defer mu.Unlock()
-			states, failed = append(states, one...), errors.Join(failed, err)
-		})
-	}
-	all.Wait()
-	return states, failed
+	grouping := query.Grouping{Shards: c.host(), App: c.app, Size: syncPart, Parallel: syncsAtOnce}
+	return query.Collect(ctx, grouping, ids, func(ctx context.Context, group []wire.ConversationID) ([]ask.State, error) {
+		return c.syncPart(ctx, group, q)
+	})
 }
 
-func (c *client) syncPart(ctx context.Context, roots []string, q ask.Sync) ([]ask.State, error) {
-	q.Conversations = door.ConversationIDs(roots)
-	a, err := c.host().Ask(ctx, c.app, c.user, roots[0], &ask.Request{Sync: &q})
+func (c *client) syncPart(ctx context.Context, ids []wire.ConversationID, q ask.Sync) ([]ask.State, error) {
+	q.Conversations = ids
+	a, err := c.host().Ask(ctx, c.app, c.user, string(ids[0]), &ask.Request{Sync: &q})
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,175 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/cursors"
+	"github.com/quorate/quorate/node/internal/presence"
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/search"
+	"github.com/quorate/quorate/node/lean/leanmessage"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/leanpb"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// staleDivider groups ids by the slot map from before a split, and by the current one only when it
+// gets the same ids again. So the split falls between the grouping and the execution of every step.
+type staleDivider struct {
+	before, now query.Divider
+
+	mu       sync.Mutex
+	pending  map[string]bool
+	regroups atomic.Int32
+}
+
+func (d *staleDivider) Divide(app wire.AppID, roots []string) [][]string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	before, now, key := d.before.Divide(app, roots), d.now.Divide(app, roots), fmt.Sprint(roots)
+	if len(before) == len(now) {
+		return now
+	}
+	if d.pending[key] = !d.pending[key]; d.pending[key] {
+		return before
+	}
+	d.regroups.Add(1)
+	return now
+}
+
+type staleFrontendHost struct {
+	frontendHost
+	*staleDivider
+}
+
+type staleChatHost struct {
+	chat.Host
+
+	shards  *staleDivider
+	queries query.Client
+}
+
+func (h staleChatHost) Queries() query.Client { return h.queries }
+
+func (h staleChatHost) Divide(app wire.AppID, roots []string) [][]string {
+	return h.shards.Divide(app, roots)
+}
+
+func TestSplitBetweenGroupingAndExecution(t *testing.T) {
+	play(t, func(s *stage) {
+		const count, parent = 8, 4
+		before := s.nodes[0].node.table()
+		var ids []string // each names a conversation and a user
+		var users []wire.UserID
+		for i := 0; len(ids) < count; i++ {
+			id := fmt.Sprint("id", i)
+			if owner, _ := before.Route(wire.SlotOf(testApp, id)); owner.Shard == parent {
+				ids, users = append(ids, id), append(users, wire.UserID(id))
+				s.conversation(&state.CreateConversation{ID: wire.ConversationID(id), Name: "tea"}, "ann", "ben")
+				s.do("ann", &state.SendMessage{Conversation: wire.ConversationID(id), Body: []byte("milk")})
+				s.user(id)
+			}
+		}
+		s.wish(cluster.Wish{Do: cluster.Split}, parent)
+		s.cool()
+
+		for _, at := range s.nodes { // so the leaders are both local and remote
+			n := at.node
+			shards := &staleDivider{before: query.Client{Table: func() *cluster.Table { return before }}, now: n.shardClient, pending: map[string]bool{}}
+			host := staleFrontendHost{n.host(), shards}
+			ben := n.shardClient.Chat(protocol.Caller{App: testApp, User: "ben"})
+			ben.Host = staleChatHost{ben.Host, shards, n.shardClient.Queries()}
+			check := func(what string, got int) {
+				t.Helper()
+				if regroups := shards.regroups.Swap(0); got != count || regroups == 0 {
+					t.Errorf("%s at %s: %d of %d, after %d regroups", what, at.id, got, count, regroups)
+				}
+			}
+			var last kernel.Result
+			send := func() {
+				for _, id := range ids {
+					last = s.do("ann", &state.SendMessage{Conversation: wire.ConversationID(id), Body: []byte("more"), Receipt: true})
+				}
+				s.after(3 * time.Second)
+			}
+			moved := func(cursor func(ask.Cursor) wire.Seq) (moved int) {
+				s.after(3 * time.Second)
+				for _, id := range ids {
+					for _, c := range sure(host.Ask(s.ctx, testApp, "ann", id, &ask.Request{Cursors: &ask.Cursors{Conversation: wire.ConversationID(id)}})).Cursors.Cursors {
+						if c.User == "ben" && cursor(c) == last.Seq {
+							moved++
+						}
+					}
+				}
+				return moved
+			}
+			read := func(c ask.Cursor) wire.Seq { return c.Read }
+
+			send()
+			check("AskEach", int(sure(door.Unread(s.ctx, host, door.Asker{App: testApp, User: "ben"}, ids, 1))))
+
+			searcher := search.Client{Chat: ben, Queries: n.shardClient.Queries()}
+			found := sure(searcher.Messages(s.ctx, &pb.Request{Op: &pb.Request_SearchMessages{SearchMessages: &pb.SearchMessages{Query: "milk"}}}))
+			check("search of messages", len(found.GetFoundMessages().GetMessages()))
+			found = sure(searcher.Groups(s.ctx, &pb.Request{Op: &pb.Request_SearchGroups{SearchGroups: &pb.SearchGroups{Query: "tea"}}}))
+			check("search of groups", len(found.GetFoundGroups().GetConversations()))
+
+			check("profiles", len(sure(ben.Visible(s.ctx, slices.Clone(users)))))
+			check("chat list", len(sure(ben.ListChats(s.ctx, &pb.Request{Op: &pb.Request_ListChats{ListChats: &pb.ListChats{}}})).GetChats().GetChats()))
+			sure(ben.MarkAllRead(s.ctx, &pb.Request{Op: &pb.Request_MarkAllRead{MarkAllRead: &pb.MarkAllRead{}}}))
+			check("mark all read", moved(read))
+
+			latePresence := func() *presence.Client { // it learns of the split only while it waits to regroup
+				began := time.Now()
+				return &presence.Client{Router: n.router, Peers: n.mux, Table: func() *cluster.Table {
+					if time.Since(began) == 0 {
+						return before
+					}
+					shards.regroups.Add(1)
+					return n.table()
+				}}
+			}
+			check("online users", len(sure(latePresence().Online(s.ctx, testApp, users))))
+			connected := 0
+			for _, d := range sure(latePresence().Devices(s.ctx, testApp, users)) {
+				connected += len(d.Connected)
+			}
+			check("devices", connected)
+
+			send()
+			batcher := cursors.New(n.router, shards)
+			for _, id := range ids {
+				s.ok(batcher.Add(testApp, state.CursorMove{Conversation: wire.ConversationID(id), User: "ben", Read: last.Seq}))
+			}
+			running, stop := context.WithTimeout(s.ctx, 3*time.Second)
+			s.ok(batcher.Run(running))
+			stop()
+			check("lazy cursor moves", moved(read))
+
+			send()
+			n.lean = leanmessage.New(host, leanmessage.Options{Logins: n.sessions, Logger: n.env.Logger})
+			lean := s.session("ben", at)
+			check("LeanMessage's unread counts", len(lean.push(leanpb.CommandType_unread, 0).GetUnreadMessage().GetConvs()))
+			for _, id := range ids {
+				lean.got(&leanpb.AckCommand{Cid: &id, Tots: new(time.Now().UnixMilli())})
+			}
+			check("LeanMessage's acks", moved(func(c ask.Cursor) wire.Seq { return c.Delivered }))
+			lean.say(&leanpb.GenericCommand{Cmd: leanpb.CommandType_read.Enum(), ReadMessage: &leanpb.ReadCommand{Cids: ids}})
+			check("LeanMessage's read marks", moved(read))
+			lean.leave()
+		}
+	})
+}
