@@ -113,7 +113,7 @@ func (r *Router) ask(ctx context.Context, to wire.NodeID, route cluster.Route, q
 		}
 	}
 	if deadline, ok := ctx.Deadline(); ok {
-		m.within = max(time.Until(deadline), time.Millisecond)
+		m.within = min(max(time.Until(deadline), time.Millisecond), maxWithin*time.Millisecond)
 	}
 	answer, err := r.calls.Call(ctx, to, MethodQuery, m.encode())
 	return answer, failure(err)
