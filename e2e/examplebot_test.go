@@ -69,7 +69,7 @@ func TestExampleBot(t *testing.T) {
 	growing, grows := context.WithCancel(ctx)
 	defer grows()
 	ann := c.dial("ann", client.Handlers{Piece: func(p client.Piece) {
-		if p.Text != "" {
+		if p.At+len(p.Text) > 0 { // a piece may be lost, and then the next keep-alive has its length
 			grows()
 		}
 	}})
