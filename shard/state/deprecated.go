@@ -98,7 +98,7 @@ func DecodeResult(b []byte) (Result, error) { return kernel.DecodeResult(b) }
 // Deprecated: Use c.Subject.
 func SubjectOf(c Command) Subject { return c.Subject() }
 
-// The released names of the chat list's types.
+// Deprecated: Use [ChatRows], [ChatListQuery], [ChatPreview] and [ChangeFeed].
 type (
 	Desk      = ChatRows
 	DeskQuery = ChatListQuery

@@ -117,7 +117,7 @@ type journalEnd struct {
 
 func (j journal) endFor(sender *journalSender) journalEnd {
 	r := j.reader()
-	for r.next() { //nolint:revive // the reader keeps what is needed
+	for r.next() { // the reader keeps the last record
 	}
 	e := journalEnd{journalRecord: r.journalRecord, position: byte(r.known), records: byte(r.records)}
 	if at := slices.IndexFunc(r.senders[:r.known], sender.equal); at >= 0 {

@@ -85,7 +85,7 @@ func (c *AdvanceInbox) fields(f *form) {
 	several(f, &c.Chats)
 }
 
-func (c *AdvanceInbox) apply(t *txn, _ *kernel.Header) kernel.Result {
+func (c *AdvanceInbox) apply(t *txn, _ *kernel.Header) kernel.Result { //nolint:unparam // it implements Command
 	d := openChatList(t, t.Scope)
 	d.Inbox = max(d.Inbox, 1)
 	for _, r := range c.Chats {

@@ -22,8 +22,14 @@ type tree struct {
 
 func sampleTree() tree {
 	return tree{
-		inner{-3}, "\xff", bytes.Repeat([]byte{7}, 20_000), 0.5, [2]uint16{0, 9}, new(false),
-		[]*tree{nil, {}, {Body: []byte{}, Children: []*tree{}}}, map[uint16]inner{0: {1}, 1: {}, 2: {2}},
+		inner:    inner{-3},
+		Name:     "\xff",
+		Body:     bytes.Repeat([]byte{7}, 20_000),
+		Ratio:    0.5,
+		Pair:     [2]uint16{0, 9},
+		Optional: new(false),
+		Children: []*tree{nil, {}, {Body: []byte{}, Children: []*tree{}}},
+		ByNumber: map[uint16]inner{0: {1}, 1: {}, 2: {2}},
 	}
 }
 

@@ -73,7 +73,7 @@ const jsonResponseVersion = 1
 
 func appendJSONResponse(b []byte, r AskResponse) ([]byte, error) {
 	if r.Refused != nil {
-		return bin.AppendString(append(b, jsonResponseVersion, byte(r.Refused.Refusal)), r.Refused.Text), nil
+		return bin.AppendString(append(b, jsonResponseVersion, byte(r.Refused.Refusal)), r.Refused.Text), nil //nolint:nilerr // a refusal is a response
 	}
 	return query.JSON[*ask.Answer]().Append(bin.AppendString(append(b, jsonResponseVersion, byte(kernel.None)), ""), r.Answer)
 }

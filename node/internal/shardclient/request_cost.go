@@ -86,8 +86,8 @@ func (s *size) add(v reflect.Value) {
 			s.add(element)
 		}
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			if field := v.Field(i); field.Kind() != reflect.Pointer || !field.IsNil() {
+		for _, field := range v.Fields() {
+			if field.Kind() != reflect.Pointer || !field.IsNil() {
 				s.bytes, s.fields = s.bytes+fieldBytes, s.fields+1
 				s.add(field)
 			}
