@@ -92,15 +92,14 @@ func (d *directory) learn(from Server, nodes []*pb.NodeInfo) {
 	rand.Shuffle(len(d.learned), func(i, j int) { d.learned[i], d.learned[j] = d.learned[j], d.learned[i] })
 }
 
-// recommend puts a node before all others, until the next welcome. It ignores nil, and a node that
-// would take the client from TLS to plain text.
+// recommend puts a node before all others, until the next welcome. It ignores nil.
 func (d *directory) recommend(from Server, n *pb.NodeInfo) {
-	if s, ok := reach(from, n); ok && (from.Scheme != "wss" || s.Scheme == "wss") {
+	if s, ok := reach(from, n); ok {
 		d.recommended = []Server{s}
 	}
 }
 
-// reach returns how to reach a node in the same way as another server.
+// reach returns how to reach a node in the same way as another server. It never leads from TLS to plain text.
 func reach(from Server, n *pb.NodeInfo) (Server, bool) {
 	if from.Scheme == "quic" {
 		return Server{Scheme: "quic", Address: n.GetQuic()}, n.GetQuic() != ""
@@ -112,7 +111,7 @@ func reach(from Server, n *pb.NodeInfo) (Server, bool) {
 	if s.Path == "" {
 		s.Path = from.Path
 	}
-	return s, s.Scheme != "quic"
+	return s, s.Scheme == "wss" || s.Scheme == "ws" && from.Scheme != "wss"
 }
 
 // order returns the servers in the order in which to try them: the recommended, the

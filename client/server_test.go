@@ -46,6 +46,10 @@ func TestDirectory(t *testing.T) {
 	if !slices.Contains(d.order(), server("ws", "n4")) || slices.Contains(d.order(), server("quic", "n3")) {
 		t.Errorf("over WebSocket the nodes are %v", d.order())
 	}
+	d.learn(server("wss", "n1"), append(nodes, &pb.NodeInfo{Name: "n5", Http: "https://n5:7400"}))
+	if diff := cmp.Diff([]Server{server("wss", "n5")}, d.learned); diff != "" {
+		t.Errorf("learned over TLS (-want +got):\n%s", diff)
+	}
 }
 
 func TestBackoff(t *testing.T) {
