@@ -19,9 +19,11 @@ const maxUniqueAttempts = 8
 
 // SubmitChange proposes an encoded command without waiting. Done gets the result within [RequestTimeout].
 func (c *Client) SubmitChange(app wire.AppID, change protocol.Change, done func(kernel.Result, error)) {
-	c.opts.Router.Submit(route.Command{
-		Slot: change.Slot, Key: shard.KeyOf(app, change.Root), Encoded: change.Encoded, Deadline: time.Now().Add(RequestTimeout), Done: done,
-	})
+	c.submit(shard.KeyOf(app, change.Root), change, done)
+}
+
+func (c *Client) submit(key uint64, change protocol.Change, done func(kernel.Result, error)) {
+	c.opts.Router.Submit(route.Command{Slot: change.Slot, Key: key, Encoded: change.Encoded, Deadline: time.Now().Add(RequestTimeout), Done: done})
 }
 
 // Propose proposes an encoded command and waits. A refusal is in the result.
@@ -54,6 +56,16 @@ func (c *Client) Submit(h kernel.Header, command kernel.Command, done func(kerne
 		return
 	}
 	c.SubmitChange(h.App, change, done)
+}
+
+// SubmitBackground is Submit for a command that no user waits for: see [shard.BackgroundKey].
+func (c *Client) SubmitBackground(h kernel.Header, command kernel.Command, done func(kernel.Result, error)) {
+	change, err := c.encode(h, command)
+	if err != nil {
+		done(kernel.Result{}, err)
+		return
+	}
+	c.submit(shard.BackgroundKey(string(h.App)+"/"+change.Root), change, done)
 }
 
 // Change implements [door.Log].

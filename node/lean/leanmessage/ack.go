@@ -166,12 +166,36 @@ func (a *acks) send(ctx context.Context, waiting map[ackKey]wire.Seq, proposing 
 	for k, seq := range waiting {
 		if k.device != "" {
 			c := &state.MoveDeviceCursor{Conversation: k.conversation, User: k.user, Device: k.device, Delivered: seq}
-			a.host.Submit(kernel.Header{App: k.app}, c, func(kernel.Result, error) {})
+			a.submit(kernel.Header{App: k.app}, c, func(kernel.Result, error) {})
 			continue
 		}
 		moves[k.app] = append(moves[k.app], state.CursorMove{Conversation: k.conversation, User: k.user, Delivered: seq})
 	}
 	for app, all := range moves {
-		proposing.Go(func() { cursors.Move(ctx, a.host, app, all, a.host.Change) })
+		proposing.Go(func() { cursors.Move(ctx, a.host, app, all, a.propose) })
 	}
+}
+
+// backgroundHost is a [door.Host] that lets commands share the Raft rounds of others, as a node does.
+type backgroundHost interface {
+	SubmitBackground(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
+}
+
+func (a *acks) submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
+	if host, ok := a.host.(backgroundHost); ok {
+		host.SubmitBackground(h, c, done)
+	} else {
+		a.host.Submit(h, c, done)
+	}
+}
+
+// propose is submit as a [cursors.ProposeFunc]. The host bounds the wait.
+func (a *acks) propose(_ context.Context, h kernel.Header, c kernel.Command) (result kernel.Result, err error) {
+	answered := make(chan struct{})
+	a.submit(h, c, func(r kernel.Result, e error) {
+		result, err = r, e
+		close(answered)
+	})
+	<-answered
+	return result, err
 }
