@@ -34,7 +34,7 @@ type testHost struct {
 	fanOut       *fanout.Shard
 	watches      Watches
 	losesUpdates atomic.Bool
-	latency      atomic.Int64 // of a query's response, in milliseconds
+	latency      atomic.Int64 // of a client's command and of a query's response, in milliseconds
 
 	mu           sync.Mutex
 	st           *statetest.State
@@ -71,13 +71,18 @@ func newTestHost(t *testing.T) *testHost {
 }
 
 func (h *testHost) Change(_ context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
+	time.Sleep(time.Duration(h.latency.Load()) * time.Millisecond) // virtual time
+	return h.apply(header, c)
+}
+
+func (h *testHost) apply(header kernel.Header, c kernel.Command) (kernel.Result, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.st.Do(time.Now().UnixMilli(), header, c)
 }
 
 func (h *testHost) do(actor wire.UserID, c kernel.Command) kernel.Result {
-	r, err := h.Change(h.t.Context(), kernel.Header{App: "app", Actor: actor}, c)
+	r, err := h.apply(kernel.Header{App: "app", Actor: actor}, c)
 	if err != nil || r.Refusal != kernel.None {
 		h.t.Errorf("%T: %v, %v", c, r.Refusal, err)
 	}

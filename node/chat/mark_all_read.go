@@ -48,7 +48,7 @@ func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 // unreadChats returns the chats that may have unread messages, each with a preview.
 func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat, error) {
 	scope.Absent = true
-	q := &state.ChatListQuery{Filter: scope, Limit: math.MaxInt}
+	q := &state.ChatListQuery{Filter: scope, Limit: math.MaxInt, Recent: true}
 	q.Filter.Unread = true
 	d, err := readRows(ctx, c, q)
 	if err != nil {

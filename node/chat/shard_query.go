@@ -80,6 +80,14 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) 
 // typedHost is a [Host] that runs typed queries, as a node does.
 type typedHost interface{ Queries() query.Client }
 
+// listsResume reports whether the cluster is at the format level from which a restore invalidates the cursors of lists.
+func (c Client) listsResume() bool {
+	host, ok := c.Host.(typedHost)
+	return !ok || host.Queries().Table().Level() >= resumeLevel
+}
+
+const resumeLevel = 17
+
 // queryShard sends a query to the shard of a conversation or user. A host without typed queries gets
 // the kind's first format, which must be a question in JSON: {Number: query.ChatJSON, Borrowed: true}.
 func queryShard[Request, Response any, S ~string](ctx context.Context, c Client, kind *query.Kind[Request, Response], root S, request Request) (none Response, _ error) {

@@ -215,10 +215,10 @@ func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
 			at.ahead = append(at.ahead, chatPosition{hashChat(id), one.preview.Revision()})
 		}
 	}
-	if out.Totals = totals(w.totals, maps.Values(w.ahead)); w.version.Offset == 0 {
-		at = cursor{} // the list's leader is of an older release
-	} else {
+	if out.Totals = totals(w.totals, maps.Values(w.ahead)); w.version.Offset != 0 && w.listsResume() {
 		out.Cursor = w.encodeCursor(listCursor, at)
+	} else {
+		at = cursor{}
 	}
 	if err := w.push(&pb.Events{Chats: out}); err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
 )
 
 // befriend gives Tom a direct chat with one message, and lets him set a remark.
@@ -124,6 +125,25 @@ func TestLostUpdate(t *testing.T) {
 		time.Sleep(2 * time.Second)
 		d.checkList("a lost update")
 		d.checkMessages(map[wire.ConversationID][]wire.Seq{id: {2}})
+	})
+}
+
+func TestMarkAllReadAfterALostUpdate(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		id, d := h.befriend("ann"), h.device()
+		cool()
+		h.mark(id, h.send(id))
+		time.Sleep(5 * time.Second)
+		h.losesUpdates.Store(true)
+		last := h.send(id)
+		synctest.Wait()
+		if _, err := d.client.MarkAllRead(t.Context(), &pb.Request{}); err != nil {
+			t.Fatal(err)
+		}
+		if previews, err := h.st.Chats.Previews("app", "tom", []wire.ConversationID{id}, false); err != nil || previews[0].Read != last {
+			t.Errorf("got %+v, %v; want it read up to %d", previews, err, last)
+		}
 	})
 }
 

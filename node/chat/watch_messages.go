@@ -22,6 +22,8 @@ const (
 	// maxStreamPositions is how many chats a cursor names before they are moved to the inbox. It can
 	// name about three times as many meanwhile, which still fits into a client's frame.
 	maxStreamPositions = 128
+	// maxPassed is how many inbox entries a stream remembers for updates that are older than its position.
+	maxPassed = 4 * maxStreamPositions
 	// cursorRefresh is after how many inbox entries without a message the client gets a newer cursor.
 	cursorRefresh = 1000
 )
@@ -42,6 +44,8 @@ type messageStream struct {
 	next     uint64 // the inbox's entries before this one are covered; 0: the stream has not begun
 	sentNext uint64 // as of the last event; 0: the client waits for one
 	ahead    map[chatHash]state.LogRange
+	passed   []state.LogRange // the last entries before next
+	missed   bool             // chats may have grown beyond the inbox without an event that was taken
 	followed map[wire.ConversationID]*followedLog
 	out      []*pb.Message // covered by the position, and not sent yet
 	gap      bool
@@ -87,14 +91,14 @@ func (s *messageStream) takeStep(ctx context.Context) (err error) {
 	if !open { // the grant starts the next step
 		return nil
 	}
-	if missed = missed || s.failed; missed {
+	if s.missed = missed || s.failed; s.missed {
 		s.followOnly(nil)
 		events = nil
 	}
 	for _, e := range events {
-		missed = !s.take(e) || missed
+		s.missed = !s.take(e) || s.missed
 	}
-	if missed || len(s.ahead) > maxStreamPositions {
+	if s.missed || len(s.ahead) > maxStreamPositions {
 		if err := s.query(ctx, s.catchUp); err != nil {
 			return err
 		}
@@ -124,12 +128,33 @@ func (s *messageStream) takeUpdate(u *tail.ChatUpdate) bool {
 		return false // the position is of an earlier membership, whose end the inbox has yet to report
 	}
 	if !isAhead {
-		if u.Stored.Inbox != s.next || u.Stored.Version.Epoch != s.epoch { // the row is not as of the position
+		var known bool
+		if at.Upto, known = s.coveredByInbox(id, &u.Stored); !known {
 			return false
 		}
-		at.Upto = u.Stored.Row.Offset
+	}
+	if u.Stored.Inbox == s.next {
+		s.passed = nil // later updates are hardly ever older
 	}
 	return s.continues(state.LogRange{Conversation: id, After: u.After, Upto: u.Preview.Offset}, max(at.Upto, u.Start), u.Messages)
+}
+
+// coveredByInbox returns how far the entries before the position cover a chat, given its row at an earlier or the same time.
+func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.StoredChat) (upto wire.Offset, known bool) {
+	if stored.Version.Epoch != s.epoch || stored.Inbox > s.next || s.next-stored.Inbox > uint64(len(s.passed)) {
+		return 0, false
+	}
+	upto = stored.Row.Offset
+	for _, entry := range s.passed[uint64(len(s.passed))-(s.next-stored.Inbox):] {
+		if entry.Conversation != id {
+			continue
+		}
+		if entry.Upto == 0 { // the membership has ended since
+			return 0, false
+		}
+		upto = max(upto, entry.Upto)
+	}
+	return upto, true
 }
 
 func (s *messageStream) takeStored(e *state.Entry) bool {
@@ -201,6 +226,7 @@ func (s *messageStream) pass(entry state.LogRange) {
 		delete(s.ahead, chat)
 	}
 	s.next++
+	s.passed = append(s.passed[max(len(s.passed)+1-maxPassed, 0):], entry)
 }
 
 // flush sends what was added, and waits while the session's queue is full.

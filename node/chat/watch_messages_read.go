@@ -18,13 +18,14 @@ const (
 	eventBytes = 64 << 10
 )
 
-// catchUp reads the inbox to its end, and then the chats that have grown beyond it.
+// catchUp shortens the cursor and reads the inbox to its end. After a missed event, it then reads the chats
+// that have grown beyond the inbox.
 func (s *messageStream) catchUp(ctx context.Context) error {
 	for {
 		if err := s.shortenCursor(ctx); err != nil {
 			return err
 		}
-		rows, err := readRows(ctx, s.Client, &state.ChatListQuery{Inbox: s.next})
+		rows, err := readRows(ctx, s.Client, &state.ChatListQuery{Inbox: s.next, InboxOnly: !s.missed})
 		if err != nil {
 			return err
 		}
@@ -32,17 +33,28 @@ func (s *messageStream) catchUp(ctx context.Context) error {
 		switch inbox := &rows.Inbox; {
 		case inbox.End == 0:
 			_, err = s.change(ctx, s.header(), &state.AdvanceInbox{User: s.User})
-		case s.epoch != rows.Version.Epoch || s.next < inbox.First || s.next > inbox.End:
+		case s.epoch == rows.Version.Epoch && inbox.First <= s.next && s.next <= inbox.End:
+			done, err = s.advance(ctx, &rows)
+		case s.missed:
 			err = s.begin(ctx, &rows)
 		default:
-			if err = s.readInbox(ctx, inbox.Entries); err == nil && s.next == inbox.End {
-				done, err = s.readUnstored(ctx, &rows)
-			}
+			s.missed = true // a new beginning needs all rows
 		}
 		if done || err != nil {
 			return err
 		}
 	}
+}
+
+// advance reads on from a position that is in the inbox, and reports whether the stream has caught up.
+func (s *messageStream) advance(ctx context.Context, rows *state.ChatRows) (done bool, _ error) {
+	if err := s.readInbox(ctx, rows.Inbox.Entries); err != nil || s.next != rows.Inbox.End {
+		return false, err
+	}
+	if !s.missed {
+		return true, nil
+	}
+	return s.readUnstored(ctx, rows)
 }
 
 // movable returns the positions of a long cursor that the inbox can take.
@@ -70,7 +82,7 @@ func (s *messageStream) shortenCursor(ctx context.Context) error {
 
 // begin sets the position to the present. If that takes too long a cursor, it has to be called again.
 func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
-	s.gap, s.next, s.sentNext = s.gap || s.next != 0, 0, 0
+	s.gap, s.next, s.sentNext, s.passed = s.gap || s.next != 0, 0, 0, nil
 	s.followOnly(nil)
 	clear(s.ahead)
 	unstored := slices.Concat(rows.Warm, rows.Pending)

@@ -3,6 +3,7 @@ package chat
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -41,6 +42,29 @@ func TestStreamOfManyChats(t *testing.T) {
 			d.watchMessages()
 			time.Sleep(time.Second)
 			d.checkMessages(want)
+		}
+	})
+}
+
+// A bot's cursor is shortened many times, and it still reads no log.
+func TestBusyStreamNeedsFewQueries(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		h := newTestHost(t)
+		var ids []wire.ConversationID
+		for i := range 1000 {
+			ids = append(ids, h.group(wire.ConversationID(fmt.Sprint("c", i)), 2))
+		}
+		d, want := h.streamingDevice(), map[wire.ConversationID][]wire.Seq{}
+		h.latency.Store(5)
+		h.takeQueries()
+		for _, id := range slices.Concat(ids, ids) {
+			want[id] = append(want[id], h.send(id))
+			time.Sleep(2 * time.Millisecond)
+		}
+		cool()
+		d.checkMessages(want)
+		if queries, most := h.takeQueries(), 2*len(ids)/maxStreamPositions+1; queries > most {
+			t.Errorf("%d queries, want at most one for each %d messages: %d", queries, maxStreamPositions, most)
 		}
 	})
 }

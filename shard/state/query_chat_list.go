@@ -39,6 +39,11 @@ type ChatListQuery struct {
 	Named  []wire.ConversationID `json:",omitempty"`
 	Since  ListVersion           `json:",omitzero"`  // those that have changed since
 	Inbox  uint64                `json:",omitempty"` // the inbox's entries from this number on
+
+	// InboxOnly leaves out all chats.
+	InboxOnly bool `json:",omitempty"`
+	// Recent lets the chats with a message in the last 10 s pass Filter.Unread, since an update may have been lost.
+	Recent bool `json:",omitempty"`
 }
 
 // ListVersion identifies a state of a user's stored chat list.
@@ -75,7 +80,10 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	sc := userScope(app, user)
 	d, ok := loadChatList(v, sc)
 	out := ChatRows{Ready: ok && d.Before == 0, Totals: d.Totals, Labels: loadLabels(v, sc), Version: d.version(v)}
-	if !out.Ready {
+	if out.Ready {
+		out.Inbox = d.readInbox(v, q.Inbox)
+	}
+	if !out.Ready || q.InboxOnly {
 		return out, v.Close()
 	}
 	if q.Filter.Folder != "" && out.Labels.find(false, q.Filter.Folder) < 0 {
@@ -92,10 +100,17 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	for _, id := range q.Named {
 		out.Named = append(out.Named, loadChat(v, sc, id))
 	}
-	out.Settled = settled(v, sc, q, func(c *ChatRow) bool { return c.Revision >= pending[c.Conversation] && q.Filter.Wants(c, &out.Labels) })
+	out.Settled = settled(v, sc, q, func(c *ChatRow) bool { return c.Revision >= pending[c.Conversation] && q.wants(c, &out.Labels, v.Now()) })
 	out.findChanges(v, d, q.Since)
-	out.Inbox = d.readInbox(v, q.Inbox)
 	return out, v.Close()
+}
+
+func (q *ChatListQuery) wants(c *ChatRow, labels *Labels, now int64) bool {
+	filter := q.Filter
+	if q.Recent && c.Active >= now-coolMillis {
+		filter.Unread = false
+	}
+	return filter.Wants(c, labels)
 }
 
 func (d *chatList) version(r kernel.Reader) ListVersion {

@@ -113,11 +113,20 @@ func (b *backlog) lose() {
 }
 
 // needsScan reports whether marks are missing and there is room for them. A scan that begins now repairs so many losses.
+// Chats that cannot be stored give way, so that the scan reaches the marks of all others.
 func (b *backlog) needsScan() (losses uint64, needed bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.losses, b.losses != b.scannedLosses && b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2
+	if b.losses == b.scannedLosses {
+		return b.losses, false
+	}
+	if !b.hasScanRoomLocked() {
+		b.dropFailedLocked()
+	}
+	return b.losses, b.hasScanRoomLocked()
 }
+
+func (b *backlog) hasScanRoomLocked() bool { return b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2 }
 
 // addScanned takes a page of marks, and with the last page the losses that the scan has repaired.
 func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {

@@ -203,6 +203,24 @@ func TestBacklogIsBounded(t *testing.T) {
 	})
 }
 
+func TestScanPassesChatsThatCannotBeStored(t *testing.T) {
+	b := newBacklog()
+	for i := 0; b.bytes < maxBacklogBytes/2; i++ {
+		b.published(state.DirtyMark{Conversation: wire.ConversationID(fmt.Sprint(i))}, []state.ChatUpdate{{User: "ann"}})
+	}
+	if _, needed := b.needsScan(); needed {
+		t.Error("the scan goes on without room")
+	}
+	chats := b.copies(func(*unstored) bool { return true })
+	for i := range chats {
+		chats[i].failed = true
+	}
+	b.stored(chats)
+	if losses, needed := b.needsScan(); !needed || losses == 1 {
+		t.Errorf("the scan goes on: %t, with %d losses; want it to, and the dropped chats to count", needed, losses)
+	}
+}
+
 func sampleFrame() []byte {
 	r := record{ChatRef: state.ChatRef{App: "app", User: "tom", Conversation: "tea", Peer: "ann"}, revision: 7, forwarded: true, update: []byte("u")}
 	return r.appendTo(r.appendTo(nil))

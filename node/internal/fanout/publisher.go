@@ -16,6 +16,9 @@ const (
 	chatsPerRound = 128
 	// sendBytes is how much a round encodes before it sends.
 	sendBytes = 64 << 10
+	// rescanDelay follows a scan during which marks were dropped again. While a shard is down, each
+	// scan publishes the same chats in vain.
+	rescanDelay = 10 * time.Second
 )
 
 // publisher computes and sends the updates of one leader's dirty chats.
@@ -27,6 +30,7 @@ type publisher struct {
 
 	scanFrom   []byte // nil: no scan is under way
 	scanLosses uint64
+	nextScan   time.Time // none begins earlier
 
 	records []record
 	encoded []byte // their updates
@@ -71,6 +75,9 @@ func (p *publisher) wait(ctx context.Context, poll bool) {
 
 // scan reads the next page of marks, if the backlog may lack some.
 func (p *publisher) scan() error {
+	if time.Now().Before(p.nextScan) {
+		return nil
+	}
 	losses, needed := p.backlog.needsScan()
 	if !needed {
 		return nil
@@ -86,7 +93,9 @@ func (p *publisher) scan() error {
 		marks = nil
 	}
 	if p.scanFrom = next; next == nil {
-		p.backlog.addScanned(marks, p.scanLosses)
+		if p.backlog.addScanned(marks, p.scanLosses); losses != p.scanLosses {
+			p.nextScan = time.Now().Add(rescanDelay)
+		}
 	} else {
 		p.backlog.addScanned(marks, 0)
 	}

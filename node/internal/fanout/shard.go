@@ -73,6 +73,9 @@ func (s *Shard) List(ctx context.Context, app wire.AppID, user wire.UserID, q *s
 	if t == nil || !t.await(ctx, t.recovered) {
 		return state.ChatRows{}, wire.Errorf(wire.CodeUnavailable, "", "the shard's leader is changing")
 	}
+	if q.InboxOnly {
+		return s.chats.List(app, user, q, nil)
+	}
 	return s.chats.List(app, user, q, t.recent.of(member{app, user}))
 }
 
