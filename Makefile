@@ -200,7 +200,7 @@ containers: build
 deb: build
 	GO="$(GO)" deploy/dist.sh --binary $(BIN)/quorate --out $(BIN)/deb && deploy/deb/check.sh $(BIN)/deb/*.deb
 
-# The README's production steps under real systemd, then an upgrade from the last release, a rollback
+# The manual's production steps under real systemd, then an upgrade from the last release, a rollback
 # and a restore. It needs root. "make lab" opens a shell in the same lab.
 PACKAGES := $(BIN)/packages
 PREVIOUS := $(firstword $(RELEASES))
