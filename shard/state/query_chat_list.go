@@ -100,7 +100,9 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	for _, id := range q.Named {
 		out.Named = append(out.Named, loadChat(v, sc, id))
 	}
-	out.Settled = settled(v, sc, q, func(c *ChatRow) bool { return c.Revision >= pending[c.Conversation] && q.wants(c, &out.Labels, v.Now()) })
+	out.Settled = settled(v, sc, q, func(c *ChatRow) bool {
+		return c.Revision >= pending[c.Conversation] && q.wants(c, &out.Labels, v.Now())
+	})
 	out.findChanges(v, d, q.Since)
 	return out, v.Close()
 }
