@@ -91,6 +91,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	defer stopTracing()
 	setThreads(cfg, env.Processors)
 	defer limitHeap(env.Memory, storesOnHeap)()
+	defer adjustHeadroom(ctx, env.Memory)()
 	go reload(ctx, hangup, env.Certificates.Reload)
 	env.Waiting = func(reason string) { notifyStarted(ctx, e, "Waiting: "+reason) }
 	ready := func(*node.Node) {
