@@ -27,6 +27,12 @@ func (a *actor) receives(t *testing.T, texts ...string) (cursor string) {
 // messageStream reads one stream through all faults. In each round, another device resumes from a stored cursor.
 func messageStream(t *testing.T, a *actor) step {
 	root := a.say(t, "before the stream", "")
+	self := a.dial(t, a.login.User)
+	eventually(t, 1, func() uint64 { // a new stream has the messages that the totals do not count yet
+		page, err := self.Chats().List(t.Context(), client.ChatQuery{})
+		must(t, err)
+		return page.Totals.Unread
+	})
 	a.expect(t, "invalid", command{Op: "messages", Text: "not a cursor"})
 	cursor := a.do(t, command{Op: "messages"}).Text
 	a.expect(t, "exists", command{Op: "messages"})
