@@ -53,6 +53,7 @@ func ExampleClient_Messages() {
 		log.Fatal(err)
 	}
 	defer stream.Close()
+	saveCursor(stream.Cursor()) // else a restart before the first batch would skip messages
 	for batch, err := range stream.Batches(ctx) {
 		if err != nil {
 			log.Fatal(err)
