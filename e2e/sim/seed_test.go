@@ -127,6 +127,9 @@ func keep(path string, h *history.History) error {
 	return f.Close()
 }
 
+// finishLimit bounds the workloads' final reads, in virtual time.
+const finishLimit = 5 * time.Minute
+
 // run is the life of a cluster, from its founding to the judgement.
 func run(t *testing.T, seed uint64, lines *ring) *story {
 	p := drawPlan(seed)
@@ -146,7 +149,10 @@ func run(t *testing.T, seed uint64, lines *ring) *story {
 	w.awaitAgreement()
 	rec.Phase(history.PhaseFinal)
 	if crew != nil {
-		if err := crew.Finish(ctx); err != nil {
+		// The workloads retry until their context ends, which on a dead cluster would be never.
+		finishing, stop := context.WithTimeout(ctx, finishLimit)
+		defer stop()
+		if err := crew.Finish(finishing); err != nil {
 			w.problem("A14: read everything at the end: %v", err)
 		}
 		crew.Close()
