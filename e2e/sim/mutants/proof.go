@@ -96,7 +96,7 @@ var proofs = []proof{
 	{mutant: mutant.EdgeMayAdminister, pkg: "node", test: "TestEdgeCannotAdminister"},
 	{mutant: mutant.RemovedEdgeServed, pkg: "node", test: "TestRemovedEdgeIsLockedOut"},
 	{mutant: mutant.OwnClock, scenario: "wrong clock"},
-	{mutant: mutant.ClockWithoutMajority, seeds: true},
+	{mutant: mutant.ClockWithoutMajority, pkg: "node/internal/clustertime", test: "TestOneWrongClock"},
 	{mutant: mutant.UncomparedClock, pkg: "node/internal/clustertime", test: "TestStartWithoutMajority"},
 	{mutant: mutant.JumpTrusted, scenario: "all clocks"},
 	{mutant: mutant.CertificateByOwnClock, pkg: "node/internal/certs", test: "TestStartWithWrongTimes"},
