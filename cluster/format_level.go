@@ -21,6 +21,12 @@ const fanOutLevel = 17
 // KnowsFanOut reports whether every node has reached format level 17.
 func KnowsFanOut(t *Table) bool { return Knows(t, fanOutLevel) }
 
+// notificationsLevel is the format level with one set of rules for who is notified, and with the evidence of reports.
+const notificationsLevel = 18
+
+// KnowsNotifications reports whether every node has reached format level 18.
+func KnowsNotifications(t *Table) bool { return Knows(t, notificationsLevel) }
+
 // mergeLevel is the format level with three-way imports, unique indexes and auto-increment columns.
 const mergeLevel = 15
 
@@ -74,7 +80,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 17
+const FormatLevel = 18
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
