@@ -2226,6 +2226,8 @@ type Request struct {
 	//	*Request_CreateTopic
 	//	*Request_DeleteTopics
 	//	*Request_ListTopics
+	//	*Request_ListFollowedThreads
+	//	*Request_ListMentions
 	//	*Request_ConfigureRoom
 	//	*Request_GetRoom
 	//	*Request_SetAttributes
@@ -3121,6 +3123,24 @@ func (x *Request) GetListTopics() *ListTopics {
 	return nil
 }
 
+func (x *Request) GetListFollowedThreads() *ListFollowedThreads {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListFollowedThreads); ok {
+			return x.ListFollowedThreads
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListMentions() *ListMentions {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListMentions); ok {
+			return x.ListMentions
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetConfigureRoom() *ConfigureRoom {
 	if x != nil {
 		if x, ok := x.Op.(*Request_ConfigureRoom); ok {
@@ -3690,6 +3710,14 @@ type Request_ListTopics struct {
 	ListTopics *ListTopics `protobuf:"bytes,111,opt,name=list_topics,json=listTopics,proto3,oneof"`
 }
 
+type Request_ListFollowedThreads struct {
+	ListFollowedThreads *ListFollowedThreads `protobuf:"bytes,112,opt,name=list_followed_threads,json=listFollowedThreads,proto3,oneof"`
+}
+
+type Request_ListMentions struct {
+	ListMentions *ListMentions `protobuf:"bytes,113,opt,name=list_mentions,json=listMentions,proto3,oneof"`
+}
+
 type Request_ConfigureRoom struct {
 	// Live rooms.
 	ConfigureRoom *ConfigureRoom `protobuf:"bytes,130,opt,name=configure_room,json=configureRoom,proto3,oneof"`
@@ -3964,6 +3992,10 @@ func (*Request_DeleteTopics) isRequest_Op() {}
 
 func (*Request_ListTopics) isRequest_Op() {}
 
+func (*Request_ListFollowedThreads) isRequest_Op() {}
+
+func (*Request_ListMentions) isRequest_Op() {}
+
 func (*Request_ConfigureRoom) isRequest_Op() {}
 
 func (*Request_GetRoom) isRequest_Op() {}
@@ -4045,6 +4077,7 @@ type Response struct {
 	//	*Response_CallToken
 	//	*Response_Threads
 	//	*Response_Topics
+	//	*Response_Mentions
 	//	*Response_Room
 	//	*Response_Counters
 	//	*Response_Viewers
@@ -4385,6 +4418,15 @@ func (x *Response) GetTopics() *TopicPage {
 	return nil
 }
 
+func (x *Response) GetMentions() *MentionPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Mentions); ok {
+			return x.Mentions
+		}
+	}
+	return nil
+}
+
 func (x *Response) GetRoom() *RoomState {
 	if x != nil {
 		if x, ok := x.Result.(*Response_Room); ok {
@@ -4621,6 +4663,10 @@ type Response_Topics struct {
 	Topics *TopicPage `protobuf:"bytes,54,opt,name=topics,proto3,oneof"`
 }
 
+type Response_Mentions struct {
+	Mentions *MentionPage `protobuf:"bytes,55,opt,name=mentions,proto3,oneof"`
+}
+
 type Response_Room struct {
 	Room *RoomState `protobuf:"bytes,64,opt,name=room,proto3,oneof"`
 }
@@ -4730,6 +4776,8 @@ func (*Response_CallToken) isResponse_Result() {}
 func (*Response_Threads) isResponse_Result() {}
 
 func (*Response_Topics) isResponse_Result() {}
+
+func (*Response_Mentions) isResponse_Result() {}
 
 func (*Response_Room) isResponse_Result() {}
 
@@ -14884,6 +14932,69 @@ func (x *ListThreads) GetLimit() uint32 {
 	return 0
 }
 
+// ListFollowedThreads pages through the threads that the user follows, in all their conversations and topics. They come
+// in the order of the chat list, and within a conversation the one with the newest reply first. A page may be short or
+// empty although more follows: only an empty "next" is the end.
+type ListFollowedThreads struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Unread        bool                   `protobuf:"varint,1,opt,name=unread,proto3" json:"unread,omitempty"` // only those with unread replies
+	After         string                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`    // the "next" of the previous page; empty: the first page
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`   // the page size, at most 100; 0: 20
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListFollowedThreads) Reset() {
+	*x = ListFollowedThreads{}
+	mi := &file_wire_quorate_proto_msgTypes[145]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListFollowedThreads) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListFollowedThreads) ProtoMessage() {}
+
+func (x *ListFollowedThreads) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[145]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListFollowedThreads.ProtoReflect.Descriptor instead.
+func (*ListFollowedThreads) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
+}
+
+func (x *ListFollowedThreads) GetUnread() bool {
+	if x != nil {
+		return x.Unread
+	}
+	return false
+}
+
+func (x *ListFollowedThreads) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListFollowedThreads) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
 // ThreadPage is a page of threads.
 type ThreadPage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -14895,7 +15006,7 @@ type ThreadPage struct {
 
 func (x *ThreadPage) Reset() {
 	*x = ThreadPage{}
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14907,7 +15018,7 @@ func (x *ThreadPage) String() string {
 func (*ThreadPage) ProtoMessage() {}
 
 func (x *ThreadPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14920,7 +15031,7 @@ func (x *ThreadPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadPage.ProtoReflect.Descriptor instead.
 func (*ThreadPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *ThreadPage) GetThreads() []*Thread {
@@ -14939,19 +15050,22 @@ func (x *ThreadPage) GetNext() string {
 
 // Thread is a thread as one member sees it.
 type Thread struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Root          *Message               `protobuf:"bytes,1,opt,name=root,proto3" json:"root,omitempty"`                       // the message that starts it
-	Following     bool                   `protobuf:"varint,2,opt,name=following,proto3" json:"following,omitempty"`            // the user follows it
-	ReadSeq       uint64                 `protobuf:"varint,3,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"` // the sequence number of the last message that the user has read
-	Unread        uint64                 `protobuf:"varint,4,opt,name=unread,proto3" json:"unread,omitempty"`                  // a follower's unread replies, among the newest 1,000
-	Mentioned     bool                   `protobuf:"varint,5,opt,name=mentioned,proto3" json:"mentioned,omitempty"`            // an unread reply mentions the user
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Root      *Message               `protobuf:"bytes,1,opt,name=root,proto3" json:"root,omitempty"`                       // the message that starts it. In ListFollowedThreads it names its conversation
+	Following bool                   `protobuf:"varint,2,opt,name=following,proto3" json:"following,omitempty"`            // the user follows it
+	ReadSeq   uint64                 `protobuf:"varint,3,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"` // the sequence number of the last message that the user has read
+	Unread    uint64                 `protobuf:"varint,4,opt,name=unread,proto3" json:"unread,omitempty"`                  // a follower's unread replies, among the newest 1,000
+	Mentioned bool                   `protobuf:"varint,5,opt,name=mentioned,proto3" json:"mentioned,omitempty"`            // an unread reply mentions the user
+	// The user cannot read the root: it is from before they joined, they have deleted it for themselves, or it is gone.
+	// "root" then has only its id, its seq and a summary of the replies that they can read. The thread works as usual.
+	RootUnavailable bool `protobuf:"varint,6,opt,name=root_unavailable,json=rootUnavailable,proto3" json:"root_unavailable,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Thread) Reset() {
 	*x = Thread{}
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14963,7 +15077,7 @@ func (x *Thread) String() string {
 func (*Thread) ProtoMessage() {}
 
 func (x *Thread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14976,7 +15090,7 @@ func (x *Thread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread.ProtoReflect.Descriptor instead.
 func (*Thread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Thread) GetRoot() *Message {
@@ -15014,6 +15128,121 @@ func (x *Thread) GetMentioned() bool {
 	return false
 }
 
+func (x *Thread) GetRootUnavailable() bool {
+	if x != nil {
+		return x.RootUnavailable
+	}
+	return false
+}
+
+// ListMentions pages through the unread messages that mention the user, by id or with mention_all, in all their
+// conversations, threads and topics. They come in the order of the chat list. A chat's own messages are first, then its
+// threads, then its topics, each with the oldest message first. A page may be short or empty although more follows.
+type ListMentions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	After         string                 `protobuf:"bytes,1,opt,name=after,proto3" json:"after,omitempty"`  // the "next" of the previous page; empty: the first page
+	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"` // the page size, at most 100; 0: 20
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMentions) Reset() {
+	*x = ListMentions{}
+	mi := &file_wire_quorate_proto_msgTypes[148]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMentions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMentions) ProtoMessage() {}
+
+func (x *ListMentions) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[148]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMentions.ProtoReflect.Descriptor instead.
+func (*ListMentions) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
+}
+
+func (x *ListMentions) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListMentions) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// MentionPage is a page of messages that mention the user.
+type MentionPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Messages      []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"` // each names its conversation and, if it is a reply, its thread
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`         // pass it as "after" for the next page; empty: this is the last
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MentionPage) Reset() {
+	*x = MentionPage{}
+	mi := &file_wire_quorate_proto_msgTypes[149]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MentionPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MentionPage) ProtoMessage() {}
+
+func (x *MentionPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[149]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MentionPage.ProtoReflect.Descriptor instead.
+func (*MentionPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
+}
+
+func (x *MentionPage) GetMessages() []*Message {
+	if x != nil {
+		return x.Messages
+	}
+	return nil
+}
+
+func (x *MentionPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
 // FollowThread gives the user an unread count and push notifications for a thread's replies from now on.
 type FollowThread struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -15026,7 +15255,7 @@ type FollowThread struct {
 
 func (x *FollowThread) Reset() {
 	*x = FollowThread{}
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15038,7 +15267,7 @@ func (x *FollowThread) String() string {
 func (*FollowThread) ProtoMessage() {}
 
 func (x *FollowThread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15051,7 +15280,7 @@ func (x *FollowThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowThread.ProtoReflect.Descriptor instead.
 func (*FollowThread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *FollowThread) GetConversation() string {
@@ -15087,7 +15316,7 @@ type MarkThreadRead struct {
 
 func (x *MarkThreadRead) Reset() {
 	*x = MarkThreadRead{}
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15099,7 +15328,7 @@ func (x *MarkThreadRead) String() string {
 func (*MarkThreadRead) ProtoMessage() {}
 
 func (x *MarkThreadRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15112,7 +15341,7 @@ func (x *MarkThreadRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkThreadRead.ProtoReflect.Descriptor instead.
 func (*MarkThreadRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *MarkThreadRead) GetConversation() string {
@@ -15149,7 +15378,7 @@ type ListThreadFollowers struct {
 
 func (x *ListThreadFollowers) Reset() {
 	*x = ListThreadFollowers{}
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15161,7 +15390,7 @@ func (x *ListThreadFollowers) String() string {
 func (*ListThreadFollowers) ProtoMessage() {}
 
 func (x *ListThreadFollowers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15174,7 +15403,7 @@ func (x *ListThreadFollowers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListThreadFollowers.ProtoReflect.Descriptor instead.
 func (*ListThreadFollowers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *ListThreadFollowers) GetConversation() string {
@@ -15219,7 +15448,7 @@ type CreateTopic struct {
 
 func (x *CreateTopic) Reset() {
 	*x = CreateTopic{}
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15231,7 +15460,7 @@ func (x *CreateTopic) String() string {
 func (*CreateTopic) ProtoMessage() {}
 
 func (x *CreateTopic) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15244,7 +15473,7 @@ func (x *CreateTopic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTopic.ProtoReflect.Descriptor instead.
 func (*CreateTopic) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *CreateTopic) GetConversation() string {
@@ -15287,7 +15516,7 @@ type DeleteTopics struct {
 
 func (x *DeleteTopics) Reset() {
 	*x = DeleteTopics{}
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15299,7 +15528,7 @@ func (x *DeleteTopics) String() string {
 func (*DeleteTopics) ProtoMessage() {}
 
 func (x *DeleteTopics) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15312,7 +15541,7 @@ func (x *DeleteTopics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteTopics.ProtoReflect.Descriptor instead.
 func (*DeleteTopics) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *DeleteTopics) GetConversation() string {
@@ -15349,7 +15578,7 @@ type ListTopics struct {
 
 func (x *ListTopics) Reset() {
 	*x = ListTopics{}
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15361,7 +15590,7 @@ func (x *ListTopics) String() string {
 func (*ListTopics) ProtoMessage() {}
 
 func (x *ListTopics) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15374,7 +15603,7 @@ func (x *ListTopics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTopics.ProtoReflect.Descriptor instead.
 func (*ListTopics) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *ListTopics) GetConversation() string {
@@ -15417,7 +15646,7 @@ type TopicPage struct {
 
 func (x *TopicPage) Reset() {
 	*x = TopicPage{}
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15429,7 +15658,7 @@ func (x *TopicPage) String() string {
 func (*TopicPage) ProtoMessage() {}
 
 func (x *TopicPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15442,7 +15671,7 @@ func (x *TopicPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicPage.ProtoReflect.Descriptor instead.
 func (*TopicPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *TopicPage) GetTopics() []*Topic {
@@ -15468,20 +15697,22 @@ func (x *TopicPage) GetSkipped() []*Skipped {
 
 // Topic is a topic as one member sees it.
 type Topic struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  *Conversation          `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`             // the topic's id, name and policy
-	Last          *Message               `protobuf:"bytes,2,opt,name=last,proto3" json:"last,omitempty"`                             // its last message
-	Unread        uint64                 `protobuf:"varint,3,opt,name=unread,proto3" json:"unread,omitempty"`                        // the user's unread count
-	Mentioned     bool                   `protobuf:"varint,4,opt,name=mentioned,proto3" json:"mentioned,omitempty"`                  // an unread message mentions the user
-	ReadSeq       uint64                 `protobuf:"varint,5,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`       // the sequence number of the last message that the user has read
-	Notify        Notify                 `protobuf:"varint,6,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"` // the notification setting in effect, which may be the community's
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Conversation     *Conversation          `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                  // the topic's id, name and policy
+	Last             *Message               `protobuf:"bytes,2,opt,name=last,proto3" json:"last,omitempty"`                                                  // its last message
+	Unread           uint64                 `protobuf:"varint,3,opt,name=unread,proto3" json:"unread,omitempty"`                                             // the user's unread count
+	Mentioned        bool                   `protobuf:"varint,4,opt,name=mentioned,proto3" json:"mentioned,omitempty"`                                       // an unread message mentions the user
+	ReadSeq          uint64                 `protobuf:"varint,5,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                            // the sequence number of the last message that the user has read
+	Notify           Notify                 `protobuf:"varint,6,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                      // the notification setting in effect, which may be the community's
+	UnreadThreads    uint32                 `protobuf:"varint,7,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, up to 100
+	MentionedThreads uint32                 `protobuf:"varint,8,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Topic) Reset() {
 	*x = Topic{}
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15493,7 +15724,7 @@ func (x *Topic) String() string {
 func (*Topic) ProtoMessage() {}
 
 func (x *Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15506,7 +15737,7 @@ func (x *Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Topic.ProtoReflect.Descriptor instead.
 func (*Topic) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *Topic) GetConversation() *Conversation {
@@ -15551,6 +15782,20 @@ func (x *Topic) GetNotify() Notify {
 	return Notify_NOTIFY_UNSPECIFIED
 }
 
+func (x *Topic) GetUnreadThreads() uint32 {
+	if x != nil {
+		return x.UnreadThreads
+	}
+	return 0
+}
+
+func (x *Topic) GetMentionedThreads() uint32 {
+	if x != nil {
+		return x.MentionedThreads
+	}
+	return 0
+}
+
 // TopicChanged says that a topic was created, updated or deleted.
 type TopicChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -15562,7 +15807,7 @@ type TopicChanged struct {
 
 func (x *TopicChanged) Reset() {
 	*x = TopicChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15574,7 +15819,7 @@ func (x *TopicChanged) String() string {
 func (*TopicChanged) ProtoMessage() {}
 
 func (x *TopicChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15587,7 +15832,7 @@ func (x *TopicChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicChanged.ProtoReflect.Descriptor instead.
 func (*TopicChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *TopicChanged) GetTopic() string {
@@ -15620,7 +15865,7 @@ type AppendMessage struct {
 
 func (x *AppendMessage) Reset() {
 	*x = AppendMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15632,7 +15877,7 @@ func (x *AppendMessage) String() string {
 func (*AppendMessage) ProtoMessage() {}
 
 func (x *AppendMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15645,7 +15890,7 @@ func (x *AppendMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AppendMessage.ProtoReflect.Descriptor instead.
 func (*AppendMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *AppendMessage) GetConversation() string {
@@ -15694,7 +15939,7 @@ type Appended struct {
 
 func (x *Appended) Reset() {
 	*x = Appended{}
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15706,7 +15951,7 @@ func (x *Appended) String() string {
 func (*Appended) ProtoMessage() {}
 
 func (x *Appended) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15719,7 +15964,7 @@ func (x *Appended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appended.ProtoReflect.Descriptor instead.
 func (*Appended) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *Appended) GetLength() uint32 {
@@ -15747,7 +15992,7 @@ type StopMessage struct {
 
 func (x *StopMessage) Reset() {
 	*x = StopMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15759,7 +16004,7 @@ func (x *StopMessage) String() string {
 func (*StopMessage) ProtoMessage() {}
 
 func (x *StopMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15772,7 +16017,7 @@ func (x *StopMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopMessage.ProtoReflect.Descriptor instead.
 func (*StopMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *StopMessage) GetConversation() string {
@@ -15800,7 +16045,7 @@ type GetStream struct {
 
 func (x *GetStream) Reset() {
 	*x = GetStream{}
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15812,7 +16057,7 @@ func (x *GetStream) String() string {
 func (*GetStream) ProtoMessage() {}
 
 func (x *GetStream) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15825,7 +16070,7 @@ func (x *GetStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStream.ProtoReflect.Descriptor instead.
 func (*GetStream) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *GetStream) GetConversation() string {
@@ -15854,7 +16099,7 @@ type StreamState struct {
 
 func (x *StreamState) Reset() {
 	*x = StreamState{}
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15866,7 +16111,7 @@ func (x *StreamState) String() string {
 func (*StreamState) ProtoMessage() {}
 
 func (x *StreamState) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15879,7 +16124,7 @@ func (x *StreamState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamState.ProtoReflect.Descriptor instead.
 func (*StreamState) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *StreamState) GetLength() uint32 {
@@ -15918,7 +16163,7 @@ type Piece struct {
 
 func (x *Piece) Reset() {
 	*x = Piece{}
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15930,7 +16175,7 @@ func (x *Piece) String() string {
 func (*Piece) ProtoMessage() {}
 
 func (x *Piece) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15943,7 +16188,7 @@ func (x *Piece) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Piece.ProtoReflect.Descriptor instead.
 func (*Piece) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *Piece) GetConversation() string {
@@ -15995,7 +16240,7 @@ type Poll struct {
 
 func (x *Poll) Reset() {
 	*x = Poll{}
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16007,7 +16252,7 @@ func (x *Poll) String() string {
 func (*Poll) ProtoMessage() {}
 
 func (x *Poll) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16020,7 +16265,7 @@ func (x *Poll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Poll.ProtoReflect.Descriptor instead.
 func (*Poll) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *Poll) GetQuestion() string {
@@ -16071,7 +16316,7 @@ type PollResults struct {
 
 func (x *PollResults) Reset() {
 	*x = PollResults{}
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16083,7 +16328,7 @@ func (x *PollResults) String() string {
 func (*PollResults) ProtoMessage() {}
 
 func (x *PollResults) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16096,7 +16341,7 @@ func (x *PollResults) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PollResults.ProtoReflect.Descriptor instead.
 func (*PollResults) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *PollResults) GetCounts() []uint32 {
@@ -16141,7 +16386,7 @@ type PollChanged struct {
 
 func (x *PollChanged) Reset() {
 	*x = PollChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16153,7 +16398,7 @@ func (x *PollChanged) String() string {
 func (*PollChanged) ProtoMessage() {}
 
 func (x *PollChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16166,7 +16411,7 @@ func (x *PollChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PollChanged.ProtoReflect.Descriptor instead.
 func (*PollChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *PollChanged) GetId() string {
@@ -16209,7 +16454,7 @@ type Vote struct {
 
 func (x *Vote) Reset() {
 	*x = Vote{}
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16221,7 +16466,7 @@ func (x *Vote) String() string {
 func (*Vote) ProtoMessage() {}
 
 func (x *Vote) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16234,7 +16479,7 @@ func (x *Vote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Vote.ProtoReflect.Descriptor instead.
 func (*Vote) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *Vote) GetConversation() string {
@@ -16269,7 +16514,7 @@ type ClosePoll struct {
 
 func (x *ClosePoll) Reset() {
 	*x = ClosePoll{}
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16281,7 +16526,7 @@ func (x *ClosePoll) String() string {
 func (*ClosePoll) ProtoMessage() {}
 
 func (x *ClosePoll) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16294,7 +16539,7 @@ func (x *ClosePoll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClosePoll.ProtoReflect.Descriptor instead.
 func (*ClosePoll) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *ClosePoll) GetConversation() string {
@@ -16325,7 +16570,7 @@ type ListVoters struct {
 
 func (x *ListVoters) Reset() {
 	*x = ListVoters{}
-	mi := &file_wire_quorate_proto_msgTypes[167]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16337,7 +16582,7 @@ func (x *ListVoters) String() string {
 func (*ListVoters) ProtoMessage() {}
 
 func (x *ListVoters) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[167]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16350,7 +16595,7 @@ func (x *ListVoters) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVoters.ProtoReflect.Descriptor instead.
 func (*ListVoters) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *ListVoters) GetConversation() string {
@@ -16389,7 +16634,8 @@ func (x *ListVoters) GetLimit() uint32 {
 }
 
 // ScheduleMessage stores a message that the cluster sends later, or changes one. A new one needs "message" and
-// "send_millis". A sender has up to 100 in a conversation.
+// "send_millis". A sender has up to 100 in a conversation. Messages with the same client_id that are due within a day
+// of each other are sent once.
 type ScheduleMessage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                   // the conversation's id
@@ -16402,7 +16648,7 @@ type ScheduleMessage struct {
 
 func (x *ScheduleMessage) Reset() {
 	*x = ScheduleMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[168]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16414,7 +16660,7 @@ func (x *ScheduleMessage) String() string {
 func (*ScheduleMessage) ProtoMessage() {}
 
 func (x *ScheduleMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[168]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16427,7 +16673,7 @@ func (x *ScheduleMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduleMessage.ProtoReflect.Descriptor instead.
 func (*ScheduleMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *ScheduleMessage) GetConversation() string {
@@ -16471,7 +16717,7 @@ type Scheduled struct {
 
 func (x *Scheduled) Reset() {
 	*x = Scheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[169]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16483,7 +16729,7 @@ func (x *Scheduled) String() string {
 func (*Scheduled) ProtoMessage() {}
 
 func (x *Scheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[169]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16496,7 +16742,7 @@ func (x *Scheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Scheduled.ProtoReflect.Descriptor instead.
 func (*Scheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *Scheduled) GetScheduledId() uint64 {
@@ -16538,7 +16784,7 @@ type CancelScheduled struct {
 
 func (x *CancelScheduled) Reset() {
 	*x = CancelScheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[170]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16550,7 +16796,7 @@ func (x *CancelScheduled) String() string {
 func (*CancelScheduled) ProtoMessage() {}
 
 func (x *CancelScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[170]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16563,7 +16809,7 @@ func (x *CancelScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelScheduled.ProtoReflect.Descriptor instead.
 func (*CancelScheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
 }
 
 func (x *CancelScheduled) GetConversation() string {
@@ -16591,7 +16837,7 @@ type ListScheduled struct {
 
 func (x *ListScheduled) Reset() {
 	*x = ListScheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[171]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16603,7 +16849,7 @@ func (x *ListScheduled) String() string {
 func (*ListScheduled) ProtoMessage() {}
 
 func (x *ListScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[171]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16616,7 +16862,7 @@ func (x *ListScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListScheduled.ProtoReflect.Descriptor instead.
 func (*ListScheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *ListScheduled) GetConversation() string {
@@ -16644,7 +16890,7 @@ type ScheduledPage struct {
 
 func (x *ScheduledPage) Reset() {
 	*x = ScheduledPage{}
-	mi := &file_wire_quorate_proto_msgTypes[172]
+	mi := &file_wire_quorate_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16656,7 +16902,7 @@ func (x *ScheduledPage) String() string {
 func (*ScheduledPage) ProtoMessage() {}
 
 func (x *ScheduledPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[172]
+	mi := &file_wire_quorate_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16669,7 +16915,7 @@ func (x *ScheduledPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduledPage.ProtoReflect.Descriptor instead.
 func (*ScheduledPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *ScheduledPage) GetScheduled() []*Scheduled {
@@ -16697,7 +16943,7 @@ type ScheduleChanged struct {
 
 func (x *ScheduleChanged) Reset() {
 	*x = ScheduleChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[173]
+	mi := &file_wire_quorate_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16709,7 +16955,7 @@ func (x *ScheduleChanged) String() string {
 func (*ScheduleChanged) ProtoMessage() {}
 
 func (x *ScheduleChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[173]
+	mi := &file_wire_quorate_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16722,7 +16968,7 @@ func (x *ScheduleChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduleChanged.ProtoReflect.Descriptor instead.
 func (*ScheduleChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *ScheduleChanged) GetConversation() string {
@@ -16751,7 +16997,7 @@ type SetDisappearing struct {
 
 func (x *SetDisappearing) Reset() {
 	*x = SetDisappearing{}
-	mi := &file_wire_quorate_proto_msgTypes[174]
+	mi := &file_wire_quorate_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16763,7 +17009,7 @@ func (x *SetDisappearing) String() string {
 func (*SetDisappearing) ProtoMessage() {}
 
 func (x *SetDisappearing) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[174]
+	mi := &file_wire_quorate_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16776,7 +17022,7 @@ func (x *SetDisappearing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetDisappearing.ProtoReflect.Descriptor instead.
 func (*SetDisappearing) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{177}
 }
 
 func (x *SetDisappearing) GetConversation() string {
@@ -16803,7 +17049,7 @@ type DisappearingSet struct {
 
 func (x *DisappearingSet) Reset() {
 	*x = DisappearingSet{}
-	mi := &file_wire_quorate_proto_msgTypes[175]
+	mi := &file_wire_quorate_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16815,7 +17061,7 @@ func (x *DisappearingSet) String() string {
 func (*DisappearingSet) ProtoMessage() {}
 
 func (x *DisappearingSet) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[175]
+	mi := &file_wire_quorate_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16828,7 +17074,7 @@ func (x *DisappearingSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisappearingSet.ProtoReflect.Descriptor instead.
 func (*DisappearingSet) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{175}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{178}
 }
 
 func (x *DisappearingSet) GetSeconds() uint32 {
@@ -16841,35 +17087,39 @@ func (x *DisappearingSet) GetSeconds() uint32 {
 // Chat is a conversation as one member sees it. Pinned chats come first, then the later active_millis, then the
 // higher id.
 type Chat struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                       // the conversation's id
-	Kind          Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                 // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
-	Preset        Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`           // the conversation's preset; PRESET_PAIR for a direct chat
-	Title         string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                                     // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
-	Avatar        string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                                   // the conversation's property "avatar", or the other user's avatar in a direct chat
-	Peer          string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`                                       // the other user of a direct chat
-	MemberCount   uint32                 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"`     // the number of members
-	Last          *Message               `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`                                       // the last message, for a preview
-	Unread        uint64                 `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`                                  // the user's unread count
-	Mentions      []*Mention             `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"`                              // the first 20 unread mentions of the user
-	ReadSeq       uint64                 `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                // the sequence number of the last message that the user has read
-	LastOffset    uint64                 `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`       // the log offset up to which this is current
-	ActiveMillis  int64                  `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"` // the time of the last message or draft; hiding and clearing do not change it
-	Notify        Notify                 `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`          // the user's notification setting
-	Pinned        bool                   `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`                                 // the user has pinned it to the top
-	Marks         uint64                 `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"`                                   // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
-	Draft         string                 `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`                                    // the user's unsent text
-	DraftMillis   int64                  `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`    // when the draft was saved
-	Folders       []string               `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                // the user's folders that contain it
-	Deleted       bool                   `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                               // the user has deleted it, or it is a direct chat without messages; only with with_deleted
-	PeerVersion   uint32                 `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`    // identifies the title and avatar of a direct chat, for resuming a watch
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Conversation     string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                   // the conversation's id
+	Kind             Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                             // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
+	Preset           Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                       // the conversation's preset; PRESET_PAIR for a direct chat
+	Title            string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                                                 // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
+	Avatar           string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                                               // the conversation's property "avatar", or the other user's avatar in a direct chat
+	Peer             string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`                                                   // the other user of a direct chat
+	MemberCount      uint32                 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"`                 // the number of members
+	Last             *Message               `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`                                                   // the last message, for a preview
+	Unread           uint64                 `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`                                              // the user's unread count
+	Mentions         []*Mention             `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"`                                          // the first 20 unread mentions of the user
+	ReadSeq          uint64                 `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                            // the sequence number of the last message that the user has read
+	LastOffset       uint64                 `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`                   // the log offset up to which this is current
+	ActiveMillis     int64                  `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"`             // the time of the last message or draft; hiding and clearing do not change it
+	Notify           Notify                 `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                      // the user's notification setting
+	Pinned           bool                   `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`                                             // the user has pinned it to the top
+	Marks            uint64                 `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"`                                               // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
+	Draft            string                 `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`                                                // the user's unsent text
+	DraftMillis      int64                  `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`                // when the draft was saved
+	Folders          []string               `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                            // the user's folders that contain it
+	Deleted          bool                   `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                                           // the user has deleted it, or it is a direct chat without messages; only with with_deleted
+	PeerVersion      uint32                 `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`                // identifies the title and avatar of a direct chat, for resuming a watch
+	UnreadThreads    uint32                 `protobuf:"varint,22,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, here and in its topics; up to 100
+	MentionedThreads uint32                 `protobuf:"varint,23,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
+	UnreadTopics     uint32                 `protobuf:"varint,24,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`             // how many of its topics have unread messages, not counting replies
+	MentionedTopics  uint32                 `protobuf:"varint,25,opt,name=mentioned_topics,json=mentionedTopics,proto3" json:"mentioned_topics,omitempty"`    // how many of those have an unread message that mentions the user
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Chat) Reset() {
 	*x = Chat{}
-	mi := &file_wire_quorate_proto_msgTypes[176]
+	mi := &file_wire_quorate_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16881,7 +17131,7 @@ func (x *Chat) String() string {
 func (*Chat) ProtoMessage() {}
 
 func (x *Chat) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[176]
+	mi := &file_wire_quorate_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16894,7 +17144,7 @@ func (x *Chat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chat.ProtoReflect.Descriptor instead.
 func (*Chat) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{176}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *Chat) GetConversation() string {
@@ -17044,6 +17294,34 @@ func (x *Chat) GetPeerVersion() uint32 {
 	return 0
 }
 
+func (x *Chat) GetUnreadThreads() uint32 {
+	if x != nil {
+		return x.UnreadThreads
+	}
+	return 0
+}
+
+func (x *Chat) GetMentionedThreads() uint32 {
+	if x != nil {
+		return x.MentionedThreads
+	}
+	return 0
+}
+
+func (x *Chat) GetUnreadTopics() uint32 {
+	if x != nil {
+		return x.UnreadTopics
+	}
+	return 0
+}
+
+func (x *Chat) GetMentionedTopics() uint32 {
+	if x != nil {
+		return x.MentionedTopics
+	}
+	return 0
+}
+
 // Mention is an unread message that mentions the user.
 type Mention struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -17056,7 +17334,7 @@ type Mention struct {
 
 func (x *Mention) Reset() {
 	*x = Mention{}
-	mi := &file_wire_quorate_proto_msgTypes[177]
+	mi := &file_wire_quorate_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17068,7 +17346,7 @@ func (x *Mention) String() string {
 func (*Mention) ProtoMessage() {}
 
 func (x *Mention) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[177]
+	mi := &file_wire_quorate_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17081,7 +17359,7 @@ func (x *Mention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mention.ProtoReflect.Descriptor instead.
 func (*Mention) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{177}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *Mention) GetSeq() uint64 {
@@ -17108,15 +17386,17 @@ func (x *Mention) GetAll() bool {
 // Totals are the unread counts of all of a user's chats.
 type Totals struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Unread        uint64                 `protobuf:"varint,1,opt,name=unread,proto3" json:"unread,omitempty"` // all unread messages
-	Loud          uint64                 `protobuf:"varint,2,opt,name=loud,proto3" json:"loud,omitempty"`     // the unread messages outside quiet chats
+	Unread        uint64                 `protobuf:"varint,1,opt,name=unread,proto3" json:"unread,omitempty"`                                    // all unread messages, without those of threads and topics
+	Loud          uint64                 `protobuf:"varint,2,opt,name=loud,proto3" json:"loud,omitempty"`                                        // the unread messages outside quiet chats
+	UnreadThreads uint64                 `protobuf:"varint,3,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"` // the sum of the chats' unread_threads
+	UnreadTopics  uint64                 `protobuf:"varint,4,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`    // the sum of the chats' unread_topics
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Totals) Reset() {
 	*x = Totals{}
-	mi := &file_wire_quorate_proto_msgTypes[178]
+	mi := &file_wire_quorate_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17128,7 +17408,7 @@ func (x *Totals) String() string {
 func (*Totals) ProtoMessage() {}
 
 func (x *Totals) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[178]
+	mi := &file_wire_quorate_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17141,7 +17421,7 @@ func (x *Totals) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Totals.ProtoReflect.Descriptor instead.
 func (*Totals) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{178}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *Totals) GetUnread() uint64 {
@@ -17154,6 +17434,20 @@ func (x *Totals) GetUnread() uint64 {
 func (x *Totals) GetLoud() uint64 {
 	if x != nil {
 		return x.Loud
+	}
+	return 0
+}
+
+func (x *Totals) GetUnreadThreads() uint64 {
+	if x != nil {
+		return x.UnreadThreads
+	}
+	return 0
+}
+
+func (x *Totals) GetUnreadTopics() uint64 {
+	if x != nil {
+		return x.UnreadTopics
 	}
 	return 0
 }
@@ -17174,7 +17468,7 @@ type ListChats struct {
 
 func (x *ListChats) Reset() {
 	*x = ListChats{}
-	mi := &file_wire_quorate_proto_msgTypes[179]
+	mi := &file_wire_quorate_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17186,7 +17480,7 @@ func (x *ListChats) String() string {
 func (*ListChats) ProtoMessage() {}
 
 func (x *ListChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[179]
+	mi := &file_wire_quorate_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17199,7 +17493,7 @@ func (x *ListChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListChats.ProtoReflect.Descriptor instead.
 func (*ListChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{179}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
 }
 
 func (x *ListChats) GetAfter() string {
@@ -17263,7 +17557,7 @@ type ChatPage struct {
 
 func (x *ChatPage) Reset() {
 	*x = ChatPage{}
-	mi := &file_wire_quorate_proto_msgTypes[180]
+	mi := &file_wire_quorate_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17275,7 +17569,7 @@ func (x *ChatPage) String() string {
 func (*ChatPage) ProtoMessage() {}
 
 func (x *ChatPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[180]
+	mi := &file_wire_quorate_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17288,7 +17582,7 @@ func (x *ChatPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatPage.ProtoReflect.Descriptor instead.
 func (*ChatPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{180}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *ChatPage) GetChats() []*Chat {
@@ -17327,7 +17621,7 @@ type WatchChats struct {
 
 func (x *WatchChats) Reset() {
 	*x = WatchChats{}
-	mi := &file_wire_quorate_proto_msgTypes[181]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17339,7 +17633,7 @@ func (x *WatchChats) String() string {
 func (*WatchChats) ProtoMessage() {}
 
 func (x *WatchChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[181]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17352,7 +17646,7 @@ func (x *WatchChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchChats.ProtoReflect.Descriptor instead.
 func (*WatchChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{181}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *WatchChats) GetLimit() uint32 {
@@ -17396,7 +17690,7 @@ type WatchMessages struct {
 
 func (x *WatchMessages) Reset() {
 	*x = WatchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17408,7 +17702,7 @@ func (x *WatchMessages) String() string {
 func (*WatchMessages) ProtoMessage() {}
 
 func (x *WatchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17421,7 +17715,7 @@ func (x *WatchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchMessages.ProtoReflect.Descriptor instead.
 func (*WatchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *WatchMessages) GetResume() string {
@@ -17458,7 +17752,7 @@ type NewMessages struct {
 
 func (x *NewMessages) Reset() {
 	*x = NewMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17470,7 +17764,7 @@ func (x *NewMessages) String() string {
 func (*NewMessages) ProtoMessage() {}
 
 func (x *NewMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17483,7 +17777,7 @@ func (x *NewMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMessages.ProtoReflect.Descriptor instead.
 func (*NewMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *NewMessages) GetMessages() []*Message {
@@ -17530,7 +17824,7 @@ type ChatsChanged struct {
 
 func (x *ChatsChanged) Reset() {
 	*x = ChatsChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17542,7 +17836,7 @@ func (x *ChatsChanged) String() string {
 func (*ChatsChanged) ProtoMessage() {}
 
 func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17555,7 +17849,7 @@ func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatsChanged.ProtoReflect.Descriptor instead.
 func (*ChatsChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *ChatsChanged) GetChats() []*Chat {
@@ -17614,7 +17908,7 @@ type SetChats struct {
 
 func (x *SetChats) Reset() {
 	*x = SetChats{}
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17626,7 +17920,7 @@ func (x *SetChats) String() string {
 func (*SetChats) ProtoMessage() {}
 
 func (x *SetChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17639,7 +17933,7 @@ func (x *SetChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetChats.ProtoReflect.Descriptor instead.
 func (*SetChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *SetChats) GetConversations() []string {
@@ -17688,7 +17982,7 @@ type SetNotify struct {
 
 func (x *SetNotify) Reset() {
 	*x = SetNotify{}
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17700,7 +17994,7 @@ func (x *SetNotify) String() string {
 func (*SetNotify) ProtoMessage() {}
 
 func (x *SetNotify) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17713,7 +18007,7 @@ func (x *SetNotify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNotify.ProtoReflect.Descriptor instead.
 func (*SetNotify) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *SetNotify) GetConversations() []string {
@@ -17741,7 +18035,7 @@ type HideMessages struct {
 
 func (x *HideMessages) Reset() {
 	*x = HideMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17753,7 +18047,7 @@ func (x *HideMessages) String() string {
 func (*HideMessages) ProtoMessage() {}
 
 func (x *HideMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17766,7 +18060,7 @@ func (x *HideMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideMessages.ProtoReflect.Descriptor instead.
 func (*HideMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *HideMessages) GetConversation() string {
@@ -17793,7 +18087,7 @@ type Hidden struct {
 
 func (x *Hidden) Reset() {
 	*x = Hidden{}
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17805,7 +18099,7 @@ func (x *Hidden) String() string {
 func (*Hidden) ProtoMessage() {}
 
 func (x *Hidden) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17818,7 +18112,7 @@ func (x *Hidden) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hidden.ProtoReflect.Descriptor instead.
 func (*Hidden) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *Hidden) GetSeqs() []uint64 {
@@ -17839,7 +18133,7 @@ type ClearHistory struct {
 
 func (x *ClearHistory) Reset() {
 	*x = ClearHistory{}
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17851,7 +18145,7 @@ func (x *ClearHistory) String() string {
 func (*ClearHistory) ProtoMessage() {}
 
 func (x *ClearHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17864,7 +18158,7 @@ func (x *ClearHistory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClearHistory.ProtoReflect.Descriptor instead.
 func (*ClearHistory) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *ClearHistory) GetConversation() string {
@@ -17891,7 +18185,7 @@ type Cleared struct {
 
 func (x *Cleared) Reset() {
 	*x = Cleared{}
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17903,7 +18197,7 @@ func (x *Cleared) String() string {
 func (*Cleared) ProtoMessage() {}
 
 func (x *Cleared) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17916,7 +18210,7 @@ func (x *Cleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
 func (*Cleared) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *Cleared) GetUptoSeq() uint64 {
@@ -17926,17 +18220,21 @@ func (x *Cleared) GetUptoSeq() uint64 {
 	return 0
 }
 
-// MarkAllRead moves the read cursors of the user's chats to their ends.
+// MarkAllRead moves the user's read cursors to their ends. "chats", "threads" and "topics" say which; none of them
+// means "chats". All three together also mark every mention as read.
 type MarkAllRead struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Scope         Scope                  `protobuf:"varint,1,opt,name=scope,proto3,enum=quorate.v1.Scope" json:"scope,omitempty"` // only direct chats, or only groups
+	Chats         bool                   `protobuf:"varint,2,opt,name=chats,proto3" json:"chats,omitempty"`                       // the chats' own messages
+	Threads       bool                   `protobuf:"varint,3,opt,name=threads,proto3" json:"threads,omitempty"`                   // the replies in followed threads, also in topics
+	Topics        bool                   `protobuf:"varint,4,opt,name=topics,proto3" json:"topics,omitempty"`                     // the messages of topics
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MarkAllRead) Reset() {
 	*x = MarkAllRead{}
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17948,7 +18246,7 @@ func (x *MarkAllRead) String() string {
 func (*MarkAllRead) ProtoMessage() {}
 
 func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17961,7 +18259,7 @@ func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkAllRead.ProtoReflect.Descriptor instead.
 func (*MarkAllRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *MarkAllRead) GetScope() Scope {
@@ -17969,6 +18267,27 @@ func (x *MarkAllRead) GetScope() Scope {
 		return x.Scope
 	}
 	return Scope_SCOPE_UNSPECIFIED
+}
+
+func (x *MarkAllRead) GetChats() bool {
+	if x != nil {
+		return x.Chats
+	}
+	return false
+}
+
+func (x *MarkAllRead) GetThreads() bool {
+	if x != nil {
+		return x.Threads
+	}
+	return false
+}
+
+func (x *MarkAllRead) GetTopics() bool {
+	if x != nil {
+		return x.Topics
+	}
+	return false
 }
 
 // ChangeLabel creates, renames, fills or deletes a folder of chats or a list of friends. A user has up to 100 of each.
@@ -17987,7 +18306,7 @@ type ChangeLabel struct {
 
 func (x *ChangeLabel) Reset() {
 	*x = ChangeLabel{}
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17999,7 +18318,7 @@ func (x *ChangeLabel) String() string {
 func (*ChangeLabel) ProtoMessage() {}
 
 func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18012,7 +18331,7 @@ func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeLabel.ProtoReflect.Descriptor instead.
 func (*ChangeLabel) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *ChangeLabel) GetShelf() Shelf {
@@ -18073,7 +18392,7 @@ type ListLabels struct {
 
 func (x *ListLabels) Reset() {
 	*x = ListLabels{}
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18085,7 +18404,7 @@ func (x *ListLabels) String() string {
 func (*ListLabels) ProtoMessage() {}
 
 func (x *ListLabels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18098,7 +18417,7 @@ func (x *ListLabels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLabels.ProtoReflect.Descriptor instead.
 func (*ListLabels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
 }
 
 // Labels is the names of a user's folders and lists.
@@ -18112,7 +18431,7 @@ type Labels struct {
 
 func (x *Labels) Reset() {
 	*x = Labels{}
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18124,7 +18443,7 @@ func (x *Labels) String() string {
 func (*Labels) ProtoMessage() {}
 
 func (x *Labels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18137,7 +18456,7 @@ func (x *Labels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Labels.ProtoReflect.Descriptor instead.
 func (*Labels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *Labels) GetFolders() []string {
@@ -18166,7 +18485,7 @@ type OwnChanged struct {
 
 func (x *OwnChanged) Reset() {
 	*x = OwnChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18178,7 +18497,7 @@ func (x *OwnChanged) String() string {
 func (*OwnChanged) ProtoMessage() {}
 
 func (x *OwnChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18191,7 +18510,7 @@ func (x *OwnChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnChanged.ProtoReflect.Descriptor instead.
 func (*OwnChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *OwnChanged) GetFolders() bool {
@@ -18233,7 +18552,7 @@ type SetProfile struct {
 
 func (x *SetProfile) Reset() {
 	*x = SetProfile{}
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18245,7 +18564,7 @@ func (x *SetProfile) String() string {
 func (*SetProfile) ProtoMessage() {}
 
 func (x *SetProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18258,7 +18577,7 @@ func (x *SetProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetProfile.ProtoReflect.Descriptor instead.
 func (*SetProfile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *SetProfile) GetUser() string {
@@ -18333,7 +18652,7 @@ type Profile struct {
 
 func (x *Profile) Reset() {
 	*x = Profile{}
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18345,7 +18664,7 @@ func (x *Profile) String() string {
 func (*Profile) ProtoMessage() {}
 
 func (x *Profile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18358,7 +18677,7 @@ func (x *Profile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Profile.ProtoReflect.Descriptor instead.
 func (*Profile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *Profile) GetName() string {
@@ -18422,7 +18741,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18434,7 +18753,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18447,7 +18766,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *Presence) GetOnline() Online {
@@ -18481,7 +18800,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18493,7 +18812,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18506,7 +18825,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *SetStatus) GetStatus() string {
@@ -18536,7 +18855,7 @@ type Contact struct {
 
 func (x *Contact) Reset() {
 	*x = Contact{}
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18548,7 +18867,7 @@ func (x *Contact) String() string {
 func (*Contact) ProtoMessage() {}
 
 func (x *Contact) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18561,7 +18880,7 @@ func (x *Contact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Contact.ProtoReflect.Descriptor instead.
 func (*Contact) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *Contact) GetUser() string {
@@ -18654,7 +18973,7 @@ type FriendRequest struct {
 
 func (x *FriendRequest) Reset() {
 	*x = FriendRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18666,7 +18985,7 @@ func (x *FriendRequest) String() string {
 func (*FriendRequest) ProtoMessage() {}
 
 func (x *FriendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18679,7 +18998,7 @@ func (x *FriendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FriendRequest.ProtoReflect.Descriptor instead.
 func (*FriendRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *FriendRequest) GetText() string {
@@ -18724,7 +19043,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18736,7 +19055,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18749,7 +19068,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *Person) GetUser() string {
@@ -18798,7 +19117,7 @@ type PeoplePage struct {
 
 func (x *PeoplePage) Reset() {
 	*x = PeoplePage{}
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18810,7 +19129,7 @@ func (x *PeoplePage) String() string {
 func (*PeoplePage) ProtoMessage() {}
 
 func (x *PeoplePage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18823,7 +19142,7 @@ func (x *PeoplePage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeoplePage.ProtoReflect.Descriptor instead.
 func (*PeoplePage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *PeoplePage) GetPeople() []*Person {
@@ -18850,7 +19169,7 @@ type GetPeople struct {
 
 func (x *GetPeople) Reset() {
 	*x = GetPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18862,7 +19181,7 @@ func (x *GetPeople) String() string {
 func (*GetPeople) ProtoMessage() {}
 
 func (x *GetPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18875,7 +19194,7 @@ func (x *GetPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPeople.ProtoReflect.Descriptor instead.
 func (*GetPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *GetPeople) GetUsers() []string {
@@ -18900,7 +19219,7 @@ type WatchPeople struct {
 
 func (x *WatchPeople) Reset() {
 	*x = WatchPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18912,7 +19231,7 @@ func (x *WatchPeople) String() string {
 func (*WatchPeople) ProtoMessage() {}
 
 func (x *WatchPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18925,7 +19244,7 @@ func (x *WatchPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchPeople.ProtoReflect.Descriptor instead.
 func (*WatchPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *WatchPeople) GetAdd() []string {
@@ -18974,7 +19293,7 @@ type OpenPair struct {
 
 func (x *OpenPair) Reset() {
 	*x = OpenPair{}
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18986,7 +19305,7 @@ func (x *OpenPair) String() string {
 func (*OpenPair) ProtoMessage() {}
 
 func (x *OpenPair) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18999,7 +19318,7 @@ func (x *OpenPair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPair.ProtoReflect.Descriptor instead.
 func (*OpenPair) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *OpenPair) GetUser() string {
@@ -19024,7 +19343,7 @@ type AddFriend struct {
 
 func (x *AddFriend) Reset() {
 	*x = AddFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19036,7 +19355,7 @@ func (x *AddFriend) String() string {
 func (*AddFriend) ProtoMessage() {}
 
 func (x *AddFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19049,7 +19368,7 @@ func (x *AddFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddFriend.ProtoReflect.Descriptor instead.
 func (*AddFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *AddFriend) GetUser() string {
@@ -19106,7 +19425,7 @@ type DecideFriend struct {
 
 func (x *DecideFriend) Reset() {
 	*x = DecideFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19118,7 +19437,7 @@ func (x *DecideFriend) String() string {
 func (*DecideFriend) ProtoMessage() {}
 
 func (x *DecideFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19131,7 +19450,7 @@ func (x *DecideFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideFriend.ProtoReflect.Descriptor instead.
 func (*DecideFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *DecideFriend) GetUser() string {
@@ -19166,7 +19485,7 @@ type RemoveFriends struct {
 
 func (x *RemoveFriends) Reset() {
 	*x = RemoveFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19178,7 +19497,7 @@ func (x *RemoveFriends) String() string {
 func (*RemoveFriends) ProtoMessage() {}
 
 func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19191,7 +19510,7 @@ func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveFriends.ProtoReflect.Descriptor instead.
 func (*RemoveFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *RemoveFriends) GetUsers() []string {
@@ -19220,7 +19539,7 @@ type BlockUsers struct {
 
 func (x *BlockUsers) Reset() {
 	*x = BlockUsers{}
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19232,7 +19551,7 @@ func (x *BlockUsers) String() string {
 func (*BlockUsers) ProtoMessage() {}
 
 func (x *BlockUsers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19245,7 +19564,7 @@ func (x *BlockUsers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockUsers.ProtoReflect.Descriptor instead.
 func (*BlockUsers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *BlockUsers) GetUsers() []string {
@@ -19275,7 +19594,7 @@ type SetFriend struct {
 
 func (x *SetFriend) Reset() {
 	*x = SetFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19287,7 +19606,7 @@ func (x *SetFriend) String() string {
 func (*SetFriend) ProtoMessage() {}
 
 func (x *SetFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19300,7 +19619,7 @@ func (x *SetFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetFriend.ProtoReflect.Descriptor instead.
 func (*SetFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
 }
 
 func (x *SetFriend) GetUser() string {
@@ -19344,7 +19663,7 @@ type ListContacts struct {
 
 func (x *ListContacts) Reset() {
 	*x = ListContacts{}
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19356,7 +19675,7 @@ func (x *ListContacts) String() string {
 func (*ListContacts) ProtoMessage() {}
 
 func (x *ListContacts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19369,7 +19688,7 @@ func (x *ListContacts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListContacts.ProtoReflect.Descriptor instead.
 func (*ListContacts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *ListContacts) GetRelation() Relation {
@@ -19423,7 +19742,7 @@ type SearchMessages struct {
 
 func (x *SearchMessages) Reset() {
 	*x = SearchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19435,7 +19754,7 @@ func (x *SearchMessages) String() string {
 func (*SearchMessages) ProtoMessage() {}
 
 func (x *SearchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19448,7 +19767,7 @@ func (x *SearchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMessages.ProtoReflect.Descriptor instead.
 func (*SearchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *SearchMessages) GetQuery() string {
@@ -19533,7 +19852,7 @@ type FoundMessages struct {
 
 func (x *FoundMessages) Reset() {
 	*x = FoundMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19545,7 +19864,7 @@ func (x *FoundMessages) String() string {
 func (*FoundMessages) ProtoMessage() {}
 
 func (x *FoundMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19558,7 +19877,7 @@ func (x *FoundMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMessages.ProtoReflect.Descriptor instead.
 func (*FoundMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *FoundMessages) GetMessages() []*Message {
@@ -19594,7 +19913,7 @@ type MatchCount struct {
 
 func (x *MatchCount) Reset() {
 	*x = MatchCount{}
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19606,7 +19925,7 @@ func (x *MatchCount) String() string {
 func (*MatchCount) ProtoMessage() {}
 
 func (x *MatchCount) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19619,7 +19938,7 @@ func (x *MatchCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCount.ProtoReflect.Descriptor instead.
 func (*MatchCount) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *MatchCount) GetConversation() string {
@@ -19657,7 +19976,7 @@ type SearchFriends struct {
 
 func (x *SearchFriends) Reset() {
 	*x = SearchFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19669,7 +19988,7 @@ func (x *SearchFriends) String() string {
 func (*SearchFriends) ProtoMessage() {}
 
 func (x *SearchFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19682,7 +20001,7 @@ func (x *SearchFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchFriends.ProtoReflect.Descriptor instead.
 func (*SearchFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *SearchFriends) GetQuery() string {
@@ -19734,7 +20053,7 @@ type SearchGroups struct {
 
 func (x *SearchGroups) Reset() {
 	*x = SearchGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19746,7 +20065,7 @@ func (x *SearchGroups) String() string {
 func (*SearchGroups) ProtoMessage() {}
 
 func (x *SearchGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19759,7 +20078,7 @@ func (x *SearchGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchGroups.ProtoReflect.Descriptor instead.
 func (*SearchGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *SearchGroups) GetQuery() string {
@@ -19808,7 +20127,7 @@ type FoundGroups struct {
 
 func (x *FoundGroups) Reset() {
 	*x = FoundGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19820,7 +20139,7 @@ func (x *FoundGroups) String() string {
 func (*FoundGroups) ProtoMessage() {}
 
 func (x *FoundGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19833,7 +20152,7 @@ func (x *FoundGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundGroups.ProtoReflect.Descriptor instead.
 func (*FoundGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *FoundGroups) GetConversations() []*Conversation {
@@ -19865,7 +20184,7 @@ type SearchMembers struct {
 
 func (x *SearchMembers) Reset() {
 	*x = SearchMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19877,7 +20196,7 @@ func (x *SearchMembers) String() string {
 func (*SearchMembers) ProtoMessage() {}
 
 func (x *SearchMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19890,7 +20209,7 @@ func (x *SearchMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMembers.ProtoReflect.Descriptor instead.
 func (*SearchMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *SearchMembers) GetQuery() string {
@@ -19946,7 +20265,7 @@ type FoundMembers struct {
 
 func (x *FoundMembers) Reset() {
 	*x = FoundMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19958,7 +20277,7 @@ func (x *FoundMembers) String() string {
 func (*FoundMembers) ProtoMessage() {}
 
 func (x *FoundMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19971,7 +20290,7 @@ func (x *FoundMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMembers.ProtoReflect.Descriptor instead.
 func (*FoundMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *FoundMembers) GetMembers() []*FoundMember {
@@ -20000,7 +20319,7 @@ type FoundMember struct {
 
 func (x *FoundMember) Reset() {
 	*x = FoundMember{}
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20012,7 +20331,7 @@ func (x *FoundMember) String() string {
 func (*FoundMember) ProtoMessage() {}
 
 func (x *FoundMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20025,7 +20344,7 @@ func (x *FoundMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMember.ProtoReflect.Descriptor instead.
 func (*FoundMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *FoundMember) GetConversation() string {
@@ -20062,7 +20381,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20074,7 +20393,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20087,7 +20406,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *KickUser) GetUser() string {
@@ -20129,7 +20448,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20141,7 +20460,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20154,7 +20473,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *Call) GetId() string {
@@ -20232,7 +20551,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20244,7 +20563,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20257,7 +20576,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *Invitee) GetUser() string {
@@ -20297,7 +20616,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20309,7 +20628,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20322,7 +20641,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -20385,7 +20704,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20397,7 +20716,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20410,7 +20729,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *CallStarted) GetId() string {
@@ -20439,7 +20758,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20451,7 +20770,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20464,7 +20783,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -20500,7 +20819,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20512,7 +20831,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20525,7 +20844,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -20561,7 +20880,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20573,7 +20892,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20586,7 +20905,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -20621,7 +20940,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20633,7 +20952,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20646,7 +20965,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -20674,7 +20993,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20686,7 +21005,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20699,7 +21018,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -20719,7 +21038,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20731,7 +21050,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20744,7 +21063,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -20766,7 +21085,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20778,7 +21097,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20791,7 +21110,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -20821,7 +21140,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20833,7 +21152,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20846,7 +21165,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -20889,7 +21208,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20901,7 +21220,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20914,7 +21233,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -20949,7 +21268,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20961,7 +21280,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20974,7 +21293,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -21001,7 +21320,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21013,7 +21332,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21026,7 +21345,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -21046,7 +21365,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21058,7 +21377,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21071,7 +21390,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -21098,7 +21417,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21110,7 +21429,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21123,7 +21442,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *Device) GetName() string {
@@ -21195,7 +21514,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21207,7 +21526,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21220,7 +21539,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *SignOut) GetUser() string {
@@ -21254,7 +21573,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21266,7 +21585,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21279,7 +21598,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -21300,7 +21619,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21312,7 +21631,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21325,7 +21644,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -21360,7 +21679,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21372,7 +21691,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21385,7 +21704,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -21472,7 +21791,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x917\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xa98\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -21599,7 +21918,9 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fcreate_topic\x18m \x01(\v2\x17.quorate.v1.CreateTopicH\x00R\vcreateTopic\x12?\n" +
 	"\rdelete_topics\x18n \x01(\v2\x18.quorate.v1.DeleteTopicsH\x00R\fdeleteTopics\x129\n" +
 	"\vlist_topics\x18o \x01(\v2\x16.quorate.v1.ListTopicsH\x00R\n" +
-	"listTopics\x12C\n" +
+	"listTopics\x12U\n" +
+	"\x15list_followed_threads\x18p \x01(\v2\x1f.quorate.v1.ListFollowedThreadsH\x00R\x13listFollowedThreads\x12?\n" +
+	"\rlist_mentions\x18q \x01(\v2\x18.quorate.v1.ListMentionsH\x00R\flistMentions\x12C\n" +
 	"\x0econfigure_room\x18\x82\x01 \x01(\v2\x19.quorate.v1.ConfigureRoomH\x00R\rconfigureRoom\x121\n" +
 	"\bget_room\x18\x83\x01 \x01(\v2\x13.quorate.v1.GetRoomH\x00R\agetRoom\x12C\n" +
 	"\x0eset_attributes\x18\x84\x01 \x01(\v2\x19.quorate.v1.SetAttributesH\x00R\rsetAttributes\x12F\n" +
@@ -21624,7 +21945,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fstop_message\x18e \x01(\v2\x17.quorate.v1.StopMessageH\x00R\vstopMessage\x126\n" +
 	"\n" +
 	"get_stream\x18f \x01(\v2\x15.quorate.v1.GetStreamH\x00R\tgetStreamB\x04\n" +
-	"\x02op\"\xa0\x12\n" +
+	"\x02op\"\xd7\x12\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -21663,7 +21984,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"call_token\x18> \x01(\v2\x15.quorate.v1.CallTokenH\x00R\tcallToken\x122\n" +
 	"\athreads\x185 \x01(\v2\x16.quorate.v1.ThreadPageH\x00R\athreads\x12/\n" +
-	"\x06topics\x186 \x01(\v2\x15.quorate.v1.TopicPageH\x00R\x06topics\x12+\n" +
+	"\x06topics\x186 \x01(\v2\x15.quorate.v1.TopicPageH\x00R\x06topics\x125\n" +
+	"\bmentions\x187 \x01(\v2\x17.quorate.v1.MentionPageH\x00R\bmentions\x12+\n" +
 	"\x04room\x18@ \x01(\v2\x15.quorate.v1.RoomStateH\x00R\x04room\x122\n" +
 	"\bcounters\x18A \x01(\v2\x14.quorate.v1.CountersH\x00R\bcounters\x122\n" +
 	"\aviewers\x18B \x01(\v2\x16.quorate.v1.ViewerPageH\x00R\aviewers\x12H\n" +
@@ -22521,17 +22843,28 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bfollowed\x18\x03 \x01(\bR\bfollowed\x12\x16\n" +
 	"\x06unread\x18\x04 \x01(\bR\x06unread\x12\x14\n" +
 	"\x05after\x18\x05 \x01(\tR\x05after\x12\x14\n" +
-	"\x05limit\x18\x06 \x01(\rR\x05limit\"N\n" +
+	"\x05limit\x18\x06 \x01(\rR\x05limit\"Y\n" +
+	"\x13ListFollowedThreads\x12\x16\n" +
+	"\x06unread\x18\x01 \x01(\bR\x06unread\x12\x14\n" +
+	"\x05after\x18\x02 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"N\n" +
 	"\n" +
 	"ThreadPage\x12,\n" +
 	"\athreads\x18\x01 \x03(\v2\x12.quorate.v1.ThreadR\athreads\x12\x12\n" +
-	"\x04next\x18\x02 \x01(\tR\x04next\"\xa0\x01\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"\xcb\x01\n" +
 	"\x06Thread\x12'\n" +
 	"\x04root\x18\x01 \x01(\v2\x13.quorate.v1.MessageR\x04root\x12\x1c\n" +
 	"\tfollowing\x18\x02 \x01(\bR\tfollowing\x12\x19\n" +
 	"\bread_seq\x18\x03 \x01(\x04R\areadSeq\x12\x16\n" +
 	"\x06unread\x18\x04 \x01(\x04R\x06unread\x12\x1c\n" +
-	"\tmentioned\x18\x05 \x01(\bR\tmentioned\"f\n" +
+	"\tmentioned\x18\x05 \x01(\bR\tmentioned\x12)\n" +
+	"\x10root_unavailable\x18\x06 \x01(\bR\x0frootUnavailable\":\n" +
+	"\fListMentions\x12\x14\n" +
+	"\x05after\x18\x01 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x02 \x01(\rR\x05limit\"R\n" +
+	"\vMentionPage\x12/\n" +
+	"\bmessages\x18\x01 \x03(\v2\x13.quorate.v1.MessageR\bmessages\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"f\n" +
 	"\fFollowThread\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x16\n" +
 	"\x06thread\x18\x02 \x01(\tR\x06thread\x12\x1a\n" +
@@ -22568,14 +22901,16 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\tTopicPage\x12)\n" +
 	"\x06topics\x18\x01 \x03(\v2\x11.quorate.v1.TopicR\x06topics\x12\x12\n" +
 	"\x04next\x18\x02 \x01(\tR\x04next\x12-\n" +
-	"\askipped\x18\x03 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"\xeb\x01\n" +
+	"\askipped\x18\x03 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"\xbf\x02\n" +
 	"\x05Topic\x12<\n" +
 	"\fconversation\x18\x01 \x01(\v2\x18.quorate.v1.ConversationR\fconversation\x12'\n" +
 	"\x04last\x18\x02 \x01(\v2\x13.quorate.v1.MessageR\x04last\x12\x16\n" +
 	"\x06unread\x18\x03 \x01(\x04R\x06unread\x12\x1c\n" +
 	"\tmentioned\x18\x04 \x01(\bR\tmentioned\x12\x19\n" +
 	"\bread_seq\x18\x05 \x01(\x04R\areadSeq\x12*\n" +
-	"\x06notify\x18\x06 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\"U\n" +
+	"\x06notify\x18\x06 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12%\n" +
+	"\x0eunread_threads\x18\a \x01(\rR\runreadThreads\x12+\n" +
+	"\x11mentioned_threads\x18\b \x01(\rR\x10mentionedThreads\"U\n" +
 	"\fTopicChanged\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12/\n" +
 	"\x06change\x18\x02 \x01(\x0e2\x17.quorate.v1.TopicChangeR\x06change\"\x85\x01\n" +
@@ -22665,7 +23000,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\"+\n" +
 	"\x0fDisappearingSet\x12\x18\n" +
-	"\aseconds\x18\x01 \x01(\rR\aseconds\"\x9e\x05\n" +
+	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xc2\x06\n" +
 	"\x04Chat\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12$\n" +
 	"\x04kind\x18\x02 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12*\n" +
@@ -22689,14 +23024,20 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fdraft_millis\x18\x12 \x01(\x03R\vdraftMillis\x12\x18\n" +
 	"\afolders\x18\x13 \x03(\tR\afolders\x12\x18\n" +
 	"\adeleted\x18\x14 \x01(\bR\adeleted\x12!\n" +
-	"\fpeer_version\x18\x15 \x01(\rR\vpeerVersion\"C\n" +
+	"\fpeer_version\x18\x15 \x01(\rR\vpeerVersion\x12%\n" +
+	"\x0eunread_threads\x18\x16 \x01(\rR\runreadThreads\x12+\n" +
+	"\x11mentioned_threads\x18\x17 \x01(\rR\x10mentionedThreads\x12#\n" +
+	"\runread_topics\x18\x18 \x01(\rR\funreadTopics\x12)\n" +
+	"\x10mentioned_topics\x18\x19 \x01(\rR\x0fmentionedTopics\"C\n" +
 	"\aMention\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05named\x18\x02 \x01(\bR\x05named\x12\x10\n" +
-	"\x03all\x18\x03 \x01(\bR\x03all\"4\n" +
+	"\x03all\x18\x03 \x01(\bR\x03all\"\x80\x01\n" +
 	"\x06Totals\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\x04R\x06unread\x12\x12\n" +
-	"\x04loud\x18\x02 \x01(\x04R\x04loud\"\xd7\x01\n" +
+	"\x04loud\x18\x02 \x01(\x04R\x04loud\x12%\n" +
+	"\x0eunread_threads\x18\x03 \x01(\x04R\runreadThreads\x12#\n" +
+	"\runread_topics\x18\x04 \x01(\x04R\funreadTopics\"\xd7\x01\n" +
 	"\tListChats\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\tR\x05after\x12\x14\n" +
 	"\x05limit\x18\x02 \x01(\rR\x05limit\x12'\n" +
@@ -22756,9 +23097,12 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\vdelete_chat\x18\x02 \x01(\bR\n" +
 	"deleteChat\"$\n" +
 	"\aCleared\x12\x19\n" +
-	"\bupto_seq\x18\x01 \x01(\x04R\auptoSeq\"6\n" +
+	"\bupto_seq\x18\x01 \x01(\x04R\auptoSeq\"~\n" +
 	"\vMarkAllRead\x12'\n" +
-	"\x05scope\x18\x01 \x01(\x0e2\x11.quorate.v1.ScopeR\x05scope\"\xbe\x01\n" +
+	"\x05scope\x18\x01 \x01(\x0e2\x11.quorate.v1.ScopeR\x05scope\x12\x14\n" +
+	"\x05chats\x18\x02 \x01(\bR\x05chats\x12\x18\n" +
+	"\athreads\x18\x03 \x01(\bR\athreads\x12\x16\n" +
+	"\x06topics\x18\x04 \x01(\bR\x06topics\"\xbe\x01\n" +
 	"\vChangeLabel\x12'\n" +
 	"\x05shelf\x18\x01 \x01(\x0e2\x11.quorate.v1.ShelfR\x05shelf\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
@@ -23180,7 +23524,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 20)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 260)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 263)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -23347,121 +23691,124 @@ var file_wire_quorate_proto_goTypes = []any{
 	(*ThreadChanged)(nil),       // 162: quorate.v1.ThreadChanged
 	(*ThreadCursor)(nil),        // 163: quorate.v1.ThreadCursor
 	(*ListThreads)(nil),         // 164: quorate.v1.ListThreads
-	(*ThreadPage)(nil),          // 165: quorate.v1.ThreadPage
-	(*Thread)(nil),              // 166: quorate.v1.Thread
-	(*FollowThread)(nil),        // 167: quorate.v1.FollowThread
-	(*MarkThreadRead)(nil),      // 168: quorate.v1.MarkThreadRead
-	(*ListThreadFollowers)(nil), // 169: quorate.v1.ListThreadFollowers
-	(*CreateTopic)(nil),         // 170: quorate.v1.CreateTopic
-	(*DeleteTopics)(nil),        // 171: quorate.v1.DeleteTopics
-	(*ListTopics)(nil),          // 172: quorate.v1.ListTopics
-	(*TopicPage)(nil),           // 173: quorate.v1.TopicPage
-	(*Topic)(nil),               // 174: quorate.v1.Topic
-	(*TopicChanged)(nil),        // 175: quorate.v1.TopicChanged
-	(*AppendMessage)(nil),       // 176: quorate.v1.AppendMessage
-	(*Appended)(nil),            // 177: quorate.v1.Appended
-	(*StopMessage)(nil),         // 178: quorate.v1.StopMessage
-	(*GetStream)(nil),           // 179: quorate.v1.GetStream
-	(*StreamState)(nil),         // 180: quorate.v1.StreamState
-	(*Piece)(nil),               // 181: quorate.v1.Piece
-	(*Poll)(nil),                // 182: quorate.v1.Poll
-	(*PollResults)(nil),         // 183: quorate.v1.PollResults
-	(*PollChanged)(nil),         // 184: quorate.v1.PollChanged
-	(*Vote)(nil),                // 185: quorate.v1.Vote
-	(*ClosePoll)(nil),           // 186: quorate.v1.ClosePoll
-	(*ListVoters)(nil),          // 187: quorate.v1.ListVoters
-	(*ScheduleMessage)(nil),     // 188: quorate.v1.ScheduleMessage
-	(*Scheduled)(nil),           // 189: quorate.v1.Scheduled
-	(*CancelScheduled)(nil),     // 190: quorate.v1.CancelScheduled
-	(*ListScheduled)(nil),       // 191: quorate.v1.ListScheduled
-	(*ScheduledPage)(nil),       // 192: quorate.v1.ScheduledPage
-	(*ScheduleChanged)(nil),     // 193: quorate.v1.ScheduleChanged
-	(*SetDisappearing)(nil),     // 194: quorate.v1.SetDisappearing
-	(*DisappearingSet)(nil),     // 195: quorate.v1.DisappearingSet
-	(*Chat)(nil),                // 196: quorate.v1.Chat
-	(*Mention)(nil),             // 197: quorate.v1.Mention
-	(*Totals)(nil),              // 198: quorate.v1.Totals
-	(*ListChats)(nil),           // 199: quorate.v1.ListChats
-	(*ChatPage)(nil),            // 200: quorate.v1.ChatPage
-	(*WatchChats)(nil),          // 201: quorate.v1.WatchChats
-	(*WatchMessages)(nil),       // 202: quorate.v1.WatchMessages
-	(*NewMessages)(nil),         // 203: quorate.v1.NewMessages
-	(*ChatsChanged)(nil),        // 204: quorate.v1.ChatsChanged
-	(*SetChats)(nil),            // 205: quorate.v1.SetChats
-	(*SetNotify)(nil),           // 206: quorate.v1.SetNotify
-	(*HideMessages)(nil),        // 207: quorate.v1.HideMessages
-	(*Hidden)(nil),              // 208: quorate.v1.Hidden
-	(*ClearHistory)(nil),        // 209: quorate.v1.ClearHistory
-	(*Cleared)(nil),             // 210: quorate.v1.Cleared
-	(*MarkAllRead)(nil),         // 211: quorate.v1.MarkAllRead
-	(*ChangeLabel)(nil),         // 212: quorate.v1.ChangeLabel
-	(*ListLabels)(nil),          // 213: quorate.v1.ListLabels
-	(*Labels)(nil),              // 214: quorate.v1.Labels
-	(*OwnChanged)(nil),          // 215: quorate.v1.OwnChanged
-	(*SetProfile)(nil),          // 216: quorate.v1.SetProfile
-	(*Profile)(nil),             // 217: quorate.v1.Profile
-	(*Presence)(nil),            // 218: quorate.v1.Presence
-	(*SetStatus)(nil),           // 219: quorate.v1.SetStatus
-	(*Contact)(nil),             // 220: quorate.v1.Contact
-	(*FriendRequest)(nil),       // 221: quorate.v1.FriendRequest
-	(*Person)(nil),              // 222: quorate.v1.Person
-	(*PeoplePage)(nil),          // 223: quorate.v1.PeoplePage
-	(*GetPeople)(nil),           // 224: quorate.v1.GetPeople
-	(*WatchPeople)(nil),         // 225: quorate.v1.WatchPeople
-	(*OpenPair)(nil),            // 226: quorate.v1.OpenPair
-	(*AddFriend)(nil),           // 227: quorate.v1.AddFriend
-	(*DecideFriend)(nil),        // 228: quorate.v1.DecideFriend
-	(*RemoveFriends)(nil),       // 229: quorate.v1.RemoveFriends
-	(*BlockUsers)(nil),          // 230: quorate.v1.BlockUsers
-	(*SetFriend)(nil),           // 231: quorate.v1.SetFriend
-	(*ListContacts)(nil),        // 232: quorate.v1.ListContacts
-	(*SearchMessages)(nil),      // 233: quorate.v1.SearchMessages
-	(*FoundMessages)(nil),       // 234: quorate.v1.FoundMessages
-	(*MatchCount)(nil),          // 235: quorate.v1.MatchCount
-	(*SearchFriends)(nil),       // 236: quorate.v1.SearchFriends
-	(*SearchGroups)(nil),        // 237: quorate.v1.SearchGroups
-	(*FoundGroups)(nil),         // 238: quorate.v1.FoundGroups
-	(*SearchMembers)(nil),       // 239: quorate.v1.SearchMembers
-	(*FoundMembers)(nil),        // 240: quorate.v1.FoundMembers
-	(*FoundMember)(nil),         // 241: quorate.v1.FoundMember
-	(*KickUser)(nil),            // 242: quorate.v1.KickUser
-	(*Call)(nil),                // 243: quorate.v1.Call
-	(*Invitee)(nil),             // 244: quorate.v1.Invitee
-	(*StartCall)(nil),           // 245: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 246: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 247: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 248: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 249: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 250: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 251: quorate.v1.ListCalls
-	(*CallList)(nil),            // 252: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 253: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 254: quorate.v1.CallToken
-	(*CallStep)(nil),            // 255: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 256: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 257: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 258: quorate.v1.DeviceList
-	(*Device)(nil),              // 259: quorate.v1.Device
-	(*SignOut)(nil),             // 260: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 261: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 262: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 263: quorate.v1.SetForeground
-	nil,                         // 264: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 265: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 266: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 267: quorate.v1.Member.PropertiesEntry
-	nil,                         // 268: quorate.v1.RoomState.CountersEntry
-	nil,                         // 269: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 270: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 271: quorate.v1.Counters.ValuesEntry
-	nil,                         // 272: quorate.v1.Policy.RolesEntry
-	nil,                         // 273: quorate.v1.SetMember.SetEntry
-	nil,                         // 274: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 275: quorate.v1.WatchChats.PeersEntry
-	nil,                         // 276: quorate.v1.SetProfile.SetEntry
-	nil,                         // 277: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 278: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 279: quorate.v1.SetFriend.SetEntry
+	(*ListFollowedThreads)(nil), // 165: quorate.v1.ListFollowedThreads
+	(*ThreadPage)(nil),          // 166: quorate.v1.ThreadPage
+	(*Thread)(nil),              // 167: quorate.v1.Thread
+	(*ListMentions)(nil),        // 168: quorate.v1.ListMentions
+	(*MentionPage)(nil),         // 169: quorate.v1.MentionPage
+	(*FollowThread)(nil),        // 170: quorate.v1.FollowThread
+	(*MarkThreadRead)(nil),      // 171: quorate.v1.MarkThreadRead
+	(*ListThreadFollowers)(nil), // 172: quorate.v1.ListThreadFollowers
+	(*CreateTopic)(nil),         // 173: quorate.v1.CreateTopic
+	(*DeleteTopics)(nil),        // 174: quorate.v1.DeleteTopics
+	(*ListTopics)(nil),          // 175: quorate.v1.ListTopics
+	(*TopicPage)(nil),           // 176: quorate.v1.TopicPage
+	(*Topic)(nil),               // 177: quorate.v1.Topic
+	(*TopicChanged)(nil),        // 178: quorate.v1.TopicChanged
+	(*AppendMessage)(nil),       // 179: quorate.v1.AppendMessage
+	(*Appended)(nil),            // 180: quorate.v1.Appended
+	(*StopMessage)(nil),         // 181: quorate.v1.StopMessage
+	(*GetStream)(nil),           // 182: quorate.v1.GetStream
+	(*StreamState)(nil),         // 183: quorate.v1.StreamState
+	(*Piece)(nil),               // 184: quorate.v1.Piece
+	(*Poll)(nil),                // 185: quorate.v1.Poll
+	(*PollResults)(nil),         // 186: quorate.v1.PollResults
+	(*PollChanged)(nil),         // 187: quorate.v1.PollChanged
+	(*Vote)(nil),                // 188: quorate.v1.Vote
+	(*ClosePoll)(nil),           // 189: quorate.v1.ClosePoll
+	(*ListVoters)(nil),          // 190: quorate.v1.ListVoters
+	(*ScheduleMessage)(nil),     // 191: quorate.v1.ScheduleMessage
+	(*Scheduled)(nil),           // 192: quorate.v1.Scheduled
+	(*CancelScheduled)(nil),     // 193: quorate.v1.CancelScheduled
+	(*ListScheduled)(nil),       // 194: quorate.v1.ListScheduled
+	(*ScheduledPage)(nil),       // 195: quorate.v1.ScheduledPage
+	(*ScheduleChanged)(nil),     // 196: quorate.v1.ScheduleChanged
+	(*SetDisappearing)(nil),     // 197: quorate.v1.SetDisappearing
+	(*DisappearingSet)(nil),     // 198: quorate.v1.DisappearingSet
+	(*Chat)(nil),                // 199: quorate.v1.Chat
+	(*Mention)(nil),             // 200: quorate.v1.Mention
+	(*Totals)(nil),              // 201: quorate.v1.Totals
+	(*ListChats)(nil),           // 202: quorate.v1.ListChats
+	(*ChatPage)(nil),            // 203: quorate.v1.ChatPage
+	(*WatchChats)(nil),          // 204: quorate.v1.WatchChats
+	(*WatchMessages)(nil),       // 205: quorate.v1.WatchMessages
+	(*NewMessages)(nil),         // 206: quorate.v1.NewMessages
+	(*ChatsChanged)(nil),        // 207: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 208: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 209: quorate.v1.SetNotify
+	(*HideMessages)(nil),        // 210: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 211: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 212: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 213: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 214: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 215: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 216: quorate.v1.ListLabels
+	(*Labels)(nil),              // 217: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 218: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 219: quorate.v1.SetProfile
+	(*Profile)(nil),             // 220: quorate.v1.Profile
+	(*Presence)(nil),            // 221: quorate.v1.Presence
+	(*SetStatus)(nil),           // 222: quorate.v1.SetStatus
+	(*Contact)(nil),             // 223: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 224: quorate.v1.FriendRequest
+	(*Person)(nil),              // 225: quorate.v1.Person
+	(*PeoplePage)(nil),          // 226: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 227: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 228: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 229: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 230: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 231: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 232: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 233: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 234: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 235: quorate.v1.ListContacts
+	(*SearchMessages)(nil),      // 236: quorate.v1.SearchMessages
+	(*FoundMessages)(nil),       // 237: quorate.v1.FoundMessages
+	(*MatchCount)(nil),          // 238: quorate.v1.MatchCount
+	(*SearchFriends)(nil),       // 239: quorate.v1.SearchFriends
+	(*SearchGroups)(nil),        // 240: quorate.v1.SearchGroups
+	(*FoundGroups)(nil),         // 241: quorate.v1.FoundGroups
+	(*SearchMembers)(nil),       // 242: quorate.v1.SearchMembers
+	(*FoundMembers)(nil),        // 243: quorate.v1.FoundMembers
+	(*FoundMember)(nil),         // 244: quorate.v1.FoundMember
+	(*KickUser)(nil),            // 245: quorate.v1.KickUser
+	(*Call)(nil),                // 246: quorate.v1.Call
+	(*Invitee)(nil),             // 247: quorate.v1.Invitee
+	(*StartCall)(nil),           // 248: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 249: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 250: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 251: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 252: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 253: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 254: quorate.v1.ListCalls
+	(*CallList)(nil),            // 255: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 256: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 257: quorate.v1.CallToken
+	(*CallStep)(nil),            // 258: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 259: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 260: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 261: quorate.v1.DeviceList
+	(*Device)(nil),              // 262: quorate.v1.Device
+	(*SignOut)(nil),             // 263: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 264: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 265: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 266: quorate.v1.SetForeground
+	nil,                         // 267: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 268: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 269: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 270: quorate.v1.Member.PropertiesEntry
+	nil,                         // 271: quorate.v1.RoomState.CountersEntry
+	nil,                         // 272: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 273: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 274: quorate.v1.Counters.ValuesEntry
+	nil,                         // 275: quorate.v1.Policy.RolesEntry
+	nil,                         // 276: quorate.v1.SetMember.SetEntry
+	nil,                         // 277: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 278: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 279: quorate.v1.SetProfile.SetEntry
+	nil,                         // 280: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 281: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 282: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
 	27,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
@@ -23528,337 +23875,341 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	157, // 61: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
 	158, // 62: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
 	160, // 63: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
-	185, // 64: quorate.v1.Request.vote:type_name -> quorate.v1.Vote
-	186, // 65: quorate.v1.Request.close_poll:type_name -> quorate.v1.ClosePoll
-	187, // 66: quorate.v1.Request.list_voters:type_name -> quorate.v1.ListVoters
-	188, // 67: quorate.v1.Request.schedule_message:type_name -> quorate.v1.ScheduleMessage
-	190, // 68: quorate.v1.Request.cancel_scheduled:type_name -> quorate.v1.CancelScheduled
-	191, // 69: quorate.v1.Request.list_scheduled:type_name -> quorate.v1.ListScheduled
-	194, // 70: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
-	199, // 71: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
-	201, // 72: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	202, // 73: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
-	205, // 74: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	206, // 75: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	207, // 76: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	209, // 77: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	211, // 78: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	212, // 79: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	213, // 80: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	216, // 81: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	224, // 82: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	225, // 83: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	219, // 84: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	226, // 85: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	227, // 86: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	228, // 87: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	229, // 88: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	230, // 89: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	231, // 90: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	232, // 91: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	242, // 92: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	245, // 93: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	247, // 94: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	248, // 95: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	249, // 96: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	250, // 97: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	251, // 98: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	253, // 99: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	188, // 64: quorate.v1.Request.vote:type_name -> quorate.v1.Vote
+	189, // 65: quorate.v1.Request.close_poll:type_name -> quorate.v1.ClosePoll
+	190, // 66: quorate.v1.Request.list_voters:type_name -> quorate.v1.ListVoters
+	191, // 67: quorate.v1.Request.schedule_message:type_name -> quorate.v1.ScheduleMessage
+	193, // 68: quorate.v1.Request.cancel_scheduled:type_name -> quorate.v1.CancelScheduled
+	194, // 69: quorate.v1.Request.list_scheduled:type_name -> quorate.v1.ListScheduled
+	197, // 70: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
+	202, // 71: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	204, // 72: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	205, // 73: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
+	208, // 74: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	209, // 75: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	210, // 76: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	212, // 77: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	214, // 78: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	215, // 79: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	216, // 80: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	219, // 81: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	227, // 82: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	228, // 83: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	222, // 84: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	229, // 85: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	230, // 86: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	231, // 87: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	232, // 88: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	233, // 89: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	234, // 90: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	235, // 91: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	245, // 92: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	248, // 93: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	250, // 94: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	251, // 95: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	252, // 96: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	253, // 97: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	254, // 98: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	256, // 99: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
 	164, // 100: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	167, // 101: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	168, // 102: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	169, // 103: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	170, // 104: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	171, // 105: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	172, // 106: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	93,  // 107: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	94,  // 108: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	97,  // 109: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	99,  // 110: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	101, // 111: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	104, // 112: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	135, // 113: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	138, // 114: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	233, // 115: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	236, // 116: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	237, // 117: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	239, // 118: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	257, // 119: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	260, // 120: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	261, // 121: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	263, // 122: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	127, // 123: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	129, // 124: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	130, // 125: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	176, // 126: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	178, // 127: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	179, // 128: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	26,  // 129: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	33,  // 130: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	37,  // 131: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	39,  // 132: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	46,  // 133: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	56,  // 134: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	177, // 135: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	180, // 136: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	60,  // 137: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	64,  // 138: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	81,  // 139: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	84,  // 140: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	88,  // 141: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	109, // 142: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	112, // 143: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	115, // 144: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	121, // 145: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	148, // 146: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	151, // 147: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	155, // 148: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	189, // 149: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	192, // 150: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	200, // 151: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	214, // 152: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	223, // 153: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	246, // 154: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	243, // 155: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	252, // 156: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	254, // 157: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	165, // 158: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	173, // 159: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	95,  // 160: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	100, // 161: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	103, // 162: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	137, // 163: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	234, // 164: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	238, // 165: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	240, // 166: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	258, // 167: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	262, // 168: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	128, // 169: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	125, // 170: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	131, // 171: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	34,  // 172: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	26,  // 173: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 174: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	264, // 175: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 176: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 177: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	107, // 178: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 179: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	265, // 180: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 181: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	107, // 182: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	34,  // 183: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	40,  // 184: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	266, // 185: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 186: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	47,  // 187: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 188: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	267, // 189: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 190: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	125, // 191: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 192: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	182, // 193: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	55,  // 194: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	125, // 195: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	61,  // 196: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	125, // 197: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	141, // 198: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	161, // 199: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 200: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	182, // 201: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	183, // 202: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	142, // 203: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	243, // 204: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	145, // 205: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 206: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	62,  // 207: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	62,  // 208: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	65,  // 209: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	61,  // 210: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	61,  // 211: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	61,  // 212: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	68,  // 213: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	68,  // 214: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	69,  // 215: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	37,  // 216: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	37,  // 217: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	71,  // 218: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	70,  // 219: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	70,  // 220: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	119, // 221: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	119, // 222: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	33,  // 223: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	68,  // 224: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	146, // 225: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	151, // 226: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	159, // 227: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	255, // 228: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	162, // 229: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	163, // 230: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	175, // 231: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	98,  // 232: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	100, // 233: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	184, // 234: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	184, // 235: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	195, // 236: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	189, // 237: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	208, // 238: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	210, // 239: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	66,  // 240: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	67,  // 241: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	72,  // 242: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	73,  // 243: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	74,  // 244: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	75,  // 245: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	76,  // 246: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	116, // 247: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	116, // 248: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	220, // 249: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	33,  // 250: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	256, // 251: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	193, // 252: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	215, // 253: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 254: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	19,  // 255: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	64,  // 256: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	78,  // 257: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	61,  // 258: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	156, // 259: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	204, // 260: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	222, // 261: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	203, // 262: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
-	181, // 263: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	82,  // 264: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	85,  // 265: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	26,  // 266: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	87,  // 267: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	62,  // 268: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	89,  // 269: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	62,  // 270: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	26,  // 271: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	62,  // 272: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 273: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	96,  // 274: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	268, // 275: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 276: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	96,  // 277: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	96,  // 278: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	269, // 279: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	270, // 280: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	271, // 281: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	102, // 282: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 283: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 284: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 285: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 286: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 287: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 288: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 289: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 290: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 291: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 292: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 293: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 294: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 295: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 296: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 297: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 298: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 299: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	272, // 300: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	37,  // 301: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	34,  // 302: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	107, // 303: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	116, // 304: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	122, // 305: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	273, // 306: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	126, // 307: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	126, // 308: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	126, // 309: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	126, // 310: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	139, // 311: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	140, // 312: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	134, // 313: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	132, // 314: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	34,  // 315: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	133, // 316: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	133, // 317: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	133, // 318: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	136, // 319: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	125, // 320: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 321: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	150, // 322: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	150, // 323: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	156, // 324: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	161, // 325: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	166, // 326: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	61,  // 327: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	274, // 328: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	174, // 329: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	34,  // 330: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	37,  // 331: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	61,  // 332: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 333: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 334: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	61,  // 335: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	183, // 336: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	54,  // 337: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	61,  // 338: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	26,  // 339: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	189, // 340: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 341: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 342: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	61,  // 343: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	197, // 344: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 345: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	10,  // 346: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	196, // 347: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	198, // 348: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	275, // 349: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
-	61,  // 350: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
-	196, // 351: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	198, // 352: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 353: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	10,  // 354: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	11,  // 355: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	276, // 356: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	12,  // 357: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 358: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	277, // 359: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	12,  // 360: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 361: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	14,  // 362: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	221, // 363: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	221, // 364: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	278, // 365: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	217, // 366: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	218, // 367: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	220, // 368: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	222, // 369: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	279, // 370: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	15,  // 371: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	16,  // 372: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	61,  // 373: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	235, // 374: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	61,  // 375: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	17,  // 376: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	17,  // 377: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	37,  // 378: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	17,  // 379: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	241, // 380: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	47,  // 381: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	222, // 382: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	244, // 383: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	18,  // 384: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	55,  // 385: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	243, // 386: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	18,  // 387: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	259, // 388: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	106, // 389: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	390, // [390:390] is the sub-list for method output_type
-	390, // [390:390] is the sub-list for method input_type
-	390, // [390:390] is the sub-list for extension type_name
-	390, // [390:390] is the sub-list for extension extendee
-	0,   // [0:390] is the sub-list for field type_name
+	170, // 101: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	171, // 102: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	172, // 103: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	173, // 104: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	174, // 105: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	175, // 106: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	165, // 107: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
+	168, // 108: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
+	93,  // 109: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	94,  // 110: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	97,  // 111: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	99,  // 112: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	101, // 113: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	104, // 114: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	135, // 115: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	138, // 116: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	236, // 117: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	239, // 118: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	240, // 119: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	242, // 120: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	260, // 121: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	263, // 122: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	264, // 123: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	266, // 124: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	127, // 125: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	129, // 126: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	130, // 127: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	179, // 128: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	181, // 129: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	182, // 130: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	26,  // 131: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	33,  // 132: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	37,  // 133: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	39,  // 134: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	46,  // 135: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	56,  // 136: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	180, // 137: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	183, // 138: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	60,  // 139: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	64,  // 140: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	81,  // 141: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	84,  // 142: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	88,  // 143: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	109, // 144: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	112, // 145: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	115, // 146: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	121, // 147: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	148, // 148: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	151, // 149: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	155, // 150: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	192, // 151: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	195, // 152: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	203, // 153: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	217, // 154: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	226, // 155: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	249, // 156: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	246, // 157: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	255, // 158: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	257, // 159: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	166, // 160: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	176, // 161: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	169, // 162: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
+	95,  // 163: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	100, // 164: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	103, // 165: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	137, // 166: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	237, // 167: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	241, // 168: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	243, // 169: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	261, // 170: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	265, // 171: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	128, // 172: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	125, // 173: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	131, // 174: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	34,  // 175: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	26,  // 176: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 177: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	267, // 178: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 179: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 180: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	107, // 181: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 182: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	268, // 183: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 184: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	107, // 185: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	34,  // 186: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	40,  // 187: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	269, // 188: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 189: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	47,  // 190: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 191: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	270, // 192: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 193: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	125, // 194: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 195: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	185, // 196: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	55,  // 197: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	125, // 198: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	61,  // 199: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	125, // 200: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	141, // 201: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	161, // 202: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 203: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	185, // 204: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	186, // 205: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	142, // 206: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	246, // 207: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	145, // 208: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 209: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	62,  // 210: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	62,  // 211: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	65,  // 212: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	61,  // 213: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	61,  // 214: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	61,  // 215: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	68,  // 216: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	68,  // 217: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	69,  // 218: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	37,  // 219: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	37,  // 220: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	71,  // 221: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	70,  // 222: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	70,  // 223: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	119, // 224: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	119, // 225: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	33,  // 226: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	68,  // 227: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	146, // 228: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	151, // 229: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	159, // 230: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	258, // 231: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	162, // 232: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	163, // 233: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	178, // 234: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	98,  // 235: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	100, // 236: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	187, // 237: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	187, // 238: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	198, // 239: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	192, // 240: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	211, // 241: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	213, // 242: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	66,  // 243: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	67,  // 244: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	72,  // 245: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	73,  // 246: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	74,  // 247: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	75,  // 248: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	76,  // 249: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	116, // 250: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	116, // 251: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	223, // 252: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	33,  // 253: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	259, // 254: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	196, // 255: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	218, // 256: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 257: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	19,  // 258: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	64,  // 259: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	78,  // 260: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	61,  // 261: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	156, // 262: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	207, // 263: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	225, // 264: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	206, // 265: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	184, // 266: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	82,  // 267: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	85,  // 268: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	26,  // 269: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	87,  // 270: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	62,  // 271: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	89,  // 272: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	62,  // 273: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	26,  // 274: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	62,  // 275: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 276: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	96,  // 277: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	271, // 278: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 279: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	96,  // 280: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	96,  // 281: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	272, // 282: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	273, // 283: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	274, // 284: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	102, // 285: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 286: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 287: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 288: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 289: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 290: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 291: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 292: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 293: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 294: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 295: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 296: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 297: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 298: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 299: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 300: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 301: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 302: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	275, // 303: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	37,  // 304: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	34,  // 305: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	107, // 306: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	116, // 307: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	122, // 308: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	276, // 309: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	126, // 310: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	126, // 311: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	126, // 312: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	126, // 313: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	139, // 314: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	140, // 315: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	134, // 316: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	132, // 317: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	34,  // 318: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	133, // 319: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	133, // 320: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	133, // 321: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	136, // 322: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	125, // 323: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 324: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	150, // 325: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	150, // 326: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	156, // 327: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	161, // 328: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	167, // 329: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	61,  // 330: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	61,  // 331: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
+	277, // 332: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	177, // 333: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	34,  // 334: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	37,  // 335: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	61,  // 336: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 337: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 338: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	61,  // 339: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	186, // 340: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	54,  // 341: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	61,  // 342: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	26,  // 343: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	192, // 344: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 345: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 346: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	61,  // 347: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	200, // 348: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 349: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	10,  // 350: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	199, // 351: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	201, // 352: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	278, // 353: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	61,  // 354: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	199, // 355: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	201, // 356: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 357: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	10,  // 358: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	11,  // 359: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	279, // 360: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	12,  // 361: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	13,  // 362: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	280, // 363: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	12,  // 364: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	13,  // 365: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	14,  // 366: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	224, // 367: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	224, // 368: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	281, // 369: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	220, // 370: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	221, // 371: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	223, // 372: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	225, // 373: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	282, // 374: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	15,  // 375: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	16,  // 376: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	61,  // 377: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	238, // 378: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	61,  // 379: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	17,  // 380: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	17,  // 381: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	37,  // 382: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	17,  // 383: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	244, // 384: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	47,  // 385: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	225, // 386: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	247, // 387: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	18,  // 388: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	55,  // 389: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	246, // 390: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	18,  // 391: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	262, // 392: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	106, // 393: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	394, // [394:394] is the sub-list for method output_type
+	394, // [394:394] is the sub-list for method input_type
+	394, // [394:394] is the sub-list for extension type_name
+	394, // [394:394] is the sub-list for extension extendee
+	0,   // [0:394] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -23973,6 +24324,8 @@ func file_wire_quorate_proto_init() {
 		(*Request_CreateTopic)(nil),
 		(*Request_DeleteTopics)(nil),
 		(*Request_ListTopics)(nil),
+		(*Request_ListFollowedThreads)(nil),
+		(*Request_ListMentions)(nil),
 		(*Request_ConfigureRoom)(nil),
 		(*Request_GetRoom)(nil),
 		(*Request_SetAttributes)(nil),
@@ -24028,6 +24381,7 @@ func file_wire_quorate_proto_init() {
 		(*Response_CallToken)(nil),
 		(*Response_Threads)(nil),
 		(*Response_Topics)(nil),
+		(*Response_Mentions)(nil),
 		(*Response_Room)(nil),
 		(*Response_Counters)(nil),
 		(*Response_Viewers)(nil),
@@ -24104,20 +24458,20 @@ func file_wire_quorate_proto_init() {
 		(*Element_Merged)(nil),
 	}
 	file_wire_quorate_proto_msgTypes[130].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[156].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[157].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[159].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[160].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[185].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[196].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[205].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[211].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[163].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[188].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[199].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[208].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[214].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      20,
-			NumMessages:   260,
+			NumMessages:   263,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -105,6 +105,8 @@ export const requests = {
   followThread: ["done", "conversation"],
   markThreadRead: ["done", "conversation"],
   listThreadFollowers: ["users", "free"],
+  listFollowedThreads: ["threads", "free"],
+  listMentions: ["mentions", "free"],
   createTopic: ["conversation", "conversation"],
   deleteTopics: ["done", "conversation"],
   listTopics: ["topics", "free"],
