@@ -14,7 +14,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary"}
+var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -66,6 +66,7 @@ func chatCommands() []kernel.Command {
 		full(&StartCall{}), full(&AnswerCall{}),
 		full(&ConfigureRoom{}), full(&SetAttributes{}), full(&ChangeCounters{}),
 		full(&BeginCopy{}), full(&AddMerged{}), full(&RemoveMembers{}),
+		full(&HoldFiles{}), &AddMerged{FileRef: FileRef{"tea", "m1"}, Messages: []MergedMessage{{Position: 1}, {Position: 2, Editor: "eve", Forwarded: true}}},
 		full(&BeginUpload{}), full(&AddFilePart{}), full(&FinishUpload{}), full(&DropFile{}), full(&SendMessage{}), full(&EditMessage{}),
 		full(&MoveThreadCursor{}), full(&CreateTopic{}), full(&DeleteTopics{}),
 		full(&AppendMessage{}), full(&StopMessage{}), &SendMessage{Conversation: "tea", Body: []byte("a"), Push: []byte("p"), More: &SendMore{Carried: Carried{Traits: TraitStreamed}, Stream: *full(&StreamStart{})}},
@@ -77,7 +78,7 @@ func chatCommands() []kernel.Command {
 
 func chatRows() []formed {
 	return []formed{
-		full(&MergedMessage{}), full(&FileCopy{}),
+		full(&MergedMessage{}), &MergedMessage{Position: 1, Editor: "eve", Forwarded: true}, full(&FileCopy{}),
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		full(&Call{}), full(&userCalls{}), &MessageMore{Carried: Carried{Traits: TraitCall}, Call: full(&Call{})},
 		full(&roomSettings{}), full(&countersRow{}),

@@ -106,6 +106,7 @@ const (
 	kindAddFilePart  kernel.Kind = 102
 	kindFinishUpload kernel.Kind = 103
 	kindDropFile     kernel.Kind = 104
+	kindHoldFiles    kernel.Kind = 146
 
 	kindConfigureRoom  kernel.Kind = 126
 	kindSetAttributes  kernel.Kind = 127
@@ -235,6 +236,7 @@ var commandTable = [...]commandSpec{
 	kindAddFilePart:  {"AddFilePart", 12, byClients, empty[AddFilePart]},
 	kindFinishUpload: {"FinishUpload", 12, byClients, empty[FinishUpload]},
 	kindDropFile:     {"DropFile", 12, byNodes | onFullDisk, empty[DropFile]},
+	kindHoldFiles:    {"HoldFiles", 18, byClients | onFullDisk, empty[HoldFiles]},
 
 	kindConfigureRoom:  {"ConfigureRoom", 13, byClients, empty[ConfigureRoom]},
 	kindSetAttributes:  {"SetAttributes", 13, byClients, empty[SetAttributes]},

@@ -124,6 +124,7 @@ func (c *conversation) deleteTables(t *txn) {
 		switch how := rowTable[table].conversation.action; {
 		case how == deleteAsRange, how == deleteIfImported && c.info.Brought != 0:
 			t.DeleteRange(prefix, kernel.PrefixEnd(prefix))
+		case byte(table) == tableMerged && c.hasHolds(t): // they go with their files
 		case how == deleteIfPresent:
 			deleteAll(t, prefix)
 		case how == deleteLast:

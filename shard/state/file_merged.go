@@ -23,15 +23,26 @@ type MergedMessage struct {
 	ContentType string // as clients see it
 	Body        []byte
 	Custom      []byte
+
+	// These need format level 18.
+	Editor    wire.UserID `json:",omitempty"` // who had edited the original last, if not its sender
+	Forwarded bool        `json:",omitempty"` // the original was a forward itself
 }
+
+func (m *MergedMessage) isExtended() bool { return m.Editor != "" || m.Forwarded }
+
+func (m *MergedMessage) extendedFields(f *form) { f.of(&m.Editor, &m.Forwarded) }
 
 func (m *MergedMessage) fields(f *form) {
 	f.of(&m.Position, &m.From, &m.Face.Name, &m.Face.Avatar, &m.Timestamp, &m.ContentType, &m.Body, &m.Custom)
+	if f.extended {
+		m.extendedFields(f)
+	}
 }
 
 // Size is about how many bytes the copy takes.
 func (m *MergedMessage) Size() int {
-	return sizeBeside + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
+	return sizeBeside + len(m.Editor) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
 }
 
 func mergedPrefix(s kernel.Scope, id string) []byte {
@@ -41,6 +52,14 @@ func mergedPrefix(s kernel.Scope, id string) []byte {
 func mergedIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var m MergedMessage
 	return decodeRow(value, &m) == nil && m.From == user
+}
+
+func usersInMerged(_ *RowOwner, value []byte) userFields {
+	m := new(MergedMessage)
+	if decodeRow(value, m) != nil {
+		return userFields{}
+	}
+	return userFields{[]*wire.UserID{&m.Editor}, func() []byte { return encodeRow(m) }}
 }
 
 // AddMerged stores copies in a merged file. It is harmless to repeat, and changes nothing in a finished file.
@@ -58,6 +77,12 @@ func (c *AddMerged) Decode(in *bin.Reader)  { readForm(in, c) }
 func (c *AddMerged) fields(f *form) {
 	f.of(&c.FileRef, &c.Finish)
 	several(f, &c.Messages)
+	// The extended fields of all messages follow, unless none has any.
+	if f.in != nil && f.in.Len() > 0 || slices.ContainsFunc(c.Messages, func(m MergedMessage) bool { return m.isExtended() }) {
+		for i := range c.Messages {
+			c.Messages[i].extendedFields(f)
+		}
+	}
 }
 
 func (c *AddMerged) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -83,23 +108,34 @@ func (c *AddMerged) apply(t *txn, _ *kernel.Header) kernel.Result {
 }
 
 // Merged returns a page of a merged file's messages from a position on, and the position of the next page or 0.
+// The app can also read a file that a report holds.
 func (s Files) Merged(r Reader, id string, from wire.Seq, limit int) (page []MergedMessage, next wire.Seq, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
-		if file := c.file(id, r.User, a, c.v.Now()); file == nil || !file.Copy.Merged || !file.Finished {
-			return kernel.NotFound
+	v, err := s.View()
+	if err != nil {
+		return nil, 0, err
+	}
+	scope := conversationScope(r.App, r.Conversation)
+	file := loadFile(v, scope, id)
+	if file == nil || r.User != "" || !file.held(v, scope, id) {
+		c, a, refused := access(v, scope, r.User)
+		if refused != nil {
+			return nil, 0, closeRefused(v, refused)
 		}
-		size := 0
-		c.v.Scan(appendSeq(mergedPrefix(c.scope, id), from), kernel.PrefixEnd(mergedPrefix(c.scope, id)), func(key, value []byte) bool {
-			if len(page) == limit || size >= pageBytes/2 { // a frame has each body again as elements
-				next = wire.Seq(kernel.LastNumber(key))
-				return false
-			}
-			var m MergedMessage
-			ok := readRow(c.v, value, &m)
-			page, size = append(page, m), size+m.Size()
-			return ok
-		})
-		return kernel.None
+		file = c.file(id, r.User, &a, v.Now())
+	}
+	if file == nil || !file.Copy.Merged || !file.Finished {
+		return nil, 0, closeRefused(v, &kernel.RefusedError{Refusal: kernel.NotFound})
+	}
+	size := 0
+	v.Scan(appendSeq(mergedPrefix(scope, id), from), kernel.PrefixEnd(mergedPrefix(scope, id)), func(key, value []byte) bool {
+		if len(page) == limit || size >= pageBytes/2 { // a frame has each body again as elements
+			next = wire.Seq(kernel.LastNumber(key))
+			return false
+		}
+		var m MergedMessage
+		ok := readRow(v, value, &m)
+		page, size = append(page, m), size+m.Size()
+		return ok
 	})
-	return page, next, err
+	return page, next, v.Close()
 }

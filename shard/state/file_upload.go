@@ -160,8 +160,9 @@ func (c *DropFile) apply(t *txn, h *kernel.Header) kernel.Result {
 		if file.Dropped {
 			t.Delete(t.Scope.Name(nil, tableFile, c.ID))
 			deleteAll(t, mergedPrefix(t.Scope, c.ID))
+			deleteAll(t, holdPrefix(t.Scope, c.ID))
 		}
-	case c.Step == DropAlways, file.orphaned(t, t.conversation(t.Scope), c.ID, t.Stamp):
+	case c.Step == DropAlways, file.orphaned(t, t.conversation(t.Scope), c.ID, t.Stamp) && !file.held(t, t.Scope, c.ID):
 		file.Dropped = true
 		putFile(t, t.Scope, c.ID, file)
 		return kernel.Result{Data: encodeRow(file)}

@@ -42,6 +42,7 @@ const (
 	tableBond         byte = 0x2c // -                        of a pair: friendship, requests and blocks
 	tableFile         byte = 0x2d // | file id |              an uploaded file: file.go
 	tableMerged       byte = 0x59 // | n, 1 | file id, n | position, 8 |  a copy in a merged message: file_merged.go
+	tableHold         byte = 0x5a // | n, 1 | file id, n | report id |  a report keeps the file: file_hold.go
 	tableRank         byte = 0x2e // | role, 1 | user |       owners and managers: member_rank_index.go
 	tableLastSent     byte = 0x2f // | user |                 when the user last sent a message under slow mode
 	tableStream       byte = 0x38 // | seq, 8 |               progress of a streamed message; with | position, 8 |, a chunk of its text

@@ -105,6 +105,7 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	conv.attachFiles(t, c.Files, m.Seq)
+	unquoteEditor(t, conv, m)
 	c.More.apply(m, h.Actor)
 	if m.Counted {
 		unmention(t, conv.scope, m)

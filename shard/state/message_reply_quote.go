@@ -45,12 +45,26 @@ func noteQuote(t *txn, s kernel.Scope, m *Message) {
 	}
 }
 
-// unquote takes a message's words out of the replies to it.
-func unquote(t *txn, c *conversation, m *Message) {
+// unquote takes a message's words out of the replies to it, and returns those.
+func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 	prefix := asideKey(c.scope, m.Seq, asideQuote)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxQuotes) {
-		dropQuote(t, c, wire.Seq(kernel.LastNumber(key)))
+		seq := wire.Seq(kernel.LastNumber(key))
+		dropQuote(t, c, seq)
 		t.Delete(key)
+		replies = append(replies, seq)
+	}
+	return replies
+}
+
+// unquoteEditor removes the quotes of a message whose editor an edit replaces. They may have that
+// editor's words, which would then pass for somebody else's.
+func unquoteEditor(t *txn, c *conversation, m *Message) {
+	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(18) {
+		return
+	}
+	for _, seq := range unquote(t, c, m) {
+		c.noteRewritten(t, seq)
 	}
 }
 

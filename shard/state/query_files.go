@@ -71,8 +71,8 @@ func (s Files) Each(visit func(FileRow) bool) error {
 // EachOrphan visits the files that should be dropped, until visit returns false.
 func (s Files) EachOrphan(now int64, visit func(FileRow) bool) error {
 	return s.each(func(v *kernel.View, row FileRow) bool {
-		c := loadConversation(v, conversationScope(row.App, row.Conversation))
-		return !row.orphaned(v, c, row.ID, now) || v.Failed() == nil && visit(row)
+		scope := conversationScope(row.App, row.Conversation)
+		return !row.orphaned(v, loadConversation(v, scope), row.ID, now) || row.held(v, scope, row.ID) || v.Failed() == nil && visit(row)
 	})
 }
 

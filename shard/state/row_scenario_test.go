@@ -110,6 +110,10 @@ func (s *rowScenario) writeMessages() {
 	if s.level >= 12 {
 		s.done(forgotten, &BeginUpload{FileRef: FileRef{"tea", "f1"}})
 	}
+	if s.level >= 18 {
+		s.done("ann", &BeginCopy{BeginUpload{FileRef: FileRef{"tea", "m2"}}, FileCopy{Merged: true}})
+		s.done("ann", &AddMerged{FileRef: FileRef{"tea", "m2"}, Messages: []MergedMessage{{Position: 1, From: "bob", Editor: forgotten}}})
+	}
 	s.done(forgotten, &Mute{Conversation: "tea", Users: []wire.UserID{"bob"}})
 
 	s.done("", &ImportConversation{
@@ -134,6 +138,11 @@ func (s *rowScenario) writeGroups() {
 	s.done(forgotten, &BlockMembers{Conversation: "club", Users: []wire.UserID{"bob"}})
 	if s.level >= 11 { // for the rank index
 		s.done("", &AddMembers{Conversation: "club", Users: numberedUsers(maxUnindexed)})
+	}
+
+	if s.level >= 18 {
+		s.done("ann", &BeginUpload{FileRef: FileRef{"club", "f2"}})
+		s.done("", &HoldFiles{Conversation: "club", Report: "r1", IDs: []string{"f2"}})
 	}
 
 	s.done("ann", &CreateConversation{ID: "hall", Preset: PresetRoom})

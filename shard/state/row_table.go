@@ -267,8 +267,8 @@ var rowTable = [256]rowKind{
 	},
 	tableMerged: {
 		name: "Merged", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: mergedIsUsers},
-		conversation: rule{action: deleteIfPresent},
+		user:         userRule{owns: mergedIsUsers, names: usersInMerged},
+		conversation: rule{deleteIfPresent, "if reports hold files of the conversation, it stays until the row of its file is deleted"},
 		retention:    kept("it is unreadable without its message, and is deleted with the row of its file"),
 	},
 	tableFile: {
@@ -276,6 +276,12 @@ var rowTable = [256]rowKind{
 		user:         userRule{owns: fileIsUsers},
 		conversation: rule{keepUntilErased, "it is unreadable at once, and the leader drops it after removing its content"},
 		retention:    kept("it is unreadable without its message, and the leader drops it after removing its content"),
+	},
+	tableHold: {
+		name: "Hold", owner: ownerConversation, restore: restoreFirst,
+		user:         namesNoUser("its key has the ids of a file and a report"),
+		conversation: rule{keepUntilErased, "the evidence outlives the conversation until the report is decided"},
+		retention:    kept("it ends with the report's decision, or with the row of its file"),
 	},
 	tableBond: {
 		name: "Bond", owner: ownerConversation, restore: restoreFirst,

@@ -1,0 +1,128 @@
+package state
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// A hold keeps a file for a pending report after the file has lost its message. Only the app can
+// read it then, and an erasure removes it all the same. The hold of a merged file covers the files within it.
+
+// HoldFiles places or releases one report's holds on the files of a message. It is harmless to repeat.
+type HoldFiles struct {
+	Conversation wire.ConversationID
+	Report       string
+	IDs          []string
+	Seq          wire.Seq // of the message. The files of other messages are not held
+	Release      bool
+}
+
+// Kind implements [kernel.Command].
+func (*HoldFiles) Kind() kernel.Kind { return kindHoldFiles }
+
+// Subject implements [kernel.Command].
+func (c *HoldFiles) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+
+// Append implements [kernel.Command].
+func (c *HoldFiles) Append(b []byte) []byte { return appendForm(b, c) }
+
+// Decode implements [kernel.Command].
+func (c *HoldFiles) Decode(in *bin.Reader) { readForm(in, c) }
+
+func (c *HoldFiles) fields(f *form) {
+	f.of(&c.Conversation, &c.Seq, &c.Release)
+	short(f, &c.Report)
+	either(f, &c.IDs, kernel.AppendIDs, func(in *bin.Reader) []string { return kernel.ReadIDs[string](in, MaxFilesPerMessage) })
+}
+
+func (c *HoldFiles) apply(t *txn, h *kernel.Header) kernel.Result {
+	if h.Actor != "" {
+		return kernel.Refuse(kernel.Forbidden, "only the cluster holds a file")
+	}
+	for _, id := range c.IDs {
+		key := append(holdPrefix(t.Scope, id), c.Report...)
+		if c.Release {
+			t.Delete(key)
+		} else if file := loadFile(t, t.Scope, id); file != nil && !file.Dropped && file.Seq == c.Seq {
+			t.Put(key, marker())
+		}
+	}
+	return kernel.Result{}
+}
+
+func holdPrefix(s kernel.Scope, id string) []byte {
+	return kernel.AppendShort(s.Key(nil, tableHold), id)
+}
+
+// held reports whether a report holds a file.
+func (v *File) held(r kernel.Reader, s kernel.Scope, id string) bool {
+	outer := v.outermost(r, s)
+	return !v.Dropped && outer != nil && !outer.Dropped && countRows(r, holdPrefix(s, cmp.Or(v.Copy.Within, id)), 1) > 0
+}
+
+// hasHolds reports whether a report holds any file of the conversation.
+func (c *conversation) hasHolds(r kernel.Reader) bool {
+	return countRows(r, c.scope.Key(nil, tableHold), 1) > 0
+}
+
+// Evidence is [Files.Get] for the app, and also returns the files that reports hold, even in a
+// conversation that is gone.
+func (s Files) Evidence(app wire.AppID, in wire.ConversationID, ids []string, now int64) ([]*File, error) {
+	found, refused := s.Get(Reader{App: app, Conversation: in}, ids, now)
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	scope := conversationScope(app, in)
+	for i, id := range ids {
+		if found[i] != nil {
+			continue
+		}
+		if file := loadFile(v, scope, id); file != nil && !file.Copy.Merged && file.held(v, scope, id) {
+			if found[i] = file; isGone(refused) {
+				refused = nil
+			}
+		}
+	}
+	return found, cmp.Or(v.Close(), refused)
+}
+
+func isGone(err error) bool {
+	refused, ok := errors.AsType[*kernel.RefusedError](err)
+	return ok && refused.Refusal == kernel.Gone
+}
+
+// Hold is a report's hold on a file.
+type Hold struct {
+	App wire.AppID
+	FileRef
+	Report string
+}
+
+// EachHeldOrphan visits the holds that keep files from being dropped, until visit returns false.
+func (s Files) EachHeldOrphan(now int64, visit func(Hold) bool) error {
+	v, err := s.View()
+	if err != nil {
+		return err
+	}
+	next := kernel.AppendTable(nil, s.Slots().First, tableHold)
+	for key, _ := v.NextInTable(next); key != nil; key, _ = v.NextInTable(next) {
+		next = append(bytes.Clone(key), 0)
+		scope, rest, err := kernel.SplitKey(key)
+		if v.Fail(err); err != nil {
+			break
+		}
+		in := bin.NewReader(rest)
+		hold := Hold{App: scope.App, FileRef: FileRef{wire.ConversationID(scope.Root), string(in.Take(int(in.Byte())))}}
+		hold.Report, scope = string(in.Rest()), conversationScope(hold.App, hold.Conversation)
+		if file := loadFile(v, scope, hold.ID); file != nil && file.orphaned(v, loadConversation(v, scope), hold.ID, now) && !visit(hold) {
+			break
+		}
+	}
+	return v.Close()
+}
