@@ -110,6 +110,7 @@ var layers = map[string]int{
 	"node/internal/httpjson":          2,
 	"node/internal/interceptors":      12,
 	"node/internal/join":              9,
+	"node/internal/keyedsem":          0,
 	"node/internal/limits":            12,
 	"node/internal/mailer":            1,
 	"node/internal/mailer/mailertest": 1,

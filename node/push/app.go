@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/keyedsem"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/node/telling"
@@ -54,6 +55,8 @@ type App struct {
 	agenda   *agenda
 	rings    chan *ring
 
+	background *tasks.Scope // of retries and abandoned requests
+
 	mu      sync.Mutex
 	outlets map[string]*outlet // by kind
 }
@@ -62,7 +65,7 @@ type App struct {
 func NewApp(app wire.AppID, host Node, o *Options, logger *slog.Logger) *App {
 	a := &App{
 		id: app, host: host, logger: logger.With("app", app), outlets: map[string]*outlet{},
-		screens: newScreens(), agenda: newAgenda(), rings: make(chan *ring, maxQueuedRings),
+		background: tasks.NewScope(), screens: newScreens(), agenda: newAgenda(), rings: make(chan *ring, maxQueuedRings),
 		vault: &vault{app: app, host: host, options: o}, presence: newPresence(app, host), devices: &devices{app: app, host: host, known: map[wire.UserID]held{}},
 	}
 	a.settings.Store(&Settings{})
@@ -88,7 +91,10 @@ func (a *App) outlet(kind string) *outlet {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.outlets[kind] == nil {
-		a.outlets[kind] = &outlet{app: a, kind: kind, turns: make(chan struct{}, atOnce), partly: map[place]*partly{}}
+		a.outlets[kind] = &outlet{
+			app: a, kind: kind, permits: keyedsem.New[destination](atOnce), pools: keyedsem.New[bool](maxWebPushes),
+			queue: retryQueue{lanes: map[place]*retryLane{}}, partly: map[place]*partly{},
+		}
 	}
 	return a.outlets[kind]
 }
@@ -125,4 +131,7 @@ func (a *App) Count(into map[Count]uint64) {
 }
 
 // Close ends all connections, when nobody is told anything any more.
-func (a *App) Close() { a.vault.close() }
+func (a *App) Close() {
+	_ = a.background.Close() // it never fails
+	a.vault.close()
+}

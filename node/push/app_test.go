@@ -276,7 +276,7 @@ func TestWhoAndWhat(t *testing.T) {
 }
 
 // TestBusy: what a service does not take comes later, and once; one device that it never takes
-// holds up the others for some minutes alone.
+// holds up no other.
 func TestBusy(t *testing.T) {
 	begin(t, `{"alert":"hi"}`, func(t *testing.T, w *world) {
 		had := 0
@@ -286,23 +286,16 @@ func TestBusy(t *testing.T) {
 			}
 			return servicetest.Trouble{}
 		})
-		if w.tell(w.say(nil)); w.phones(&had) != "bob: hi, cat: hi" {
+		w.tell(w.say(nil))
+		if time.Sleep(5 * time.Second); w.phones(&had) != "bob: hi, cat: hi" {
 			t.Error("after some trouble not every phone shows the message once")
 		}
 		w.apple.Refuse(tokenOf("bob"), servicetest.APNsRefusal(429, "TooManyRequests"))
-		e := w.say(nil)
-		start := time.Now()
-		for {
-			if n, _ := w.outlet.Tell(t.Context(), app, "tea", []*state.Entry{e}); n == 1 {
-				break
-			}
-			time.Sleep(time.Minute) // of the bubble's clock
-			if time.Since(start) > time.Hour {
-				t.Fatal("one device holds up its conversation for ever")
-			}
+		if w.tellNow("apns"); w.phones(&had) != "cat: hi" {
+			t.Error("the other phone does not show the message at once")
 		}
-		if w.phones(&had) != "cat: hi" || time.Since(start) < stubborn {
-			t.Errorf("after %v the phones show something else than once what the service takes", time.Since(start))
+		if time.Sleep(13 * time.Hour); w.phones(&had) != "" || w.app.outlet("apns").queue.has(place{conversation: "tea", offset: w.sent}) {
+			t.Error("the message is repeated, or retried for more than 12 hours")
 		}
 	})
 }

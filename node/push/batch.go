@@ -1,9 +1,10 @@
 package push
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/node/push/service"
@@ -18,6 +19,11 @@ type parcel struct {
 
 	at      time.Time        // when it was sent, by the wall clock
 	answers []service.Answer // none: it was not
+
+	began     time.Time
+	done      chan struct{} // closed when its request has ended
+	claimed   atomic.Bool   // set by the request when it ends, or by the sender when it stops waiting
+	abandoned bool          // the sender was first, and must not read the answers
 }
 
 // pack divides devices by what they get, and by the credentials for that. The profile of each parcel
@@ -30,10 +36,13 @@ func (o *outlet) pack(e *errand, devices []*device) []*parcel {
 		if one == nil {
 			continue
 		}
+		_, paused := one.health.paused(d, e.call)
 		c := open[one]
-		if c == nil || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
+		if c == nil || paused || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
 			c = &parcel{profile: one, notice: e.notice(o.kind), count: o.app.counterOf(e, d), at: time.UnixMilli(o.app.host.Millis())}
-			open[one], all = c, append(all, c)
+			if all = append(all, c); !paused {
+				open[one] = c
+			}
 		} else {
 			o.app.vault.give(one)
 		}
@@ -51,9 +60,19 @@ func (e *errand) notice(kind string) *service.Notice {
 	return n
 }
 
-// send sends it, unless the service wants to be left alone.
+// paused reports whether all its devices are in a backoff.
+func (c *parcel) paused() bool {
+	for _, d := range c.devices {
+		if _, paused := c.profile.health.paused(d, c.notice.Call || c.notice.Urgent); !paused {
+			return false
+		}
+	}
+	return true
+}
+
+// send sends it, unless it is paused.
 func (c *parcel) send(ctx context.Context) {
-	if _, busy := c.profile.health.busy(); busy {
+	if c.paused() {
 		return
 	}
 	if c.count != nil {
@@ -85,18 +104,22 @@ func (c *parcel) try(ctx context.Context) []service.Answer {
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
+	if c.devices[0].kind == kindWebPush {
+		defer c.profile.health.track(c.devices[0])()
+	}
+	began := time.Now()
 	answers := c.profile.service.Send(ctx, c.notice, tokens)
 	if !errors.Is(context.Cause(ctx), context.Canceled) {
-		c.profile.health.note(answers)
+		c.profile.health.note(c.devices, answers, began)
 	}
 	return answers
 }
 
-// trouble is why a device waits.
-func (c *parcel) trouble(i int) error {
-	reason, _ := c.profile.health.busy()
+// answer returns the answer for a device. If it was not sent, that is to wait.
+func (c *parcel) answer(i int) *service.Answer {
 	if i < len(c.answers) {
-		reason = describe(&c.answers[i])
+		return &c.answers[i]
 	}
-	return fmt.Errorf("%s does not take it now: %s", c.profile.name, reason)
+	reason, _ := c.profile.health.paused(c.devices[i], false)
+	return &service.Answer{Outcome: service.Wait, Detail: cmp.Or(reason, "earlier requests have not been answered yet")}
 }

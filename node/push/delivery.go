@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -11,15 +12,14 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/internal/keyedsem"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
 const (
-	// atOnce is how many requests one service gets at the same time.
-	atOnce = 64
-	// patience is how long one request may take. Conversations that are told together wait for it.
+	// patience is how long one request may take.
 	patience = 10 * time.Second
 	// mostPartly is how many messages are remembered of which only some devices were sent a notice.
 	mostPartly = 10_000
@@ -32,7 +32,9 @@ type outlet struct {
 	app *App
 
 	kind    string
-	turns   chan struct{}
+	permits *keyedsem.Semaphore[destination]
+	pools   *keyedsem.Semaphore[bool] // by whether the host answers promptly
+	queue   retryQueue
 	pace    pace
 	answers [service.Wrong + 1]atomic.Uint64 // by outcome
 
@@ -42,18 +44,24 @@ type outlet struct {
 
 // partly is a message that some devices have, while others wait.
 type partly struct {
-	page     string        // as its errand has it
-	patience time.Duration // with devices that the service does not take while it takes others
-	since    time.Time
-	done     map[string]service.Outcome // by the ids of their rows
-	refused  string                     // why the last of them will not have it; empty: all have
+	page    string // as its errand has it
+	since   time.Time
+	done    map[string]service.Outcome // by the ids of their rows
+	refused string                     // why the last of them will not have it; empty: all have
+}
+
+func newPartly(page string) *partly {
+	return &partly{page: page, since: time.Now(), done: map[string]service.Outcome{}}
 }
 
 // Name implements [telling.Outlet].
 func (o *outlet) Name() string { return "push." + o.kind }
 
 // Hurry implements [telling.Resting].
-func (o *outlet) Hurry() { o.app.vault.wake() }
+func (o *outlet) Hurry() {
+	o.app.vault.wake()
+	o.queue.hurry()
+}
 
 // Tell implements [telling.Outlet].
 func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
@@ -116,6 +124,7 @@ func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message) (*err
 			return nil, err
 		}
 		e = p.errand
+		e.source = m
 		if e.devices, err = o.recipients(ctx, p); err != nil || len(e.devices) == 0 {
 			return nil, err
 		}
@@ -153,25 +162,31 @@ func (o *outlet) recipients(ctx context.Context, p *plan) ([]*device, error) {
 // deliver sends a notice to the devices of this service that do not have it yet, and returns which ones
 // are done. An error says for what others wait.
 func (o *outlet) deliver(ctx context.Context, e *errand) (had *partly, why error) {
-	s, now := o.app.settings.Load(), o.app.host.Millis()
 	had = o.before(e)
+	return had, o.deliverRest(ctx, e, had)
+}
+
+// deliverRest sends a notice to the devices that are not done yet, and adds their outcomes.
+func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why error) {
+	s, now := o.app.settings.Load(), o.app.host.Millis()
 	var wanted []*device
 	for _, d := range e.devices {
 		if d = s.route(d); d.kind == o.kind && had.done[d.row.ID] == 0 && (!d.quiet.contain(now) || e.content.of(d.kind).isSilent()) {
 			wanted = append(wanted, e.content.steer(d))
 		}
 	}
-	if e.at.announcement != "" && len(wanted) <= stragglers && len(had.done) > stragglers {
-		had.patience = briefly
-	}
 	parcels := o.pack(e, wanted)
-	if o.send(ctx, parcels); ctx.Err() != nil {
-		return had, context.Cause(ctx)
+	if o.send(ctx, e, parcels); ctx.Err() != nil {
+		return context.Cause(ctx)
 	}
 	for _, one := range parcels {
+		if one.abandoned {
+			had.done[one.devices[0].row.ID], had.refused = service.Wait, one.profile.name+": an endpoint has not answered in time"
+			continue
+		}
 		why = cmp.Or(o.hear(ctx, e, one, had), why)
 	}
-	return had, why
+	return why
 }
 
 // before returns which devices have a message already.
@@ -179,9 +194,9 @@ func (o *outlet) before(e *errand) *partly {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if p := o.partly[e.at]; p != nil && p.page == e.page {
-		return &partly{p.page, p.patience, p.since, maps.Clone(p.done), p.refused}
+		return &partly{p.page, p.since, maps.Clone(p.done), p.refused}
 	}
-	return &partly{page: e.page, patience: stubborn, since: time.Now(), done: map[string]service.Outcome{}}
+	return newPartly(e.page)
 }
 
 // after remembers that; nil: all have it.
@@ -198,35 +213,21 @@ func (o *outlet) after(at place, p *partly) {
 	o.partly[at] = p
 }
 
-// send sends parcels side by side.
-func (o *outlet) send(ctx context.Context, parcels []*parcel) {
-	var all sync.WaitGroup
-	for _, one := range parcels {
-		select {
-		case o.turns <- struct{}{}:
-			all.Go(func() {
-				defer o.app.vault.give(one.profile)
-				defer func() { <-o.turns }()
-				one.send(ctx)
-			})
-		case <-ctx.Done():
-			o.app.vault.give(one.profile)
-		}
-	}
-	all.Wait()
-}
-
 // hear takes the answers to a parcel. An error says for what some devices wait.
 func (o *outlet) hear(ctx context.Context, e *errand, c *parcel, had *partly) (why error) {
-	if len(c.answers) == 0 {
-		return c.trouble(0)
-	}
 	for i, d := range c.devices {
-		a := &c.answers[i]
-		o.answers[a.Outcome].Add(1)
+		a := c.answer(i)
+		if len(c.answers) > 0 {
+			o.answers[a.Outcome].Add(1)
+		}
 		switch {
-		case o.waits(c.profile, had, a):
-			if why = c.trouble(i); c.profile.health.isNews(&service.Answer{Code: "waits"}) { // once for all reasons: they name ports
+		case a.Outcome == service.Wait:
+			if o.postpone(e, c.profile, d, a, had) {
+				had.done[d.row.ID], had.refused = a.Outcome, c.profile.name+": "+outcomes[a.Outcome]+": "+describe(a)
+			} else {
+				why = fmt.Errorf("%s does not take it now: %s", c.profile.name, describe(a))
+			}
+			if c.profile.health.isNews(&service.Answer{Code: "waits"}) { // once for all reasons: they name ports
 				o.app.logger.Warn("notices wait for a push service", "service", c.profile.name, "reason", describe(a))
 			}
 			continue

@@ -39,6 +39,7 @@ type errand struct {
 	until   time.Time
 	content *content
 	devices []*device
+	source  *state.Message // as the log has it, for retries; nil: it has none
 
 	keepBadge bool // the notification leaves the badge as it is
 	call      bool // it announces an incoming call

@@ -45,6 +45,8 @@ type ring struct {
 	done    map[string]bool    // rows that need no more pushes
 	noVoIP  map[string]bool    // rows whose VoIP token Apple has refused
 	showing map[string]*device // by row: those that got an ordinary notification
+
+	requests ringRequests
 }
 
 // Ring pushes a call that started at a time, in milliseconds since 1970. Read returns its state
@@ -80,10 +82,13 @@ func (a *App) runRings(ctx context.Context) {
 }
 
 func (r *ring) run(ctx context.Context) {
+	r.requests.rows = map[string]bool{}
+	defer r.requests.running.Wait()
 	for ctx.Err() == nil && r.app.host.Millis() < r.until {
+		r.collect()
 		now, err := r.read()
 		if err == nil {
-			if r.withdraw(ctx, now.Users); len(now.Users)+len(r.showing) == 0 {
+			if r.withdraw(ctx, now.Users); len(now.Users)+len(r.showing)+len(r.requests.rows) == 0 {
 				return
 			}
 			if now.Leads && len(now.Users) > 0 {
@@ -104,7 +109,9 @@ func (r *ring) push(ctx context.Context, now Ringing) error {
 	if err != nil {
 		return err
 	}
-	devices = slices.DeleteFunc(devices, func(d *device) bool { return r.done[d.row.ID] || !slices.Contains(s.Kinds, s.route(d).kind) })
+	devices = slices.DeleteFunc(devices, func(d *device) bool {
+		return r.done[d.row.ID] || r.requests.rows[d.row.ID] || !slices.Contains(s.Kinds, s.route(d).kind)
+	})
 	if devices, err = a.wakeable(ctx, devices, a.host.Millis()); err != nil || len(devices) == 0 {
 		return err
 	}
@@ -148,7 +155,7 @@ func (r *ring) prepare(ctx context.Context, call *state.Call) error {
 	return nil
 }
 
-// send pushes through all services at once, and notes the outcomes.
+// send pushes through all services at once, without waiting for them.
 func (r *ring) send(ctx context.Context, s *Settings, devices []*device) {
 	byRow := map[string]*device{} // users may share a device
 	for _, d := range devices {
@@ -156,22 +163,21 @@ func (r *ring) send(ctx context.Context, s *Settings, devices []*device) {
 			byRow[d.row.ID] = d.overVoIP()
 		}
 	}
-	e := *r.errand
-	e.devices = slices.Collect(maps.Values(byRow))
-	results := make([]*partly, len(s.Kinds))
-	tasks.ForEach(len(s.Kinds), len(s.Kinds), func(i int) {
-		results[i], _ = r.app.outlet(s.Kinds[i]).deliver(ctx, &e) // devices that wait have no outcome, and are retried
-	})
-	for _, result := range results {
-		for row, outcome := range result.done {
-			switch voip, sent := byRow[row].token.Fields[service.FieldVoIP] != "", outcome == service.Sent; {
-			case voip && !sent:
-				r.noVoIP[row] = true
-			case !voip && sent:
-				r.done[row], r.showing[row] = true, byRow[row]
-			default:
-				r.done[row] = true
-			}
+	r.requests.start(ctx, r.app, r.errand, slices.Collect(maps.Values(byRow)))
+}
+
+// collect notes the outcomes of the pushes that have ended.
+func (r *ring) collect() {
+	for _, result := range r.requests.collect() {
+		row, voip, sent := result.device.row.ID, result.device.token.Fields[service.FieldVoIP] != "", result.outcome == service.Sent
+		switch {
+		case result.outcome == 0: // it is retried
+		case voip && !sent:
+			r.noVoIP[row] = true
+		case !voip && sent:
+			r.done[row], r.showing[row] = true, result.device
+		default:
+			r.done[row] = true
 		}
 	}
 }
@@ -183,6 +189,7 @@ func (r *ring) withdraw(ctx context.Context, ringing []wire.UserID) {
 	tasks.ForEach(len(over), withdrawers, func(i int) {
 		left, _, err := r.app.signedIn(ctx, over[i:i+1], r.app.host.Millis())
 		w := &withdrawal{notices: []shown{{id: r.errand.id, group: r.errand.group}}}
+		w.urgent = r.app.host.Millis() < r.errand.until.UnixMilli() // afterwards the device has stopped by itself
 		withdrawn[i] = err == nil && (len(left) == 0 || r.app.withdraw(ctx, w, over[i]))
 	})
 	for i, d := range over {

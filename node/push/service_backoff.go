@@ -1,6 +1,12 @@
 package push
 
 import (
+	"cmp"
+	"hash/maphash"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -9,71 +15,254 @@ import (
 )
 
 const (
-	// firstPause is how long a service is left alone that does not answer, or wants to be; after
-	// each further time twice as long, up to longestPause.
-	firstPause   = time.Second
-	longestPause = time.Minute
-	// hiccups is how many times in a row that may be before it is left alone for as long as it
-	// asks for: Apple asks for a quarter of an hour whenever one request fails.
+	// A backoff begins at firstPause, and doubles up to longestPause. For a call it ends after callPause.
+	firstPause, longestPause, callPause = time.Second, time.Minute, 5 * time.Second
+	// maxRetryAfter bounds the backoff that a service can ask for.
+	maxRetryAfter = time.Hour
+	// hiccups is after how many failures in a row a host's Retry-After counts: Apple asks for a
+	// quarter of an hour whenever one request fails.
 	hiccups = 3
+	// outageUsers is for how many users a host must fail in a row before all its devices back off.
+	outageUsers = 3
+	// A profile remembers maxTokens push tokens that fail, and maxHosts hosts, at up to 1 KiB each.
+	// Beyond that it forgets some, which costs each of them one early request.
+	maxTokens, maxHosts = 10_000, 1000
 	// quiet is how long the operator is not told the same again.
 	quiet = 10 * time.Minute
 )
 
-// health is how a service is, so that a busy one is not asked for each device. Its methods may be
-// called from any goroutine.
+// kindWebPush is the service whose hosts users choose.
+const kindWebPush = "webpush"
+
+// health holds the backoffs of one set of credentials. A failure pauses its push token. It pauses
+// the host only if the tokens of several users fail with no success between, so that no user can
+// pause others. The zero value is ready, and its methods may be called from any goroutine.
 type health struct {
-	mu     sync.Mutex
-	pause  time.Duration
-	failed int // times in a row
-	until  time.Time
-	sent   time.Time // when it took something last
-	reason string
-	told   map[string]time.Time // to the operator, by reason
+	mu      sync.Mutex
+	seed    maphash.Seed
+	tokens  map[uint64]*failures
+	hosts   map[string]*host
+	running map[uint64]time.Time // Web Push tokens with a request in flight, and when it began
+	told    map[string]time.Time // to the operator, by reason
 }
 
-// busy tells whether the service is left alone now, and why.
-func (h *health) busy() (string, bool) {
+// failures is a run of failed requests.
+type failures struct {
+	host       string
+	count      int
+	since      time.Time      // when the first one began
+	last       time.Time      // when the latest one ended
+	answer     service.Answer // to the latest one
+	retryAfter time.Duration  // the part of answer.After that counts
+}
+
+// host is one server of a service.
+type host struct {
+	outage   failures
+	users    []string  // up to outageUsers for whom it has failed since it has last accepted a request
+	accepted time.Time // when that was
+	prompt   time.Time // when it last did so within slowRequest; zero if it was slow since
+}
+
+// add counts a failure, unless its request began before the last one was known.
+func (f *failures) add(a *service.Answer, began time.Time, obey bool) {
+	if f.count > 0 && !began.After(f.last) {
+		return
+	}
+	if f.count++; f.count == 1 {
+		f.since = began
+	}
+	f.last, f.answer, f.retryAfter = time.Now(), *a, 0
+	if obey || f.count > hiccups {
+		f.retryAfter = min(a.After, maxRetryAfter)
+	}
+}
+
+// pauses reports whether a request must wait. A call waits long only for a token that is throttled.
+func (f *failures) pauses(call bool) bool {
+	if f == nil || f.count == 0 {
+		return false
+	}
+	pause := max(backoff.Policy{First: firstPause, Max: longestPause}.Delay(f.count-1), f.retryAfter)
+	if call && !f.answer.PerToken {
+		pause = min(pause, callPause)
+	}
+	return time.Since(f.last) < pause
+}
+
+// hostOf names the server that takes a device's notifications.
+func hostOf(d *device) string {
+	switch d.kind {
+	case kindWebPush:
+		if u, err := url.Parse(d.token.Value); err == nil {
+			return strings.Clone(strings.ToLower(u.Host[:min(len(u.Host), 260)]))
+		}
+	case "apns":
+		if d.token.Fields["environment"] == development {
+			return development
+		}
+	}
+	return ""
+}
+
+// key stands for a push token, which may be long. The caller has the lock.
+func (h *health) key(d *device) uint64 {
+	if h.tokens == nil {
+		h.seed, h.tokens, h.hosts, h.running = maphash.MakeSeed(), map[uint64]*failures{}, map[string]*host{}, map[uint64]time.Time{}
+	}
+	return maphash.String(h.seed, d.token.Value)
+}
+
+// paused reports whether a device's notification must wait, and why. A call is tried even while
+// its host is paused.
+func (h *health) paused(d *device, call bool) (string, bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.reason, time.Now().Before(h.until)
+	key := h.key(d)
+	if f := h.tokens[key]; f.pauses(call) {
+		return describe(&f.answer), true
+	}
+	if call {
+		return "", false
+	}
+	if began, ok := h.running[key]; ok && time.Since(began) >= slowRequest {
+		return "the endpoint has not answered its last request yet", true
+	}
+	if at := h.hosts[hostOf(d)]; at != nil && at.outage.pauses(false) {
+		return describe(&at.outage.answer), true
+	}
+	return "", false
 }
 
-// wake has it asked again at once.
+// isolated reports whether the trouble of a device, whose notification was first tried at some
+// time, spares other devices of the service. If not, the service may be down.
+func (h *health) isolated(d *device, since time.Time) bool {
+	if d.kind == kindWebPush || hostOf(d) == development {
+		return true
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	key := h.key(d)
+	if f := h.tokens[key]; f != nil && f.answer.PerToken {
+		return true
+	} else if f != nil && f.since.Before(since) {
+		since = f.since
+	}
+	at := h.hosts[hostOf(d)]
+	return at != nil && len(at.users) < outageUsers && !at.accepted.Before(since)
+}
+
+// prompt returns when a host last accepted a request without delay; zero if it was slow since.
+func (h *health) prompt(name string) time.Time {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if at := h.hosts[name]; at != nil {
+		return at.prompt
+	}
+	return time.Time{}
+}
+
+// track notes that a request for a device is in flight, until done is called.
+func (h *health) track(d *device) (done func()) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	key := h.key(d)
+	if _, older := h.running[key]; older {
+		return func() {}
+	}
+	h.running[key] = time.Now()
+	return func() {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		delete(h.running, key)
+	}
+}
+
+// wake ends all backoffs.
 func (h *health) wake() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.until = time.Time{}
-}
-
-// takesSince tells whether the service has taken something since some time.
-func (h *health) takesSince(t time.Time) bool {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return !h.sent.Before(t)
-}
-
-// note takes what came of one request.
-func (h *health) note(answers []service.Answer) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	now := time.Now()
-	var wait *service.Answer
-	for i := range answers {
-		if answers[i].Outcome != service.Wait {
-			h.pause, h.failed, h.until, h.sent = 0, 0, time.Time{}, now
-			return
-		}
-		wait = &answers[i]
+	for _, f := range h.tokens {
+		f.last = time.Time{}
 	}
-	if wait == nil || now.Before(h.until) { // it is about a request from before
+	for _, at := range h.hosts {
+		at.outage.last = time.Time{}
+	}
+}
+
+// note takes the answers to one request.
+func (h *health) note(devices []*device, answers []service.Answer, began time.Time) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	name, accepted, witness := hostOf(devices[0]), false, -1
+	for i, d := range devices {
+		switch a := &answers[i]; {
+		case a.Outcome != service.Wait:
+			accepted = true
+			delete(h.tokens, h.key(d))
+		case h.noteToken(d, a, began) && (!a.PerToken || d.kind == kindWebPush):
+			witness = i
+		}
+	}
+	at := h.hosts[name]
+	if at == nil {
+		makeRoom(h.hosts, maxHosts, func(at *host) bool { return at.prompt.IsZero() })
+		at = &host{}
+		h.hosts[name] = at
+	}
+	switch {
+	case accepted:
+		h.noteAccepted(name, at)
+	case witness >= 0:
+		at.fail(cmp.Or(string(devices[witness].holder()), devices[witness].row.ID), &answers[witness], began)
+	}
+	if time.Since(began) >= slowRequest {
+		at.prompt = time.Time{}
+	}
+}
+
+// noteToken pauses a push token, and reports whether this is its first failure in a row. Only that
+// says something about the host: one token may fail for ever.
+func (h *health) noteToken(d *device, a *service.Answer, began time.Time) (first bool) {
+	key := h.key(d)
+	if a.PerToken && a.After >= worth*time.Millisecond && d.kind != kindWebPush {
+		return false // the phone is off or silenced, and may be back for the next notification
+	}
+	f := h.tokens[key]
+	if first = f == nil; first {
+		makeRoom(h.tokens, maxTokens, func(f *failures) bool { return !f.pauses(false) })
+		f = &failures{host: hostOf(d)}
+		h.tokens[key] = f
+	}
+	f.add(a, began, d.kind != "apns")
+	return first
+}
+
+// noteAccepted ends an outage, and with it the backoffs of the tokens that failed in it.
+func (h *health) noteAccepted(name string, at *host) {
+	if at.outage.count > 0 {
+		maps.DeleteFunc(h.tokens, func(_ uint64, f *failures) bool { return f.host == name && !f.answer.PerToken })
+	}
+	now := time.Now()
+	*at = host{accepted: now, prompt: now}
+}
+
+func (at *host) fail(user string, a *service.Answer, began time.Time) {
+	if len(at.users) < outageUsers && !slices.Contains(at.users, user) {
+		at.users = append(at.users, user)
+	}
+	if len(at.users) == outageUsers {
+		at.outage.add(a, began, false)
+	}
+}
+
+// makeRoom frees a quarter of a table that is full, beginning with the entries that matter least.
+func makeRoom[K comparable, V any](table map[K]V, limit int, expendable func(V) bool) {
+	if len(table) < limit {
 		return
 	}
-	h.pause = backoff.Policy{First: firstPause, Max: longestPause}.Next(h.pause)
-	h.until, h.reason = now.Add(h.pause), describe(wait)
-	if h.failed++; h.failed > hiccups {
-		h.until = now.Add(max(h.pause, wait.After))
-	}
+	maps.DeleteFunc(table, func(_ K, v V) bool { return len(table) > limit*3/4 && expendable(v) })
+	maps.DeleteFunc(table, func(K, V) bool { return len(table) > limit*3/4 })
 }
 
 // describe is an answer for people.

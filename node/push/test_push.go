@@ -91,7 +91,7 @@ func (a *App) try(ctx context.Context, e *errand, row *data.Object, user wire.Us
 	t.Service = one.name
 	t.Sent, _ = json.Marshal(map[string]any{"title": parcel.notice.Title, "text": parcel.notice.Text, "data": parcel.notice.Data}) // never fails
 	if len(parcel.answers) == 0 {
-		t.Reason, _ = one.health.busy()
+		t.Reason = parcel.answer(0).Detail
 		return t
 	}
 	answer := parcel.answers[0]

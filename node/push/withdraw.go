@@ -81,6 +81,7 @@ type withdrawal struct {
 
 	notices []shown
 	tries   int
+	urgent  bool // it ends a ring
 }
 
 func withdrawalsOf(r reader, all []shown) (each []withdrawal) {
@@ -136,7 +137,7 @@ func (a *App) withdraw(ctx context.Context, w *withdrawal, d *device) bool {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	last, badge := &w.notices[len(w.notices)-1], ""
-	n := &service.Notice{ID: last.id, Group: last.group, Silent: true, Until: time.UnixMilli(a.host.Millis()).Add(longest)}
+	n := &service.Notice{ID: last.id, Group: last.group, Silent: true, Urgent: w.urgent, Until: time.UnixMilli(a.host.Millis()).Add(longest)}
 	for i := range w.notices {
 		n.Withdraws, badge = append(n.Withdraws, w.notices[i].id), cmp.Or(w.notices[i].badge, badge)
 	}

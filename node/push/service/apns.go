@@ -257,6 +257,8 @@ func apnsAnswer(r *reply) Answer {
 		a.Outcome = Credentials
 	case "ExpiredProviderToken":
 		a.Detail = "the clock of this machine may be wrong"
+	case "TooManyRequests":
+		a.PerToken = true
 	case "IdleTimeout":
 		a.Outcome = Wait
 	case "InternalServerError", "ServiceUnavailable":

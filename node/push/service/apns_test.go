@@ -113,7 +113,7 @@ func TestAPNsAnswers(t *testing.T) {
 			{403, "ExpiredProviderToken", Answer{Outcome: Credentials}},
 			{403, "SomethingNew", Answer{Outcome: Credentials}},
 			{413, "PayloadTooLarge", Answer{Outcome: Size}},
-			{429, "TooManyRequests", Answer{Outcome: Wait}},
+			{429, "TooManyRequests", Answer{Outcome: Wait, PerToken: true}},
 			{429, "TooManyProviderTokenUpdates", Answer{Outcome: Wait}},
 			{500, "InternalServerError", Answer{Outcome: Wait, After: apnsTrouble}},
 			{503, "ServiceUnavailable", Answer{Outcome: Wait, After: apnsTrouble}},

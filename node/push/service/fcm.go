@@ -120,7 +120,7 @@ func (f *fcm) message(n *Notice, to Token) (map[string]any, *Answer) {
 	for key, value := range n.Data {
 		data[key] = value
 	}
-	if n.withdrawIn(data); len(n.Withdraws) > 0 {
+	if n.withdrawIn(data); len(n.Withdraws) > 0 && !n.Urgent {
 		android["priority"] = "NORMAL" // Google slows down apps whose urgent messages show nothing
 	}
 	message := map[string]any{"android": android, "data": data, "apns": fcmApple(n)}
@@ -214,8 +214,10 @@ func fcmAnswer(r *reply) Answer {
 	case a.Code == "INVALID_ARGUMENT" && aboutToken, a.Code == "SENDER_ID_MISMATCH":
 		a.Outcome, a.Doubtful = Dead, true
 	}
-	if r.status == http.StatusTooManyRequests && a.After == 0 {
-		a.After = fcmPause
+	if r.status == http.StatusTooManyRequests {
+		// The quota of a whole project has Google's general error, which names its consumer.
+		a.PerToken = a.Code == "QUOTA_EXCEEDED" && !strings.Contains(refusal.Error.Message, "for consumer")
+		a.After = cmp.Or(a.After, fcmPause)
 	}
 	return a
 }

@@ -91,7 +91,8 @@ func TestFCMAnswers(t *testing.T) {
 			{401, "UNAUTHENTICATED", "THIRD_PARTY_AUTH_ERROR", Answer{Outcome: Credentials}},
 			{401, "UNAUTHENTICATED", "", Answer{Outcome: Credentials}},
 			{404, "NOT_FOUND", "", Answer{Outcome: Wrong}}, // the project, say
-			{429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED", Answer{Outcome: Wait, After: time.Minute}},
+			{429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED", Answer{Outcome: Wait, PerToken: true, After: time.Minute}},
+			{429, "RESOURCE_EXHAUSTED", "", Answer{Outcome: Wait, After: time.Minute}}, // the project's quota
 			{500, "INTERNAL", "INTERNAL", Answer{Outcome: Wait}},
 			{503, "UNAVAILABLE", "UNAVAILABLE", Answer{Outcome: Wait}},
 		} {

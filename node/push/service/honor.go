@@ -134,7 +134,7 @@ func honorAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, re
 	}
 	named := map[string]Answer{}
 	for _, token := range verdict.Data.Failed {
-		named[token] = Answer{Outcome: Wait, Code: "failTokens"}
+		named[token] = Answer{Outcome: Wait, PerToken: true, Code: "failTokens"}
 	}
 	for _, token := range verdict.Data.Expired {
 		named[token] = Answer{Outcome: Dead, Code: "expireTokens"}
@@ -184,7 +184,7 @@ func (f *failures) judge(tokens []Token, answers []Answer) {
 		case answers[i].Outcome == Sent:
 			delete(f.before, token)
 		case answers[i].Code == "failTokens" && f.before[token]:
-			answers[i].Outcome, answers[i].Doubtful = Dead, true
+			answers[i].Outcome, answers[i].Doubtful, answers[i].PerToken = Dead, true, false
 		case answers[i].Code == "failTokens":
 			if f.before == nil || len(f.before) >= remembered {
 				f.before = map[string]bool{}

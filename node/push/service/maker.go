@@ -90,7 +90,7 @@ func fair(answers []Answer) []Answer {
 		case sent && answers[i].Outcome == Credentials:
 			answers[i].Outcome = Wrong
 		case sent && answers[i].Outcome == Quota:
-			answers[i].Outcome, answers[i].After = Wait, 24*time.Hour
+			answers[i].Outcome, answers[i].PerToken, answers[i].After = Wait, true, 24*time.Hour
 		}
 	}
 	return answers

@@ -45,9 +45,9 @@ func TestHonorFailsTwice(t *testing.T) {
 			verdict string
 			want    Answer
 		}{
-			{"failTokens", Answer{Outcome: Wait}},
+			{"failTokens", Answer{Outcome: Wait, PerToken: true}},
 			{"", Answer{Outcome: Sent}},
-			{"failTokens", Answer{Outcome: Wait}},
+			{"failTokens", Answer{Outcome: Wait, PerToken: true}},
 			{"failTokens", doubted},
 		} {
 			p.SayOf(tokens[1].Value, c.verdict)
@@ -294,7 +294,7 @@ func TestOnePhoneHadEnough(t *testing.T) {
 		}
 		tokens := someTokens(2)
 		p.SayOf(tokens[0].Value, code)
-		if a := s.Send(t.Context(), lunch(), tokens); bareAnswer(a[0]) != (Answer{Outcome: Wait, After: 24 * time.Hour}) || a[1].Outcome != Sent {
+		if a := s.Send(t.Context(), lunch(), tokens); bareAnswer(a[0]) != (Answer{Outcome: Wait, PerToken: true, After: 24 * time.Hour}) || a[1].Outcome != Sent {
 			t.Errorf("%+v", a)
 		}
 	})

@@ -83,7 +83,7 @@ var makers = []maker{
 			return p, p.Maker
 		},
 		verdicts: map[string]Answer{
-			"66007": doubted, "65003": {Outcome: Wait}, "200002": {Outcome: Wait}, "200001": {Outcome: Quota}, "10018": {Outcome: Size},
+			"66007": doubted, "65003": {Outcome: Wait, PerToken: true}, "200002": {Outcome: Wait}, "200001": {Outcome: Quota}, "10018": {Outcome: Size},
 			"27001": {Outcome: Credentials}, "21301": {Outcome: Credentials}, "10041": {Outcome: Wrong},
 		},
 	},
@@ -104,7 +104,7 @@ var makers = []maker{
 			return p, p.Maker
 		},
 		verdicts: map[string]Answer{
-			"10072": {Outcome: Wait}, "10311": {Outcome: Wait, After: 24 * time.Hour}, "10070": {Outcome: Quota}, "10073": {Outcome: Quota},
+			"10072": {Outcome: Wait}, "10311": {Outcome: Wait, PerToken: true, After: 24 * time.Hour}, "10070": {Outcome: Quota}, "10073": {Outcome: Quota},
 			"10000": {Outcome: Credentials}, "10082": {Outcome: Credentials}, "10103": {Outcome: Wrong},
 		},
 	},

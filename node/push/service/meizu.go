@@ -146,7 +146,7 @@ func meizuToken(code string) Answer {
 	case "110002", "110003":
 		return Answer{Outcome: Dead}
 	case "110010": // the owner wants no notices
-		return Answer{Outcome: Wait, After: 24 * time.Hour}
+		return Answer{Outcome: Wait, PerToken: true, After: 24 * time.Hour}
 	case "501", "513", "519":
 		return Answer{Outcome: Wait}
 	case "520": // the phone folds what comes too often

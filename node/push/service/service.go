@@ -31,6 +31,7 @@ type Notice struct {
 	Sound  string
 	Silent bool // for the app alone: shows nothing
 	Call   bool // an incoming call: where the service can wake the app, the app shows it
+	Urgent bool // a withdrawal that must wake the device, because it ends a ring
 
 	// Channel is one of the app's on Android, in place of that of the credentials.
 	Channel string
@@ -67,6 +68,7 @@ type Token struct {
 type Answer struct {
 	Outcome  Outcome
 	Doubtful bool          // Dead, but a wrong configuration gets the same answer
+	PerToken bool          // Wait, and the service has said that the cause is this token alone
 	After    time.Duration // Wait: not earlier; 0: the service did not say
 	Died     time.Time     // Dead: since when, if the service said so
 	Code     string        // as the service wrote it

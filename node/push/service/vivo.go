@@ -228,7 +228,7 @@ func vivoAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, ref
 		// 1: the token is unknown. 2: the app was uninstalled, or its notifications are off.
 		// 3: the phone has long been offline. 4: it is not a test device. Only 1 is final: a
 		// user can switch notifications on again without the app registering anew.
-		a := Answer{Outcome: Wait, After: 24 * time.Hour, Code: "invalidUsers " + said(string(user.Status))}
+		a := Answer{Outcome: Wait, PerToken: true, After: 24 * time.Hour, Code: "invalidUsers " + said(string(user.Status))}
 		if user.Status == "1" {
 			a = Answer{Outcome: Dead, Doubtful: true, Code: a.Code}
 		}
@@ -245,7 +245,7 @@ func vivoCode(code code) Answer {
 	case "10302":
 		return Answer{Outcome: Dead}
 	case "10311": // the phone is off, or its owner wants no notices
-		return Answer{Outcome: Wait, After: 24 * time.Hour}
+		return Answer{Outcome: Wait, PerToken: true, After: 24 * time.Hour}
 	case "10040", "10071", "10072":
 		return Answer{Outcome: Wait}
 	case "10070", "10073", vivoNoLists:

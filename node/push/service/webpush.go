@@ -143,7 +143,9 @@ func webpushAnswer(r *reply) Answer {
 	case a.Outcome == Credentials, r.status/100 == 3, strings.Contains(a.Detail, "VapidPkHashMismatch"):
 		a.Outcome, a.Doubtful = Dead, true
 	case r.status == http.StatusNotAcceptable && r.header.Get("X-Wns-Status") != "":
-		a.Outcome = Wait // Microsoft's word for too many
+		a.Outcome, a.PerToken = Wait, true // Microsoft's word for too many
+	case r.status == http.StatusTooManyRequests:
+		a.PerToken = true
 	}
 	return a
 }

@@ -90,11 +90,11 @@ func TestWebPushAnswers(t *testing.T) {
 		{401, nil, `{"errno":109}`, Answer{Outcome: Dead, Doubtful: true}},
 		{403, nil, "the VAPID credentials do not correspond", Answer{Outcome: Dead, Doubtful: true}},
 		{404, nil, "", Answer{Outcome: Dead}},
-		{406, http.Header{"X-Wns-Status": {"appthrottled"}}, "", Answer{Outcome: Wait}},
+		{406, http.Header{"X-Wns-Status": {"appthrottled"}}, "", Answer{Outcome: Wait, PerToken: true}},
 		{406, http.Header{}, "", Answer{Outcome: Wrong}},
 		{410, nil, "", Answer{Outcome: Dead}},
 		{413, nil, "", Answer{Outcome: Size}},
-		{429, nil, "", Answer{Outcome: Wait}},
+		{429, nil, "", Answer{Outcome: Wait, PerToken: true}},
 		{502, nil, "", Answer{Outcome: Wait}},
 	} {
 		a := webpushAnswer(&reply{status: c.status, header: c.header, body: []byte(c.body)})

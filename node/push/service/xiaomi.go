@@ -198,8 +198,9 @@ func xiaomiCode(code code) Answer {
 		return Answer{Outcome: Quota}
 	case "10018", "65009":
 		return Answer{Outcome: Size}
-	case "65003", // the phone is not there now
-		"1", "10001", "10002", "10003", "10009", "10010", "10011", "20607", "26003", "65029",
+	case "65003": // the phone is not there now
+		return Answer{Outcome: Wait, PerToken: true}
+	case "1", "10001", "10002", "10003", "10009", "10010", "10011", "20607", "26003", "65029",
 		"10022", "10023", "10024", "10027", "10028", "22101", "26004", "200002":
 		return Answer{Outcome: Wait}
 	case "21301", "21302", "21303", "22000", "22006", "22007", "22008", "22022", "10004", "10005", "10014",
