@@ -131,11 +131,32 @@ func TestSearchNames(t *testing.T) {
 	})
 }
 
+func TestSearchSpellings(t *testing.T) {
+	play(t, func(s *stage) {
+		const name = "Işık O’Núñez علی"
+		ann, ben := s.user("ann"), s.user("ben")
+		s.befriend(ann, ben)
+		s.ok(ben.People().SetProfile(s.ctx, client.ProfileChange{Name: new(name)}))
+		sure(ann.Create(s.ctx, client.NewConversation{ID: "club", Name: name, Preset: client.Work, Members: []wire.UserID{"ben"}}))
+		sent := ann.say("club", name)
+		s.after(time.Second)
+
+		for _, query := range []string{"ışık", "o'nunez", "علي", "«ISIK O'NUNEZ»"} {
+			ann.finds(client.MessageSearch{Query: query}, sent)
+			q := client.NameSearch{Query: query}
+			s.says("[ben]", pick(sure(ann.Search().Friends(s.ctx, q)).Items, func(p client.Person) wire.UserID { return p.User }))
+			s.says("[club]", pick(sure(ann.Search().Groups(s.ctx, q)).Items, func(g *client.Info) wire.ConversationID { return g.ID }))
+			s.says("[ben]", pick(sure(ann.Search().Members(s.ctx, "", q)).Items, func(m client.FoundMember) wire.UserID { return m.Person.User }))
+		}
+	})
+}
+
 func TestSearchRefusesBadInput(t *testing.T) {
 	play(t, func(s *stage) {
 		s.user("ann").group("club", client.Work)
 		for _, c := range [][4]string{
 			{"ann", "messages", `{"query":" \"\" "}`, "nothing to search for"},
+			{"ann", "messages", `{"query":"«\u0640\u0301»"}`, "nothing to search for"},
 			{"ann", "messages", `{"query":"a b c d e f g h i j k"}`, "11 words"},
 			{"ann", "messages", `{"query":"` + strings.Repeat("x", 257) + `"}`, "257 bytes"},
 			{"ann", "messages", `{"query":"x","after":"AQ"}`, "not a cursor"},

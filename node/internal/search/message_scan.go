@@ -92,7 +92,7 @@ type scan struct {
 	page  page
 	work  time.Duration // that is left
 
-	termTokens   [][]token
+	termTokens   []termGrams
 	senderTokens []token
 
 	content content // a buffer
@@ -103,13 +103,15 @@ type scan struct {
 // stops, one position says what is left.
 func scanMessages(from source, q *messageQuery, conversations []*state.Searchable) (page, error) {
 	var k protocol.Checker
-	s := &scan{source: from, query: q, terms: parseTerms(&k, q.Query, q.MatchAny), page: page{limit: max(q.Limit, 1)}, work: q.Work}
-	if k.Err != nil {
+	if k.Text("query", q.Query, maxQueryBytes); k.Err != nil {
 		return page{}, k.Err
 	}
-	for _, term := range s.terms.folded {
-		s.termTokens = append(s.termTokens, appendGrams(nil, term))
+	// The caller's node has checked the number of terms. One of another release may count more or fewer than this one.
+	t := splitTerms(q.Query, q.MatchAny)
+	if len(t.folded)+len(q.Senders)+len(q.Types) == 0 {
+		return page{}, nil
 	}
+	s := &scan{source: from, query: q, terms: t, termTokens: t.grams(), page: page{limit: max(q.Limit, 1)}, work: q.Work}
 	for _, user := range q.Senders {
 		s.senderTokens = append(s.senderTokens, senderToken(user))
 	}
@@ -194,7 +196,7 @@ func (s *scan) addTokens(m *state.Message, folded []byte) {
 
 // mayMatch is false if matches is false for all messages in a filter that have no targets.
 func (s *scan) mayMatch(f filter) bool {
-	return satisfied(s.termTokens, s.query.MatchAny, func(grams []token) bool { return satisfied(grams, false, f.mayHave) }) &&
+	return satisfied(s.termTokens, s.query.MatchAny, func(grams termGrams) bool { return grams.mayBeIn(f) }) &&
 		satisfied(s.senderTokens, true, f.mayHave) &&
 		satisfied(s.query.Types, true, func(t pb.MessageType) bool { return f.mayHave(typeToken(t)) })
 }

@@ -22,7 +22,7 @@ func TestMatching(t *testing.T) {
 		{"東京でｺｰﾋｰを飲む", "コーヒー|を|ヒ|飲む", "ビ"},
 		{"내일 서울에서 만나요", "울|서울|\u1109\u1165", "설"},
 		{"买iPhone15手机🍵", "买i|e15手|5手|🍵", "e16"},
-		{"Straße cafe\u0301 Привет", "STRASSE|café|ПРИВ", "cafe"},
+		{"Straße cafe\u0301 Привет", "STRASSE|café|cafe|ПРИВ", "cafes"},
 		{`{"_lctype":-1,"_lctext":"plain"}`, "plain", "lctext"},
 		{`{"_lctype":-1,"_lctext":"\u8336","_lcattrs":{"a":"secret"}}`, "茶", "8336|secret"},
 		{`{"_lctype":-6,"_lctext":"see","_lcfile":{"url":"http://host","metaData":{"name":"Plan.pdf"}}}`, "see plan.pdf", `host|"see plan"`},
@@ -198,15 +198,17 @@ func TestIndexFollowsTheState(t *testing.T) {
 func FuzzFilterHasEveryMatch(f *testing.F) {
 	f.Add("买iPhone15手机", `"e15手" 买`)
 	f.Add(`{"_lctype":-1,"_lctext":"Straße"}`, "SSE")
+	f.Add("\u0645\u06cc \u062e\u0648\u0627\u0647\u0645", "\u0645\u064a\u200c\u062e\u0648\u0627\u0647\u0645")
+	f.Add("Nguye\u0302\u0303n’s Işık и\u0306", "«nguyen's ışık» ‘й’")
 	f.Fuzz(func(t *testing.T, body, query string) {
 		var c content
 		c.read(&state.Message{Body: []byte(body)})
 		terms := parseTerms(&protocol.Checker{}, query, false)
 		text := terms.fold(c.texts...)
 		filter := newFilter(appendGrams(nil, text))
-		for _, term := range terms.folded {
-			if terms.match(text) && !satisfied(appendGrams(nil, term), false, filter.mayHave) {
-				t.Errorf("the filter of %q lacks %q", text, term)
+		for i, grams := range terms.grams() {
+			if terms.match(text) && !grams.mayBeIn(filter) {
+				t.Errorf("the filter of %q lacks %q", text, terms.folded[i])
 			}
 		}
 	})
