@@ -8,6 +8,7 @@ import { onEscape } from "./keyboard.js";
 import { previewOf } from "./message/preview.js";
 import { SenderName } from "./message/sender.js";
 import { PagedList } from "./paged-list.js";
+import { findMatches, spellingsOf } from "./search-matches.js";
 
 /** The props of `Search`. */
 export interface SearchProps {
@@ -27,7 +28,8 @@ export function Search({
 }: SearchProps): ReactNode {
   const { strings } = useConfig();
   const [query, setQuery] = useState("");
-  const results = useSearch(query, conversation);
+  const hasTerms = spellingsOf(query).length > 0; // an opening quote alone has none
+  const results = useSearch(hasTerms ? query : "", conversation);
   const label = conversation ? strings.searchChat : strings.search;
   return (
     <div
@@ -44,7 +46,7 @@ export function Search({
           onChange={({ target }) => setQuery(target.value)}
         />
       </label>
-      {query.trim() ? (
+      {hasTerms ? (
         <PagedList
           key={query}
           {...results}
@@ -103,18 +105,20 @@ function Result({
 
 /** Returns the part of a text around its first match, with the matches marked. */
 function snippet(text: string, query: string): ReactNode {
-  const words = query.match(/[^\s"]+/g) ?? [query];
-  const pattern = new RegExp(
-    `(${words.map((word) => word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|")})`,
-    "i",
-  );
-  const first = Math.max(text.search(pattern), 0);
-  const before = [...text.slice(0, first)];
-  const shown =
-    (before.length > 20 ? "…" : "") +
-    before.slice(-20).join("") +
-    text.slice(first, first + 200);
-  return shown
-    .split(pattern)
-    .map((part, i) => (i % 2 ? <mark key={i}>{part}</mark> : part));
+  const matches = findMatches(text, query);
+  let at = matches[0]?.start ?? 0;
+  const before = [...text.slice(0, at)];
+  const limit = at + [...text.slice(at)].slice(0, 200).join("").length;
+  const parts: ReactNode[] = [
+    (before.length > 20 ? "…" : "") + before.slice(-20).join(""),
+  ];
+  for (const { start, end } of matches) {
+    if (start >= limit) break;
+    parts.push(
+      text.slice(at, start),
+      <mark key={start}>{text.slice(start, Math.min(end, limit))}</mark>,
+    );
+    at = end;
+  }
+  return [...parts, text.slice(at, limit)];
 }

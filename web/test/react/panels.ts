@@ -30,7 +30,8 @@ export function panelTests(stage: Stage): void {
     await shows(page, `.qr-main ${stored}`).toEqual(["Lunch?"]);
     await page.keyboard.press("Escape");
     await shows(page, "button:focus").toEqual(["2 replies"]);
-    await page.getByRole("searchbox").fill("noon");
+    await page.getByRole("searchbox").fill("«at nóon»");
+    await shows(page, ".qr-result mark").toEqual(["At noon"]);
     await page.locator(".qr-result").click();
     await shows(page, `.qr-panel ${stored}`).toEqual(["At noon", "OK"]);
     expect(await violations(page)).toEqual([]);

@@ -1,4 +1,5 @@
 import { useId, useState, type ComponentProps, type ReactNode } from "react";
+import { fold } from "../../../react/src/search-folding.js";
 
 /** Returns the value of a submitted form's field. */
 export type Values = (name: string) => string;
@@ -78,6 +79,7 @@ export function useFilter(
   label: string,
 ): [box: ReactNode, matches: (...texts: unknown[]) => boolean] {
   const [text, setText] = useState("");
+  const wanted = fold(text).trim();
   return [
     <input
       type="search"
@@ -86,8 +88,7 @@ export function useFilter(
       value={text}
       onChange={(e) => setText(e.target.value)}
     />,
-    (...texts) =>
-      texts.join(" ").toLowerCase().includes(text.trim().toLowerCase()),
+    (...texts) => !wanted || fold(texts.join(" ")).includes(wanted),
   ];
 }
 
