@@ -1,6 +1,8 @@
 package chat
 
 import (
+	"context"
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -26,6 +28,20 @@ func TestStepLimit(t *testing.T) {
 		synctest.Wait()
 		if release(); len(l.first) != 1 {
 			t.Errorf("%d permits are taken, want 1", len(l.first))
+		}
+	})
+}
+
+func TestEndedWatchDoesNotQuery(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &worker{steps: newStepLimit(), running: true}
+		for range cap(w.steps.first) {
+			w.steps.acquire(t.Context(), false)
+		}
+		time.AfterFunc(maxHold/2, w.end)
+		err := w.query(t.Context(), func(context.Context) error { return nil })
+		if !errors.Is(err, errEnded) {
+			t.Errorf("the query of a watch that ended while it waited: %v", err)
 		}
 	})
 }

@@ -58,6 +58,12 @@ func (w *worker) notify(change func()) {
 
 func (w *worker) end() { w.notify(func() { w.ended = true }) }
 
+func (w *worker) hasEnded() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.ended
+}
+
 func (w *worker) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		w.mu.Lock()
@@ -99,6 +105,9 @@ func (w *worker) query(ctx context.Context, read func(context.Context) error) er
 		w.release = w.steps.acquire(ctx, w.failed)
 		w.counted, w.deadline = true, time.Now().Add(stepTimeout)
 	}
+	if w.hasEnded() { // under overload, its client may have left while it waited
+		return errEnded
+	}
 	ctx, cancel := context.WithDeadline(ctx, w.deadline)
 	defer cancel()
 	return read(ctx)
@@ -114,11 +123,8 @@ func (w *worker) push(e *pb.Events) error {
 	if err != nil {
 		return err
 	}
-	w.mu.Lock()
-	ended := w.ended
-	w.mu.Unlock()
 	switch w.counted = true; {
-	case ended:
+	case w.hasEnded():
 		return errEnded
 	case !w.to.Push(frame, false):
 		return errFull
