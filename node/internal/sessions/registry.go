@@ -31,24 +31,30 @@ type registry struct {
 	user    map[userKey][]userSession   // of both kinds
 	closing map[string]bool             // names in others whose clients have logged out
 	asked   map[uint64]time.Time        // when native sessions were asked to move, by ID
-	signIns int                         // since the last garbage collection
+	settled int                         // sessions at the last garbage collection
 }
 
-// A garbage collection is due after minSignIns sign-ins, or after one for every sessionsPerSignIn
-// open sessions if that is more. So its cost per sign-in stays constant.
-const minSignIns, sessionsPerSignIn = 64, 8
+// A garbage collection is due when the sessions have grown by minGrowth, or by one in growthShare
+// if that is more. So its cost per session stays constant.
+const minGrowth, growthShare = 64, 8
 
-// collectionDue counts a sign-in, and reports whether to collect garbage. A sign-in allocates ten
+// collectionDue follows a sign-in, and reports whether to collect garbage. A sign-in allocates ten
 // times what the session keeps, and Go does not compact the heap. If a thousand clients arrived
 // without a collection, each would take twice its memory for as long as it stays.
+//
+// Sessions that replace others fill the gaps of those, and start none. An overloaded node whose
+// clients reconnect would otherwise spend most of its time collecting.
 func (l *registry) collectionDue() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.signIns++
-	if l.signIns < max(minSignIns, (len(l.all)+len(l.others))/sessionsPerSignIn) {
+	open := len(l.all) + len(l.others)
+	if 2*open < l.settled { // the heap has shrunk with them
+		l.settled = open
+	}
+	if open-l.settled < max(minGrowth, open/growthShare) {
 		return false
 	}
-	l.signIns = 0
+	l.settled = open
 	return true
 }
 

@@ -1,6 +1,7 @@
 package sessions
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/quorate/quorate/node/auth"
@@ -42,13 +43,29 @@ func TestSessionsOfAllProtocols(t *testing.T) {
 
 func TestCollectionDue(t *testing.T) {
 	var l registry
-	due := 0
-	for range 3 * minSignIns {
-		if l.collectionDue() {
-			due++
+	named := func(i int) door.Session { return door.Session{App: "app", User: "ann", Name: strconv.Itoa(i)} }
+	signIn := func(n int) (due int) {
+		for i := range n {
+			if l.open(named(i)); l.collectionDue() {
+				due++
+			}
+		}
+		return due
+	}
+	signOut := func(n int) {
+		for i := range n {
+			l.end(named(i))
 		}
 	}
-	if due != 3 {
-		t.Errorf("%d collections for %d sign-ins, want 3", due, 3*minSignIns)
+	if due := signIn(3 * minGrowth); due != 3 {
+		t.Errorf("%d collections for %d new sessions, want 3", due, 3*minGrowth)
+	}
+	for range 10 {
+		if signOut(minGrowth); signIn(minGrowth) != 0 {
+			t.Fatal("sessions that reconnect start a collection")
+		}
+	}
+	if signOut(3 * minGrowth); signIn(3*minGrowth) != 2 {
+		t.Error("a node that fills up again does not collect")
 	}
 }
