@@ -57,6 +57,7 @@ func (t *shardTail) adopt(f *follow) {
 		if sub.counted = false; sub.waiting != nil {
 			sub.waiting.id = 0 // it was one of the other tail's
 		}
-		t.registerLocked(sub)
+		t.renewLocked(sub)
 	}
+	t.releaseDeferredLocked()
 }

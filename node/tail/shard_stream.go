@@ -31,6 +31,7 @@ type shardTail struct {
 	doubted   []doubt                  // asked again a little later
 	nextID    uint64
 	wishes    [][]byte
+	deferred  deferredRegistrations
 	online    bool
 	met       bool // there was a stream
 	abandoned bool // its shard has ended
@@ -109,6 +110,12 @@ func (t *shardTail) removeLocked(sub *Subscription) {
 
 // registerLocked asks the hub whether the subscription's user may follow.
 func (t *shardTail) registerLocked(sub *Subscription) {
+	t.awaitLocked(sub)
+	t.sendRegistrationLocked(sub)
+}
+
+// awaitLocked has a subscription wait for the answer to a new registration.
+func (t *shardTail) awaitLocked(sub *Subscription) {
 	if sub.waiting == nil {
 		sub.waiting = &wait{willed: sub.follow.lastWill()}
 	}
@@ -116,7 +123,10 @@ func (t *shardTail) registerLocked(sub *Subscription) {
 	t.nextID++
 	sub.waiting.id, sub.waiting.removed = t.nextID, 0
 	t.waiting[t.nextID] = sub
-	t.wishLocked(register{id: t.nextID, log: sub.follow.log, user: sub.set.user}.append(nil))
+}
+
+func (t *shardTail) sendRegistrationLocked(sub *Subscription) {
+	t.wishLocked(register{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user}.append(nil))
 }
 
 // wishLocked queues a wish. Without a stream there is no need to: everything is
@@ -161,11 +171,13 @@ func (t *shardTail) connected() (again bool) {
 // to be told, it is told first.
 func (t *shardTail) registerAllLocked() {
 	t.wishes = slices.DeleteFunc(t.wishes, func(wish []byte) bool { return wish[0] == recordRegister })
+	t.deferred = deferredRegistrations{}
 	for _, f := range t.logs {
 		for _, sub := range f.subs {
-			t.registerLocked(sub)
+			t.renewLocked(sub)
 		}
 	}
+	t.releaseDeferredLocked()
 }
 
 func (t *shardTail) disconnected() {
@@ -230,6 +242,10 @@ func (l *lockedTail) pushed(p push) {
 // answered takes what the state says of a registration.
 func (l *lockedTail) answered(a answer) {
 	t := (*shardTail)(l)
+	if a.id == t.deferred.awaited {
+		t.deferred.awaited = 0
+		t.releaseDeferredLocked()
+	}
 	sub := t.waiting[a.id]
 	if sub == nil {
 		return
