@@ -129,7 +129,7 @@ func raftConfig(self wire.NodeID, opts Options) *raft.Config {
 	c.LocalID = raftnet.Server{Node: self, Generation: opts.Generation}.ID()
 	c.HeartbeatTimeout = time.Second
 	c.ElectionTimeout = time.Second
-	c.LeaderLeaseTimeout = 500 * time.Millisecond
+	c.LeaderLeaseTimeout = time.Second // no successor is elected sooner
 	c.CommitTimeout = 500 * time.Millisecond
 	c.TrailingLogs = opts.TrailingLogs
 	c.NoLegacyTelemetry = true

@@ -50,6 +50,7 @@ func (l *link) write() {
 	idle := time.NewTimer(opts.Ping)
 	defer idle.Stop()
 	var batch [][]byte
+	var yield yielder
 	last := time.Now()
 	if l.dialed && p.hurried() {
 		last = last.Add(-opts.Ping)
@@ -74,9 +75,7 @@ func (l *link) write() {
 		idle.Reset(due.Sub(now))
 		select {
 		case <-p.wake:
-			// Whoever else has frames and is ready to run queues them first: on a busy
-			// node more frames go in one write, on an idle one this costs nothing.
-			runtime.Gosched()
+			yield.unlessSlow(runtime.Gosched)
 		case <-p.ride.C:
 		case <-idle.C:
 		case <-l.dead:
