@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -43,6 +44,8 @@ type cluster struct {
 	on func(n *node, r *pb.Request) fate
 	// drop says which pushes are lost.
 	drop func(log string, offset uint64) bool
+	// pongDelay is how long a node takes to answer a ping, in nanoseconds.
+	pongDelay atomic.Int64
 	// unlatched nodes do not keep the order where they refuse.
 	unlatched bool
 	// void session tokens are refused.
@@ -322,6 +325,7 @@ func (n *node) serve(conn transport.Conn) {
 				s.send(&pb.ServerFrame{Body: &pb.ServerFrame_Closing{Closing: refusal}})
 			}
 		case *pb.ClientFrame_Ping:
+			time.Sleep(time.Duration(n.c.pongDelay.Load()))
 			s.send(&pb.ServerFrame{Body: &pb.ServerFrame_Pong{Pong: &pb.Pong{Nonce: body.Ping.GetNonce()}}})
 		case *pb.ClientFrame_Request:
 			if !s.request(proto.Clone(body.Request).(*pb.Request)) {

@@ -123,6 +123,8 @@ func (s *session) take(f *pb.ServerFrame) error {
 		s.link.mu.following.events(body.Events)
 	case *pb.ServerFrame_Ping:
 		s.link.pong(s, body.Ping.GetNonce())
+	case *pb.ServerFrame_Pong:
+		s.link.lag.observe(time.Since(s.began) - time.Duration(body.Pong.GetNonce())) //nolint:gosec // our own ping's time
 	case *pb.ServerFrame_Nodes:
 		s.nodes.Store(body.Nodes)
 	case *pb.ServerFrame_Goaway:
@@ -131,7 +133,7 @@ func (s *session) take(f *pb.ServerFrame) error {
 	case *pb.ServerFrame_Closing:
 		return errorOf(body.Closing)
 	}
-	return nil // a pong has been heard; what is newer than this client is ignored
+	return nil // what is newer than this client is ignored
 }
 
 // write sends what the link has for the session, and pings, until it is over.
@@ -144,10 +146,12 @@ func (s *session) write() {
 			s.end(transport.CloseTimeout, fmt.Errorf("write to %s: %w", s.server, err))
 			return
 		}
-		timer.Reset(time.Until(wake))
+		set := time.Now()
+		timer.Reset(wake.Sub(set))
 		select {
 		case <-s.kick:
 		case <-timer.C:
+			s.link.lag.observeStall(min(time.Since(wake), time.Since(set))) // the reader may be as late
 		case <-s.ended:
 			return
 		}
@@ -258,7 +262,7 @@ func (s *session) unanswered(heard time.Time) bool {
 }
 
 func (s *session) patience() time.Duration {
-	return s.link.opts.Silence - s.link.opts.Silence/4
+	return s.link.lag.extend(s.link.opts.Silence - s.link.opts.Silence/4)
 }
 
 // node is the session's node.
