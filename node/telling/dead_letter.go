@@ -19,7 +19,7 @@ const (
 
 // letters returns the dead letters that an operator has asked to redeliver.
 func (t *teller) letters() ([]*task, error) {
-	if !t.decided.Swap(false) {
+	if t.background.letters > 0 || !t.decided.Swap(false) {
 		return nil, nil
 	}
 	var all []*task
@@ -68,7 +68,7 @@ func (t *teller) postpone(k *task, m *outlet.Move) {
 	if l == nil || k.told > l.After || l.Since == 0 { // it is another entry than last time
 		l = &late{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.r.opts.Millis()}}}
 	}
-	l.After, l.Reason = k.told, reason(k.err)
+	l.After, l.Reason, l.running = k.told, reason(k.err), false
 	l.Tries++
 	wait := waitAfter(l.Tries)
 	if errors.Is(k.err, ErrRefused) {
@@ -94,11 +94,8 @@ func (t *teller) postpone(k *task, m *outlet.Move) {
 		letter.Upto = k.upto
 		m.Letters = append(m.Letters, letter)
 		delete(t.late, k.id)
-		if k.late != nil {
-			m.Told = append(m.Told, k.id)
-		}
-		k.told = k.upto
-		t.reach(k)
+		k.told = max(k.told, k.upto)
+		t.proceed(k, m)
 		return
 	}
 	m.Late = append(m.Late, l.Late)

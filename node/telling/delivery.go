@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"sync"
+	"time"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"
@@ -14,12 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-const (
-	// atOnce is how many conversations are told at the same time.
-	atOnce = 32
-	// page is how many entries are told with one call.
-	page = 100
-)
+// page is how many entries are told with one call.
+const page = 100
 
 // task is a part of a conversation's log that is to be told, and what came of it.
 type task struct {
@@ -32,24 +28,10 @@ type task struct {
 	late   *late          // it was late before
 	letter *outlet.Letter // it is one
 
-	told wire.Offset // how far it came
-	next wire.Offset // the entry that was not taken; 0: none was shown
-	err  error
-}
-
-// tell does tasks, some at the same time.
-func (t *teller) tell(ctx context.Context, tasks []*task) {
-	turns := make(chan struct{}, atOnce)
-	var all sync.WaitGroup
-	for _, k := range tasks {
-		turns <- struct{}{}
-		all.Go(func() {
-			defer func() { <-turns }()
-			k.told = k.after
-			k.err = t.tellLog(ctx, k)
-		})
-	}
-	all.Wait()
+	began time.Time
+	told  wire.Offset // how far it came
+	next  wire.Offset // the entry that was not taken; 0: none was shown
+	err   error
 }
 
 // tellLog tells a part of a conversation's log, or the first pages of it.

@@ -21,7 +21,7 @@ const (
 	// round is how many entries, or conversations, one round is about, after which the
 	// place is noted. A packed entry of the raft log may have some more.
 	round = 250
-	// retried is how many conversations that are late, and letters, are tried at a time.
+	// retried is how many letters are tried at a time.
 	retried = 64
 )
 
@@ -43,10 +43,10 @@ type teller struct {
 	reached map[wire.ConversationID]reached
 	sifted  sifted
 
-	again   chan []*task // what was tried again, when it is done
-	done    []*task      // the same, taken out
-	trying  bool         // something is tried again now
-	retries sync.WaitGroup
+	running    sync.WaitGroup
+	finished   chan *task
+	background background
+	done       []*task // of the background, not settled yet
 }
 
 // reached is how far a conversation was told, where that may be beyond the place.
@@ -93,9 +93,9 @@ func (t *teller) lead(ctx context.Context) error {
 		t.reached[r.Conversation] = reached{r.Offset, place.Upto + 1}
 	}
 	t.decided.Store(true)
-	t.again, t.done, t.trying = make(chan []*task, 1), nil, false
+	t.finished, t.background, t.done = make(chan *task, atOnce), background{}, nil
 	ctx, stop := context.WithCancel(ctx)
-	defer t.retries.Wait()
+	defer t.running.Wait()
 	defer stop()
 	if b := (*t.r.heard.Load())[t.key.app]; b != nil && t.place.Moves == 0 { // it begins where this node learned of it
 		upto, stamp := b.beginning()
@@ -117,15 +117,19 @@ func (t *teller) lead(ctx context.Context) error {
 
 // wait returns when there may be something to do.
 func (t *teller) wait(ctx context.Context) {
+	if len(t.done) > 0 {
+		return
+	}
 	var due <-chan time.Time
-	if next, some := t.late.next(); some && !t.trying {
+	if next, some := t.late.next(&t.background); some {
 		timer := time.NewTimer(time.Until(next))
 		defer timer.Stop()
 		due = timer.C
 	}
 	select {
 	case <-t.told:
-	case t.done = <-t.again:
+	case k := <-t.finished:
+		t.receive(k)
 	case <-due:
 	case <-ctx.Done():
 	}
@@ -190,11 +194,10 @@ func (t *teller) do(ctx context.Context, tasks []*task, m *outlet.Move) error {
 		}
 		m.Upto = 0
 	}
-	t.tell(ctx, tasks)
+	t.tell(ctx, tasks, m)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	t.settle(tasks, m)
 	if m.Upto == 0 && len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) == 0 {
 		return nil
 	}

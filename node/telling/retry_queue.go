@@ -28,6 +28,9 @@ type late struct {
 	refused int // how often the entry was refused that is next, since this replica leads
 
 	more bool // it had something since it was tried again: it is looked at once more
+
+	running bool // it is being told
+	hurried bool // meanwhile an operator wanted it tried at once
 }
 
 // Resting is an outlet that has pauses of its own.
@@ -52,96 +55,91 @@ func newWaiting(rows []outlet.Late) waiting {
 	return w
 }
 
-// due returns some of those that are to be tried now, as tasks.
-func (w waiting) due(now time.Time) []*task {
-	var all []*task
+// next returns when the first of those that may be told is due; false: there is none.
+func (w waiting) next(b *background) (first time.Time, some bool) {
 	for _, l := range w {
-		if len(all) == retried {
-			break
-		}
-		if !l.next.After(now) {
-			l.more = false
-			all = append(all, &task{id: l.Conversation, after: l.After, pages: latePages, late: l})
-		}
-	}
-	return all
-}
-
-// next returns when the first of them is due; false: there is none.
-func (w waiting) next() (first time.Time, some bool) {
-	for _, l := range w {
-		if !some || l.next.Before(first) {
+		if b.admits(l) && (!some || l.next.Before(first)) {
 			first, some = l.next, true
 		}
 	}
 	return first, some
 }
 
-// hurry has all of them tried now.
-func (w waiting) hurry() {
-	for _, l := range w {
-		l.next = time.Time{}
+// hurry ends the backoffs of some conversations, and those of the sink.
+func (t *teller) hurry(these waiting) {
+	for _, l := range these {
+		l.next, l.hurried = time.Time{}, l.running
+	}
+	if o, ok := t.outlet.(Resting); ok {
+		o.Hurry()
 	}
 }
 
-// retry takes what came of what was tried again, and begins with others, if none are being
-// tried.
+// retry settles the tasks that have ended in the background, and starts those that are due.
 func (t *teller) retry(ctx context.Context, m *outlet.Move) error {
-	if t.done == nil {
-		select {
-		case t.done = <-t.again:
-		default:
+	for len(t.finished) > 0 {
+		t.receive(<-t.finished)
+	}
+	settledLetter := false
+	for _, k := range t.done {
+		t.settle(k, m)
+		settledLetter = settledLetter || k.letter != nil
+		if l := t.late[k.id]; l != nil && k.late != nil && k.late.hurried {
+			t.hurry(waiting{k.id: l})
 		}
 	}
-	if t.done != nil {
-		t.settle(t.done, m)
-		t.done, t.trying = nil, false
-	}
-	if t.trying {
-		return nil
-	}
+	t.done = nil
 	if t.hurried.Swap(false) {
-		t.late.hurry()
-		if o, ok := t.outlet.(Resting); ok {
-			o.Hurry()
+		t.hurry(t.late)
+	}
+	now := time.Now()
+	for _, l := range t.late {
+		if t.background.admits(l) && !l.next.After(now) {
+			l.more, l.running = false, true
+			t.startRetry(ctx, &task{id: l.Conversation, after: l.After, pages: latePages, late: l})
 		}
 	}
-	tasks := t.late.due(time.Now())
-	letters, err := t.letters()
-	if err != nil {
-		return err
-	}
-	if tasks = append(tasks, letters...); len(tasks) == 0 {
+	if settledLetter {
+		t.wake() // the letters are read again when the move is applied
 		return nil
 	}
-	t.trying = true
-	t.retries.Go(func() {
-		t.tell(ctx, tasks)
-		t.again <- tasks
-	})
-	return nil
+	letters, err := t.letters()
+	for _, k := range letters {
+		t.startRetry(ctx, k)
+	}
+	return err
 }
 
-// settle takes what came of tasks, and adds to a move what is to be noted of it.
-func (t *teller) settle(tasks []*task, m *outlet.Move) {
-	for _, k := range tasks {
-		switch {
-		case k.letter != nil:
-			t.settleLetter(k, m)
-		case k.err != nil:
-			t.postpone(k, m)
-		case k.told < k.upto, k.late != nil && k.late.more: // the rest waits for its turn
-			l := &late{Late: outlet.Late{Conversation: k.id, After: k.told}}
-			t.late[k.id] = l
-			m.Late = append(m.Late, l.Late)
-		case k.late != nil:
-			delete(t.late, k.id)
-			m.Told = append(m.Told, k.id)
-			t.reach(k)
-		default:
-			t.reach(k)
-		}
+func (t *teller) startRetry(ctx context.Context, k *task) {
+	*t.background.of(k)++
+	t.start(ctx, k)
+}
+
+// settle takes what came of a task, and adds to a move what is to be noted of it.
+func (t *teller) settle(k *task, m *outlet.Move) {
+	switch {
+	case k.letter != nil:
+		t.settleLetter(k, m)
+	case k.err != nil:
+		t.postpone(k, m)
+	default:
+		t.proceed(k, m)
 	}
+}
+
+// proceed goes on behind what a task has told.
+func (t *teller) proceed(k *task, m *outlet.Move) {
+	if k.told < k.upto || k.late != nil && k.late.more { // the rest waits for its turn
+		l := &late{Late: outlet.Late{Conversation: k.id, After: k.told}}
+		t.late[k.id] = l
+		m.Late = append(m.Late, l.Late)
+		return
+	}
+	if k.late != nil {
+		delete(t.late, k.id)
+		m.Told = append(m.Told, k.id)
+	}
+	t.reach(k)
 }
 
 func reason(err error) string {
