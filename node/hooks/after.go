@@ -45,10 +45,12 @@ func (a After) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, e
 
 // notify calls a hook whose answer does not matter: a function that has failed was called.
 func (e *Engine) notify(ctx context.Context, hook string, told any) error {
-	ctx, cancel := context.WithTimeout(ctx, patienceAfter)
-	defer cancel()
-	var ignored any
-	err := e.take(ctx, e.notes, func() error { return e.try(ctx, hook, told, &ignored) })
+	err := e.take(ctx, lane{hook: hook}, func() error {
+		ctx, cancel := context.WithTimeout(ctx, patienceAfter)
+		defer cancel()
+		var ignored any
+		return e.try(ctx, hook, told, &ignored)
+	})
 	if errors.Is(err, errFunction) {
 		return nil
 	}

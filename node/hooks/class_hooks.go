@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/keyedsem"
 	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/outbound"
 )
@@ -37,9 +38,8 @@ type Classes struct {
 	*Engine
 
 	known    discovery
-	nested   chan struct{} // turns of hooks that the engine's own requests cause: outer hooks wait for them
-	unlisted atomic.Bool   // the last request for the list has failed
-	signed   atomic.Bool   // the engine's SDK checks a signature in the object, not the hook key
+	unlisted atomic.Bool // the last request for the list has failed
+	signed   atomic.Bool // the engine's SDK checks a signature in the object, not the hook key
 }
 
 // ClassOptions are what [Classes] needs beside the app.
@@ -58,9 +58,9 @@ func NewClasses(app cluster.App, s door.Settings, o ClassOptions) *Classes {
 	return &Classes{
 		Engine: &Engine{
 			app: app, settings: s, host: o.Host, asker: outbound.NewAsker(o.Dialer, maxObjectAnswer, atOnce/4),
-			turns: make(chan struct{}, atOnce), notes: make(chan struct{}, atOnce), logger: o.Logger.With("app", app.ID),
+			permits: keyedsem.New[lane](atOnce), logger: o.Logger.With("app", app.ID),
 		},
-		known: discovery{store: o.Lists, refreshing: make(chan struct{}, 1)}, nested: make(chan struct{}, atOnce),
+		known: discovery{store: o.Lists, refreshing: make(chan struct{}, 1)},
 	}
 }
 
@@ -126,11 +126,7 @@ type Call struct {
 func (c *Classes) Before(ctx context.Context, call *Call) (map[string]json.RawMessage, error) {
 	ctx, cancel := context.WithTimeout(ctx, BeforeTimeout)
 	defer cancel()
-	turns := c.turns
-	if call.Nested {
-		turns = c.nested
-	}
-	answer, err := c.run(ctx, turns, call)
+	answer, err := c.run(ctx, &lane{hook: call.Hook.String(), nested: call.Nested}, call)
 	if err != nil && !errors.Is(err, ErrUndefined) && !errors.As(err, new(*RefusedError)) {
 		err = &UnavailableError{call.Hook, err}
 	}
@@ -143,7 +139,7 @@ func (c *Classes) After(ctx context.Context, call *Call) error {
 	bounded, cancel := context.WithTimeout(ctx, afterTimeout)
 	defer cancel()
 	sent := false
-	err := c.take(bounded, c.notes, func() error {
+	err := c.take(bounded, lane{hook: call.Hook.String()}, func() error {
 		sent = true
 		ctx, cancel := context.WithTimeout(ctx, afterTimeout)
 		defer cancel()
@@ -168,8 +164,8 @@ func (c *Classes) answers(ctx context.Context) bool {
 	return err == nil
 }
 
-// run calls a hook in its turn, and logs when the engine stops answering and when it answers again.
-func (c *Classes) run(ctx context.Context, turns chan struct{}, call *Call) (answer map[string]json.RawMessage, err error) {
+// run calls a hook, with a permit of a lane if one is given, and logs when the engine stops answering and when it answers again.
+func (c *Classes) run(ctx context.Context, in *lane, call *Call) (answer map[string]json.RawMessage, err error) {
 	exchange := func() error {
 		signed := c.signed.Load()
 		answer, err = c.exchange(ctx, call, signed)
@@ -180,10 +176,10 @@ func (c *Classes) run(ctx context.Context, turns chan struct{}, call *Call) (ans
 		}
 		return err
 	}
-	if turns == nil {
+	if in == nil {
 		err = exchange()
 	} else {
-		err = c.take(ctx, turns, exchange)
+		err = c.take(ctx, *in, exchange)
 	}
 	if errors.As(err, new(*RefusedError)) || errors.Is(err, ErrUndefined) {
 		c.note(call.Hook.String(), nil)

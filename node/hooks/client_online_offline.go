@@ -59,6 +59,8 @@ func (e *Engine) ofClient(hook string, s door.Session, told client, run func(fun
 	told.ID, told.Address, told.Tag, told.Session, told.Timestamp = s.User, s.Address, s.Tag, s.Name, e.host.Millis()
 	run(func(ctx context.Context) {
 		defer e.notices.Add(-1)
+		ctx, cancel := context.WithTimeout(ctx, patienceAfter)
+		defer cancel()
 		_ = e.notify(ctx, hook, told) // once: who is there now is asked for over REST
 	})
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/keyedsem"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/wire"
@@ -22,7 +23,7 @@ import (
 
 const (
 	maxAnswer = 128 << 10 // a message of the largest size, as JSON
-	atOnce    = 128       // hooks of an app that are called at the same time by this node
+	atOnce    = 128       // calls of one hook of an app that this node makes at the same time
 )
 
 // Host is the node.
@@ -42,11 +43,10 @@ type Engine struct {
 	names    []string // of the hooks that it has
 	host     Host
 	asker    *outbound.Asker
-	turns    chan struct{}
-	notes    chan struct{} // turns of hooks for which nobody waits
-	down     atomic.Bool   // the last call has failed
-	notices  atomic.Int64  // of sessions, that are on their way
-	hung     hanging       // of the hook about who is away
+	permits  *keyedsem.Semaphore[lane]
+	down     atomic.Bool  // the last call has failed
+	notices  atomic.Int64 // of sessions, that are on their way
+	hung     hanging      // of the hook about who is away
 	logger   *slog.Logger
 }
 
@@ -57,7 +57,7 @@ func NewEngine(host Host, app cluster.App, s door.Settings, dialer *outbound.Dia
 	}
 	return &Engine{
 		app: app, settings: s, names: strings.Fields(s.Hooks.Names), host: host,
-		asker: outbound.NewAsker(dialer, maxAnswer, atOnce/4), turns: make(chan struct{}, atOnce), notes: make(chan struct{}, atOnce), logger: logger.With("app", app.ID),
+		asker: outbound.NewAsker(dialer, maxAnswer, atOnce/4), permits: keyedsem.New[lane](atOnce), logger: logger.With("app", app.ID),
 	}
 }
 
@@ -66,18 +66,22 @@ func (e *Engine) has(hook string) bool { return slices.Contains(e.names, hook) }
 // call calls a hook for which somebody waits. What it returns is decoded into the result, if it is
 // anything.
 func (e *Engine) call(ctx context.Context, hook string, params, result any) error {
-	return e.take(ctx, e.turns, func() error { return e.try(ctx, hook, params, result) })
+	return e.take(ctx, lane{hook: hook}, func() error { return e.try(ctx, hook, params, result) })
 }
 
-// take does something in its turn.
-func (e *Engine) take(ctx context.Context, turns chan struct{}, do func() error) error {
-	select {
-	case turns <- struct{}{}:
-		defer func() { <-turns }()
-		return do()
-	case <-ctx.Done():
-		return fmt.Errorf("%d hooks are waited for: %w", cap(turns), ctx.Err())
+// lane is what calls share their permits with. Each hook has its own, so one that hangs delays no other.
+type lane struct {
+	hook   string
+	nested bool // the engine's own request has caused the call, and an outer call waits for it
+}
+
+// take does something with a permit.
+func (e *Engine) take(ctx context.Context, in lane, do func() error) error {
+	if err := e.permits.Acquire(ctx, in); err != nil {
+		return fmt.Errorf("%d hooks are waited for: %w", atOnce, err)
 	}
+	defer e.permits.Release(in)
+	return do()
 }
 
 // try calls a hook, and says in the log when the engine stops answering, and answers again.

@@ -60,7 +60,7 @@ func (e *Engine) away(ctx context.Context, conversation string, m *state.Message
 		}
 	}
 	var said Waking
-	err := e.take(ctx, e.notes, func() error { // it takes no turn from hooks that senders wait for
+	err := e.take(ctx, lane{hook: hookAway}, func() error {
 		if e.host.Millis() < e.hung.until.Load() {
 			return context.DeadlineExceeded
 		}

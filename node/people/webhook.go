@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/keyedsem"
 	"github.com/quorate/quorate/outbound"
 )
 
@@ -59,21 +60,19 @@ func Sign(secret string, millis int64, body []byte) string {
 const (
 	askTimeout = 5 * time.Second
 	maxAnswer  = 64 << 10
-	maxAsked   = 64 // questions of all apps at the same time
+	maxAsked   = 64 // requests to one URL at the same time
 )
 
 // Servers asks servers that the dialer lets it ask. It follows no redirections, and takes
 // answers of up to 64 KiB that come within 5 seconds.
 func Servers(dialer *outbound.Dialer) Asks {
 	asker := outbound.NewAsker(dialer, maxAnswer, 4)
-	turns := make(chan struct{}, maxAsked)
+	permits := keyedsem.New[string](maxAsked)
 	return func(ctx context.Context, server string, body []byte, signature string) (int, []byte, error) {
-		select {
-		case turns <- struct{}{}:
-			defer func() { <-turns }()
-		default:
+		if !permits.TryAcquire(server) {
 			return 0, nil, ErrBusy
 		}
+		defer permits.Release(server)
 		ctx, cancel := context.WithTimeout(ctx, askTimeout)
 		defer cancel()
 		return asker.Post(ctx, server, http.Header{HeaderSignature: {signature}}, body)

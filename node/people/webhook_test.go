@@ -41,6 +41,26 @@ func TestServers(t *testing.T) {
 	}
 }
 
+func TestHangingServerRefusesNoOther(t *testing.T) {
+	arrived, release := make(chan struct{}), make(chan struct{})
+	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/hangs" {
+			arrived <- struct{}{}
+			<-release
+		}
+	}))
+	defer server.Close()
+	defer close(release)
+	ask := Servers(outbound.New(server.URL))
+	for range maxAsked {
+		go func() { _, _, _ = ask(t.Context(), server.URL+"/hangs", nil, "") }()
+		<-arrived
+	}
+	if status, _, err := ask(t.Context(), server.URL+"/other", nil, ""); status != http.StatusOK {
+		t.Errorf("another app's server: %d, %v", status, err)
+	}
+}
+
 func TestSign(t *testing.T) {
 	if got, want := Sign("master", 1700000000000, []byte("{}")), "4ee44eb23daf2a3be00cf842dd6a27c26b269e76f0d920c10bfde28952ea6a31"; got != want {
 		t.Errorf("signed %s, want %s", got, want)

@@ -68,10 +68,12 @@ func (s *stage) do(c kernel.Command) {
 }
 
 // write counts an object up, so many times.
-func (s *stage) write(id string, times int) {
+func (s *stage) write(id string, times int) { s.writeIn("Tea", id, times) }
+
+func (s *stage) writeIn(class, id string, times int) {
 	for range times {
 		s.do(&document.Notify{Notice: document.Notice{Hook: "afterUpdate"}, Write: &document.Save{
-			Class: "Tea", ID: id, Mode: document.Upsert, Changes: []document.Change{{Path: "n", Op: jsonop.Increment, Value: []byte("1")}},
+			Class: class, ID: id, Mode: document.Upsert, Changes: []document.Change{{Path: "n", Op: jsonop.Increment, Value: []byte("1")}},
 		}})
 	}
 }
@@ -189,6 +191,29 @@ func TestOneObjectFails(t *testing.T) {
 			t.Errorf("%+v", reasons)
 		}
 	})
+}
+
+// The hook of one class hangs for all its objects, or fails like a server that is down.
+func TestOneClassDelaysNoOther(t *testing.T) {
+	for _, takes := range []time.Duration{0, 20 * time.Second} {
+		virtual.Test(t, func(t *testing.T) {
+			s := newStage(t)
+			s.plays(func(ctx context.Context, id, _ string) error {
+				if id == "good" {
+					return nil
+				}
+				return errors.Join(clock.Sleep(ctx, takes), errDown)
+			})
+			for i := range 4 * atOnce {
+				s.writeIn("Broken", strconv.Itoa(i), 1)
+			}
+			s.write("good", 1)
+			s.after(time.Millisecond, "good", "1")
+			time.Sleep(10 * time.Minute)
+			s.write("good", 1)
+			s.after(time.Millisecond, "good", "1 2")
+		})
+	}
 }
 
 func TestNewLeaderRepeats(t *testing.T) {

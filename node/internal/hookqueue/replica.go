@@ -8,7 +8,8 @@
 //   - The events of one object are delivered one at a time, in the order of its changes.
 //   - An object whose events fail holds up no other. An event that is refused five times, or still fails
 //     after a day, becomes a dead letter, and the object's next event follows.
-//   - While an app's server is unreachable, a shard probes it with one event at a time.
+//   - While an app's server is unreachable, a shard probes it with one event of each class at a time.
+//   - A class whose hooks hang or fail delays no other class.
 //   - Nothing runs for an app that has no server.
 package hookqueue
 

@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// atOnce is for how many objects of an app a shard delivers at the same time.
+	// atOnce is for how many objects of a class a shard delivers at the same time.
 	atOnce = 16
-	// maxTracked is how many objects of an app a dispatcher keeps in memory, at about 300 bytes each. It
+	// maxTracked is how many objects of a class a dispatcher keeps in memory, at about 300 bytes each. It
 	// finds further ones in the rows when half of these are done.
 	maxTracked = 20_000
 	// outageAfter is how many events fail in a row before the server is taken to be down.
@@ -57,6 +57,24 @@ func (s *schedule) Pop() any {
 	return o
 }
 
+// lane is the objects of one class. Each class has its own hooks, so each has its own limits and backoff.
+type lane struct {
+	schedule  schedule
+	tracked   int
+	active    int
+	untracked bool      // the rows may have objects that are not tracked
+	outages   int       // events and probes that have failed since a hook has last answered
+	paused    time.Time // until when no probe is sent
+}
+
+// wait returns how long it is until the next delivery may begin.
+func (l *lane) wait() time.Duration {
+	if len(l.schedule) == 0 || l.active >= atOnce || l.outages >= outageAfter && l.active > 0 {
+		return maxBackoff
+	}
+	return max(time.Until(l.schedule[0].due), time.Until(l.paused))
+}
+
 // dispatcher decides when the events of an app's objects in one shard are delivered.
 type dispatcher struct {
 	courier
@@ -66,19 +84,17 @@ type dispatcher struct {
 
 	mu        sync.Mutex
 	tracked   map[document.Key]*object
-	schedule  schedule
+	lanes     map[string]*lane // by class; only classes with after-hooks have events
 	order     uint64
-	active    int
-	untracked bool      // the rows may have objects that are not tracked
-	outages   int       // events and probes that have failed since the server has last answered
-	paused    time.Time // until when no probe is sent
-	failing   *object   // the one whose event has failed last
-	reason    string    // why; empty once that event is settled
+	unscanned bool    // the rows have not been read yet, or that has failed
+	failing   *object // the one whose event has failed last
+	reason    string  // why; empty once that event is settled
 }
 
 func newDispatcher(app wire.AppID, rows Rows, opts Options, stop context.CancelFunc) *dispatcher {
 	return &dispatcher{
-		courier: courier{app, rows, opts}, stop: stop, wake: make(chan struct{}, 1), tracked: map[document.Key]*object{}, untracked: true,
+		courier: courier{app, rows, opts}, stop: stop, wake: make(chan struct{}, 1), tracked: map[document.Key]*object{},
+		lanes: map[string]*lane{}, unscanned: true,
 	}
 }
 
@@ -89,41 +105,47 @@ func (d *dispatcher) signal() {
 	}
 }
 
-// queued takes note that an object has an event. It returns false if there is no room to track it.
-func (d *dispatcher) queued(key document.Key) bool {
+// queued takes note that an object has an event.
+func (d *dispatcher) queued(key document.Key) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	l := d.lanes[key.Class]
+	if l == nil {
+		l = &lane{}
+		d.lanes[key.Class] = l
+	}
 	switch o := d.tracked[key]; {
 	case o != nil:
 		o.grown = true
-	case len(d.tracked) >= maxTracked:
-		d.untracked = true
-		return false
+	case l.tracked >= maxTracked:
+		l.untracked = true
 	default:
 		o = &object{key: key}
 		d.tracked[key] = o
+		l.tracked++
 		d.opts.Counts.Waiting.Add(1)
 		d.plan(o, 0)
 		d.signal()
 	}
-	return true
 }
 
 func (d *dispatcher) plan(o *object, after time.Duration) {
 	d.order++
 	o.due, o.order = time.Now().Add(after), d.order
-	heap.Push(&d.schedule, o)
+	heap.Push(&d.lanes[o.key.Class].schedule, o)
 }
 
 // hurry ends all backoffs.
 func (d *dispatcher) hurry() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.paused = time.Time{}
-	for _, o := range d.schedule {
-		o.due = time.Time{}
+	for _, l := range d.lanes {
+		l.paused = time.Time{}
+		for _, o := range l.schedule {
+			o.due = time.Time{}
+		}
+		heap.Init(&l.schedule)
 	}
-	heap.Init(&d.schedule)
 	d.signal()
 }
 
@@ -155,17 +177,26 @@ func (d *dispatcher) run(ctx context.Context) {
 // scan looks in the rows for objects that are not tracked, if there may be any and there is room.
 func (d *dispatcher) scan(ctx context.Context) {
 	d.mu.Lock()
-	wanted := d.untracked && len(d.tracked) <= maxTracked/2
-	d.untracked = d.untracked && !wanted
+	wanted := d.unscanned
+	d.unscanned = false
+	for _, l := range d.lanes {
+		if l.untracked && l.tracked <= maxTracked/2 {
+			wanted, l.untracked = true, false
+		}
+	}
 	d.mu.Unlock()
 	if !wanted {
 		return
 	}
-	if err := d.rows.Queues(d.app, func(key document.Key) bool { return ctx.Err() == nil && d.queued(key) }); err != nil {
+	err := d.rows.Queues(d.app, func(key document.Key) bool {
+		d.queued(key)
+		return ctx.Err() == nil
+	})
+	if err != nil {
 		d.opts.Logger.Warn("the events for an app's hooks cannot be read; that is tried again", "app", d.app, "error", err)
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		d.untracked = true
+		d.unscanned = true
 	}
 }
 
@@ -174,17 +205,16 @@ func (d *dispatcher) scan(ctx context.Context) {
 func (d *dispatcher) next() (_ *object, probe bool, wait time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	probe = d.outages >= outageAfter
-	if len(d.schedule) == 0 || d.active >= atOnce || probe && d.active > 0 {
-		return nil, false, maxBackoff
+	wait = maxBackoff
+	for _, l := range d.lanes {
+		if wait = min(wait, l.wait()); wait <= 0 {
+			o := heap.Pop(&l.schedule).(*object) //nolint:forcetypeassert // it has nothing else
+			o.grown = false
+			l.active++
+			return o, l.outages >= outageAfter, 0
+		}
 	}
-	if wait = max(time.Until(d.schedule[0].due), time.Until(d.paused)); wait > 0 {
-		return nil, false, wait
-	}
-	o := heap.Pop(&d.schedule).(*object) //nolint:forcetypeassert // it has nothing else
-	o.grown = false
-	d.active++
-	return o, probe, 0
+	return nil, false, wait
 }
 
 // done takes the result of a delivery.
@@ -192,17 +222,18 @@ func (d *dispatcher) done(o *object, probe bool, r result) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	defer d.signal()
-	d.active--
+	l := d.lanes[o.key.Class]
+	l.active--
 	if r.reason != "" || d.failing == o {
 		d.failing, d.reason = o, r.reason
 	}
 	switch {
 	case r.reached:
-		d.outages, d.paused = 0, time.Time{}
-	case r.unreachable && (probe || d.outages < outageAfter) && (o.tries == 1 || d.outages >= outageAfter):
+		l.outages, l.paused = 0, time.Time{}
+	case r.unreachable && (probe || l.outages < outageAfter) && (o.tries == 1 || l.outages >= outageAfter):
 		// Only an event's first failure counts towards an outage: one event may make the server fail for ever.
-		if d.outages++; d.outages >= outageAfter {
-			d.paused = time.Now().Add(retryDelay(d.outages - outageAfter + 1))
+		if l.outages++; l.outages >= outageAfter {
+			l.paused = time.Now().Add(retryDelay(l.outages - outageAfter + 1))
 		}
 	}
 	switch {
@@ -212,6 +243,7 @@ func (d *dispatcher) done(o *object, probe bool, r result) {
 		d.plan(o, 0)
 	default:
 		delete(d.tracked, o.key)
+		l.tracked--
 		d.opts.Counts.Waiting.Add(-1)
 	}
 }
