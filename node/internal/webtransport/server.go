@@ -22,13 +22,20 @@ const path = "/" + transport.Subprotocol
 // maxHeaderBytes bounds a request's headers. Browsers send no cookies with it.
 const maxHeaderBytes = 4 << 10
 
+// unlimited is the limit of a session's streams and bytes, which QUIC bounds already. Safari opens
+// no session unless the server states such limits.
+const unlimited = 1 << 60
+
 // Server implements [transport.WebTransportServer].
 type Server struct{}
 
 // Serve implements [transport.WebTransportServer]. Like the WebSocket handler, it accepts
 // pages of any origin: the sign-in says who the user is, and no cookie does.
 func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport.QUICStream)) error {
-	server := &wt.Server{H3: &http3.Server{MaxHeaderBytes: maxHeaderBytes}, CheckOrigin: func(*http.Request) bool { return true }}
+	server := &wt.Server{
+		H3: &http3.Server{MaxHeaderBytes: maxHeaderBytes}, CheckOrigin: func(*http.Request) bool { return true },
+		Config: &wt.Config{MaxIncomingStreams: unlimited, MaxIncomingUniStreams: unlimited, MaxIncomingData: unlimited},
+	}
 	var requested atomic.Bool
 	server.H3.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		// The stream limit does not bound handlers: Upgrade waits for the client's
@@ -47,7 +54,7 @@ func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport
 			http.Error(rw, err.Error(), http.StatusBadRequest)
 			return
 		}
-		s := newSession(raw, streamer.HTTPStream(), upgraded)
+		s := newSession(raw, streamer.HTTPStream().QUICStream(), upgraded)
 		if first, err := upgraded.AcceptStream(r.Context()); err == nil {
 			accept(s, &stream{Stream: first})
 		}

@@ -24,9 +24,10 @@ import (
 type fixture struct {
 	*testing.T
 
-	edge  *transport.Edge
-	dial  func(alpn string) (*quic.Conn, error)
-	ended chan error // why the edge's reads ended
+	edge   *transport.Edge
+	dial   func(alpn string) (*quic.Conn, error)
+	config *wt.Config // of the client
+	ended  chan error // why the edge's reads ended
 }
 
 func must[T any](v T, err error) T {
@@ -76,7 +77,7 @@ func (f *fixture) echo(c transport.ClientConn) {
 }
 
 func (f *fixture) connect(raw *quic.Conn, path string) (int, *wt.Session) {
-	response, s, err := must(new(wt.Transport).NewClientConn(raw)).Dial(f.Context(), "https://n1"+path, http.Header{"Origin": {"https://elsewhere.test"}}) //nolint:bodyclose // it is the session
+	response, s, err := must((&wt.Transport{Config: f.config}).NewClientConn(raw)).Dial(f.Context(), "https://n1"+path, http.Header{"Origin": {"https://elsewhere.test"}}) //nolint:bodyclose // it is the session
 	if response == nil {
 		f.Fatal(err)
 	}
@@ -211,5 +212,34 @@ func TestConnectionCountsAfterItsSession(t *testing.T) {
 				f.Errorf("metrics: %+v, want %d pending", m, want)
 			}
 		}
+	})
+}
+
+// Safari refuses a server that allows several sessions without these settings of draft-ietf-webtrans-http3-14.
+func TestFlowControlSettings(t *testing.T) {
+	withEdge(t, transport.EdgeOptions{}, func(f *fixture) {
+		client := new(http3.Transport).NewClientConn(must(f.dial("h3")))
+		<-client.ReceivedSettings()
+		for name, id := range map[string]uint64{"MAX_SESSIONS": 0x14e9cd29, "INITIAL_MAX_DATA": 0x2b61, "INITIAL_MAX_STREAMS_UNI": 0x2b64, "INITIAL_MAX_STREAMS_BIDI": 0x2b65} {
+			if client.Settings().Other[id] == 0 {
+				f.Errorf("SETTINGS_WT_%s is not sent", name)
+			}
+		}
+	})
+}
+
+// A client with session flow control gets more than its window, and the close code while the server is blocked.
+func TestClientWithFlowControl(t *testing.T) {
+	withEdge(t, transport.EdgeOptions{}, func(f *fixture) {
+		f.config = &wt.Config{MaxIncomingData: 16}
+		s, stream := f.open()
+		f.exchange(stream, "\x02in", "\x0cwebtransport")
+		for range 100 {
+			f.exchange(stream, "\x09123456789", "\x09123456789")
+		}
+		f.exchange(stream, "\x09123456789\x09123456789\x09123456789", "")
+		time.Sleep(time.Second)
+		_ = f.edge.Close()
+		f.wantClosed(s, transport.CloseGoingAway)
 	})
 }

@@ -25,15 +25,18 @@ const linger = transport.CloseLinger / 2
 // closeCapsule is the type of WT_CLOSE_SESSION, which holds a code of four bytes and a reason.
 const closeCapsule = 0x2843
 
+// dataFrame is the type of HTTP/3's DATA frame, which carries capsules.
+const dataFrame = 0
+
 // session implements [transport.QUICSession].
 type session struct {
 	raw     *quic.Conn
-	connect *http3.Stream   // of the CONNECT request
+	connect *quic.Stream    // of the CONNECT request
 	ended   context.Context //nolint:containedctx // the session's lifetime, with the cause that the library's lacks
 	end     context.CancelCauseFunc
 }
 
-func newSession(raw *quic.Conn, connect *http3.Stream, upgraded *wt.Session) *session {
+func newSession(raw *quic.Conn, connect *quic.Stream, upgraded *wt.Session) *session {
 	ended, end := context.WithCancelCause(context.Background())
 	context.AfterFunc(upgraded.Context(), func() {
 		_, cause := upgraded.OpenStream() // on a closed session, it returns why
@@ -54,16 +57,21 @@ func (s *session) Context() context.Context { return s.ended }
 func (s *session) RemoteAddr() net.Addr { return s.raw.RemoteAddr() }
 
 // CloseWithError writes the capsule itself. The library sends STOP_SENDING with it, and
-// Chromium then reports a lost connection without the code. Session flow control is off,
-// so the library writes nothing else to this stream.
+// Chromium then reports a lost connection without the code. With session flow control, the library
+// writes to this stream too, when a write blocks. So the capsule bypasses the HTTP/3 stream, which
+// is not safe for concurrent use, as one whole frame.
 func (s *session) CloseWithError(code quic.ApplicationErrorCode, reason string) error {
 	if s.ended.Err() != nil {
 		return nil
 	}
 	defer s.end(transport.ErrClosed)
 	body := append(binary.BigEndian.AppendUint32(nil, uint32(code)), reason...)
-	head := quicvarint.Append(quicvarint.Append(nil, closeCapsule), uint64(len(body)))
-	return errors.Join(s.connect.TryWriteAll(append(head, body...)), s.connect.Close())
+	return errors.Join(s.connect.TryWriteAll(framed(dataFrame, framed(closeCapsule, body))), s.connect.Close())
+}
+
+// framed puts a type and a length before a body, as both frames and capsules have them.
+func framed(kind uint64, body []byte) []byte {
+	return append(quicvarint.Append(quicvarint.Append(nil, kind), uint64(len(body))), body...)
 }
 
 // stream implements [transport.QUICStream]. The library has no Peek, so it reads one byte ahead.
