@@ -97,6 +97,8 @@ var accessRows = [][2]string{
 	{"hide_messages", `{"conversation":"G","ids":["M"]}`},
 	{"clear_history", `{"conversation":"G"}`},
 	{"mark_all_read", `{}`},
+	{"list_followed_threads", `{}`},
+	{"list_mentions", `{}`},
 	{"change_label", `{"shelf":"SHELF_FOLDERS","name":"G","create":true}`},
 	{"list_labels", `{}`},
 	{"set_profile", `{"user":"ann","name":"x"}`},

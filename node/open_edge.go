@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -45,7 +46,7 @@ func (n *Node) openEdge(context.Context) error {
 		Table: n.tables.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
 	})
 	n.cursors = cursors.New(n.router, n.shardClient)
-	n.scheduled = scheduled.NewSender(n.shardClient, n.env.Logger)
+	n.scheduled = scheduled.NewSender(n.shardClient, n.scheduledSenderFace, n.env.Logger)
 	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.tables.Table}
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
@@ -61,6 +62,14 @@ func (n *Node) openEdge(context.Context) error {
 	n.parts.push("requests", n.requests.Close)
 	n.parts.run("cursors", n.cursors.Run)
 	return nil
+}
+
+// scheduledSenderFace is the [scheduled.FaceSource].
+func (n *Node) scheduledSenderFace(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
+	if !cluster.KnowsNotifications(n.table()) {
+		return nil, nil //nolint:nilnil // the message keeps the name that it has
+	}
+	return n.sessions.Face(ctx, app, user)
 }
 
 func (n *Node) openTails(incarnation string) {

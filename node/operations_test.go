@@ -127,6 +127,8 @@ var sampleRequests = map[string]string{
 	"list_threads":          `{"conversation":"C"}`,
 	"follow_thread":         `{"conversation":"C","thread":"M"}`,
 	"mark_thread_read":      `{"conversation":"C","thread":"M"}`,
+	"list_followed_threads": `{}`,
+	"list_mentions":         `{}`,
 	"list_thread_followers": `{"conversation":"C","thread":"M"}`,
 	"create_topic":          `{"conversation":"C","name":"x"}`,
 	"delete_topics":         `{"conversation":"C","all":true}`,

@@ -78,7 +78,7 @@ var sections = []section{
 	}},
 	{"Read state", "A cursor for each member gives the unread count. Receipts count the readers of single messages.", []entry{
 		{"move_cursor", "Mark a conversation as read", "conversation"},
-		{"mark_all_read", "Mark all chats as read", ""},
+		{"mark_all_read", "Mark all chats, threads or topics as read", ""},
 		{"get_unread", "Get unread counts", "conversations"},
 		{"get_cursors", "Get read cursors", "conversation"},
 		{"send_receipts", "Send read receipts", "conversation ids"},
@@ -90,6 +90,8 @@ var sections = []section{
 		{"follow_thread", "Follow a thread", "conversation thread"},
 		{"mark_thread_read", "Mark a thread as read", "conversation thread"},
 		{"list_thread_followers", "List a thread's followers", "conversation thread"},
+		{"list_followed_threads", "List a user's threads", ""},
+		{"list_mentions", "List a user's unread mentions", ""},
 		{"create_topic", "Create a topic", "conversation"},
 		{"list_topics", "List topics", "conversation"},
 		{"delete_topics", "Delete topics", "conversation"},

@@ -1,6 +1,7 @@
 package chat
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -51,4 +52,32 @@ func (c Client) MayJoinCall(ctx context.Context, call state.CallRef) (speaks boo
 		err = wire.Errorf(e.Code, "", "%s: tokens are for the caller and those who have accepted, of a call that rings or was accepted", e.Text)
 	}
 	return speaks, err
+}
+
+// CallBlockers returns those invitees of a new call who block the user. Without invitees, it considers all
+// members. A direct chat has the block in its own slot, so it needs no query.
+func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invitees []wire.UserID) ([]wire.UserID, error) {
+	if state.IsPair(id) {
+		return nil, nil
+	}
+	if len(invitees) == 0 {
+		list := &pb.ListMembers{Conversation: string(id), Limit: state.MaxInvitees + 1}
+		resp, err := c.Host.Query(ctx, c.Asker, string(id), &pb.Request{Op: &pb.Request_ListMembers{ListMembers: list}})
+		if err != nil && !isRefusal(err) { // the command gives a refusal its proper form
+			return nil, err
+		}
+		for _, m := range resp.GetMembers().GetMembers() {
+			invitees = append(invitees, wire.UserID(m.GetUser()))
+		}
+	}
+	blockers := make([]wire.UserID, len(invitees))
+	err := cmp.Or(together(invitees, func(i int, user wire.UserID) error {
+		invitee := Client{Host: c.Host, Asker: protocol.Caller{App: c.App, User: user}}
+		theirs, err := contacts(ctx, invitee, &state.ContactQuery{Named: []wire.UserID{c.User}})
+		if err == nil && theirs.Named[0].Blocks {
+			blockers[i] = user
+		}
+		return err
+	})...)
+	return slices.DeleteFunc(blockers, func(user wire.UserID) bool { return user == "" }), err
 }

@@ -54,8 +54,8 @@ type listing struct {
 	next string
 }
 
-// list finds a page: among the first settled chats, and all whose rows are out of date.
-func list(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
+// choose finds a page: among the first settled chats, and all whose rows are out of date.
+func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
 	limit := q.Limit
 	if len(q.Named) == 0 {
 		q.Limit++
@@ -72,6 +72,15 @@ func list(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, erro
 		l.chooseNamed()
 	} else {
 		l.choosePage(q, limit)
+	}
+	return l, nil
+}
+
+// list reads a page with all that it shows.
+func list(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
+	l, err := choose(ctx, c, q)
+	if err != nil {
+		return nil, err
 	}
 	for _, one := range l.page {
 		if !one.hasPreview() {

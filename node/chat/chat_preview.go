@@ -85,6 +85,8 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
 		ActiveMillis: max(row.Active, row.Drafted), Notify: pb.Notify_NOTIFY_ALL, Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.Absent,
 	}
+	out.UnreadThreads, out.MentionedThreads = uint32(row.Nested.Threads), uint32(row.Nested.MentionedThreads)
+	out.UnreadTopics, out.MentionedTopics = uint32(row.Nested.Topics), uint32(row.Nested.MentionedTopics)
 	if g.Peer != "" {
 		out.PeerVersion = peerVersion(g.Peer, c.face.Face, c.remark)
 	}
@@ -134,5 +136,8 @@ func totals(stored state.Totals, chats iter.Seq[*chat]) *pb.Totals {
 			replaced.Add(one.row.Standing)
 		}
 	}
-	return &pb.Totals{Unread: stored.Unread - replaced.Unread, Loud: stored.Loud - replaced.Loud}
+	return &pb.Totals{
+		Unread: stored.Unread - replaced.Unread, Loud: stored.Loud - replaced.Loud,
+		UnreadThreads: stored.Threads - replaced.Threads, UnreadTopics: stored.Topics - replaced.Topics,
+	}
 }

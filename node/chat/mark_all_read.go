@@ -1,6 +1,7 @@
 package chat
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"math"
@@ -13,13 +14,13 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// MarkAllRead moves the user's read cursors to the end of their unread chats.
+// MarkAllRead moves the user's read cursors to the end of their unread chats, threads or topics.
 //
-// It first finds where the chats end, and only then records the request on the user's shard. So the
-// first attempt covers no message sent after its response, and a retry skips the chats that have
+// It first finds where they end, and only then records the request on the user's shard. So the
+// first attempt covers no message sent after its response, and a retry skips the conversations that have
 // had a message since the first attempt.
 func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response, error) {
-	chats, err := unreadChats(ctx, c, filterOf(req.GetMarkAllRead().GetScope()))
+	ends, err := unreadEnds(ctx, c, req.GetMarkAllRead())
 	if err != nil {
 		return nil, err
 	}
@@ -27,22 +28,79 @@ func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 	if err != nil {
 		return nil, err
 	}
-	ends := map[wire.ConversationID]wire.Seq{}
+	ends = slices.DeleteFunc(ends, func(e state.UnreadEnd) bool { return noted.Again && e.Sent > noted.Timestamp })
+	return done(nil, cmp.Or(markMessagesRead(ctx, c, ends), markThreadsRead(ctx, c, ends)))
+}
+
+// unreadEnds returns the conversations in which a request has something to mark.
+func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.UnreadEnd, _ error) {
+	scope := filterOf(r.GetScope())
+	scope.Nested = r.GetThreads() || r.GetTopics()
+	chats, err := unreadChats(ctx, c, scope)
+	if err != nil {
+		return nil, err
+	}
+	var nested []wire.ConversationID
 	for _, one := range chats {
-		if g := &one.preview; g.Seq > g.Read && (!noted.Again || g.Sent <= noted.Timestamp) {
-			ends[g.Conversation] = g.Seq
+		g := &one.preview
+		if g.Seq > g.Read && (r.GetChats() || !scope.Nested) {
+			ends = append(ends, state.UnreadEnd{Conversation: g.Conversation, Seq: g.Seq, Sent: g.Sent, Messages: true})
+		}
+		if r.GetThreads() && g.Nested.Threads > 0 || r.GetTopics() && g.Nested.Topics > 0 {
+			nested = append(nested, g.Conversation)
 		}
 	}
-	return done(nil, query.Each(ctx, c.grouping(), slices.Sorted(maps.Keys(ends)), func(ctx context.Context, part []wire.ConversationID) error {
+	more, err := nestedEnds(ctx, c, r, nested)
+	return append(ends, more...), err
+}
+
+// nestedEnds is unreadEnds for the threads and topics of some chats.
+func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead, chats []wire.ConversationID) ([]state.UnreadEnd, error) {
+	found := make([][]state.UnreadEnd, len(chats))
+	_, err := each(chats, func(i int, id wire.ConversationID) (err error) { // it skips conversations that the user has left
+		found[i], err = ask[[]state.UnreadEnd](ctx, c, id, &question{Nested: &nestedQuery{Conversation: id}})
+		return err
+	})
+	ends := slices.Concat(found...)
+	for i := range ends {
+		e := &ends[i]
+		e.Messages, e.Threads = e.Messages && r.GetTopics() && e.Conversation.Community() != "", e.Threads && r.GetThreads()
+	}
+	return ends, err
+}
+
+func markMessagesRead(ctx context.Context, c Client, ends []state.UnreadEnd) error {
+	upto := map[wire.ConversationID]wire.Seq{}
+	for _, e := range ends {
+		if e.Messages {
+			upto[e.Conversation] = e.Seq
+		}
+	}
+	return query.Each(ctx, c.grouping(), slices.Sorted(maps.Keys(upto)), func(ctx context.Context, part []wire.ConversationID) error {
 		moves := &state.MoveCursors{}
 		for _, id := range part {
-			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: ends[id]})
+			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: upto[id]})
 		}
 		if _, err := c.change(ctx, c.header(), moves); err != nil && !isRefusal(err) { // else they have left just now
 			return err
 		}
 		return nil
-	}))
+	})
+}
+
+func markThreadsRead(ctx context.Context, c Client, ends []state.UnreadEnd) error {
+	ends = slices.DeleteFunc(slices.Clone(ends), func(e state.UnreadEnd) bool { return !e.Threads })
+	return cmp.Or(together(ends, func(_ int, e state.UnreadEnd) error {
+		for from := wire.Seq(0); ; {
+			result, err := c.change(ctx, c.header(), &state.MarkThreadsRead{Conversation: e.Conversation, Upto: e.Seq, From: from})
+			if err != nil && !isRefusal(err) {
+				return err
+			}
+			if from = result.Seq; !result.More {
+				return nil
+			}
+		}
+	})...)
 }
 
 // unreadChats returns the chats that may have unread messages, each with a preview.

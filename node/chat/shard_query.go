@@ -13,9 +13,10 @@ import (
 
 // question is the request of a [GeneralQuery]. One of its parts is set. Released nodes rely on its JSON keys.
 type question struct {
-	Labels    bool       `json:",omitempty"`
-	Approvals bool       `json:",omitempty"`
-	Calls     *callQuery `json:",omitempty"`
+	Labels    bool         `json:",omitempty"`
+	Approvals bool         `json:",omitempty"`
+	Calls     *callQuery   `json:",omitempty"`
+	Nested    *nestedQuery `json:",omitempty"` // from format level 18
 
 	// From format level 17, these have kinds of their own.
 	List     *state.ChatListQuery `json:"Desk,omitempty"`

@@ -50,6 +50,8 @@ func (s Source) General(ctx context.Context, h query.Header, q question) (any, e
 		return s.State.Chats.Labels(h.App, h.User)
 	case q.Calls != nil:
 		return q.Calls.answer(s.State, h.App, h.User)
+	case q.Nested != nil:
+		return q.Nested.answer(s.State, h.App, h.User)
 	case q.Approvals:
 		return s.State.Groups.Approvals(h.App, h.User)
 	case q.List != nil:

@@ -1,6 +1,7 @@
 package chat
 
 import (
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/node/tail"
@@ -55,6 +56,9 @@ func (c *warmChats) takeBatch(id wire.ConversationID, b *tail.Batch) {
 		for _, e := range b.Entries {
 			switch {
 			case e.IsNewMessage() && c.bytes < maxQueueBytes:
+				if m := e.Message; m.Is(state.TraitThreadReply) { // only the state knows whether the user follows its thread
+					n.outdated, n.stale = true, n.stale || m.From == c.worker.User || slices.Contains(m.Mentions, c.worker.User)
+				}
 				n.messages, c.bytes = append(n.messages, e.Message), c.bytes+e.FrameSize()
 			case urgent(e):
 				n.stale = true

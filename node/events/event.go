@@ -111,7 +111,7 @@ type message struct {
 // encode returns the body for an entry; none: it is not told.
 func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
 	name := types[e.Kind]
-	if name == "" || e.OnlyForActor() || (e.Kind == state.EntryMessage || e.EndsStream()) && !e.CompletesMessage() {
+	if name == "" || (e.Kind == state.EntryMessage || e.EndsStream()) && !e.CompletesMessage() {
 		return nil, nil
 	}
 	d := data{
@@ -120,7 +120,9 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 	}
 	if e.Kind.IsCallStep() {
 		d.Call, _ = e.CallStep()
-		d.Changed = nil
+		if d.Users, d.Until, d.Changed = e.ReachedUsers(), 0, nil; len(d.Users) == 0 {
+			return nil, nil
+		}
 	}
 	if e.Kind == state.EntryRoleChanged {
 		d.Role = roles[e.Role]

@@ -67,7 +67,7 @@ func (o *outlet) Hurry() {
 func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
 		m := e.Message
-		if !e.CompletesMessage() || m.Recalled || m.Deleted || m.Is(state.TraitNoPush) || o.app.host.Millis()-max(m.Arrived(), e.Stamp) > worth {
+		if !e.MayPush() || o.app.host.Millis()-max(m.Arrived(), e.Stamp) > worth {
 			continue
 		}
 		if err := o.tell(ctx, place{conversation: id, offset: e.Offset}, m); err != nil {
@@ -144,16 +144,13 @@ func (o *outlet) recipients(ctx context.Context, p *plan) ([]*device, error) {
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	of := map[wire.UserID][]wire.Seq{}
-	for _, d := range all {
-		of[d.user] = []wire.Seq{p.seq}
-	}
-	if of, err = o.app.host.StillUnread(o.app.id, p.at.conversation, of); err != nil {
+	due, err := o.app.stillDue(p.at.conversation, p.seq, slices.Collect(maps.Keys(usersOf(all))))
+	if err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(d *device) bool {
-		drop := len(of[d.user]) == 0 || seen[d.row.ID]
+		drop := !due[d.user] || seen[d.row.ID]
 		seen[d.row.ID] = seen[d.row.ID] || !drop
 		return drop
 	}), nil

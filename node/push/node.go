@@ -18,7 +18,7 @@ type Node interface {
 	Current(app wire.AppID, id wire.ConversationID, m *state.Message) (*state.Message, string, error)
 	// Followers returns a page of the members who follow a thread.
 	Followers(app wire.AppID, id wire.ConversationID, thread wire.MessageID, p state.Paging) (state.MemberPage, error)
-	// StillUnread returns, for each user, those of the messages that they can read and have not read.
+	// StillUnread returns, for each user, those of the messages that their devices should show, if the chat is not quiet.
 	StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error)
 	// Totals returns the totals of a user's chat list, including the latest changes to one conversation.
 	Totals(ctx context.Context, app wire.AppID, user wire.UserID, changed wire.ConversationID) (Totals, error)

@@ -155,11 +155,18 @@ func (a *App) fillPlan(ctx context.Context, m subject, e *errand) error {
 	if err != nil || len(away) == 0 {
 		return err
 	}
-	var said hooks.Waking
-	if hook := a.settings.Load().Hook; hook != nil {
-		if said = hook(ctx, to.conversation, m.Message, away); ctx.Err() != nil {
-			return context.Cause(ctx) // it has not had its say
+	if m.Is(state.TraitStreamed) {
+		if banned, err := a.isBanned(ctx, m.From); banned || err != nil {
+			return err
 		}
+	}
+	if m.Is(state.TraitMissed) { // others may have answered, but not those who are pushed
+		m.Message = new(*m.Message)
+		m.Body = []byte(state.MissedCallText)
+	}
+	said, err := a.askHook(ctx, e, to.conversation, m.Message, away)
+	if err != nil {
+		return err
 	}
 	woken := to.woken(&said)
 	if all = slices.DeleteFunc(all, func(d *device) bool { return !woken(d.user) }); len(all) == 0 {
@@ -170,6 +177,20 @@ func (a *App) fillPlan(ctx context.Context, m subject, e *errand) error {
 		e.group, e.devices = to.conversation, all
 	}
 	return err
+}
+
+// askHook lets the app's hook, if it has one, decide about those who are away and still to be pushed.
+func (a *App) askHook(ctx context.Context, e *errand, conversation string, m *state.Message, away []wire.UserID) (hooks.Waking, error) {
+	hook := a.settings.Load().Hook
+	if hook == nil {
+		return hooks.Waking{}, nil
+	}
+	due, err := a.stillDue(e.at.conversation, m.Seq, away)
+	if away = slices.DeleteFunc(away, func(user wire.UserID) bool { return !due[user] }); err != nil || len(away) == 0 {
+		return hooks.Waking{Skip: true}, err
+	}
+	said := hook(ctx, conversation, m, away)
+	return said, context.Cause(ctx) // if that has ended, the hook has not had its say
 }
 
 // freshFor returns the time from which answers about logins are good for a message's notification.

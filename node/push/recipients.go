@@ -55,7 +55,7 @@ func (a *App) candidates(id wire.ConversationID, m *state.Message, after wire.Us
 	return page, err
 }
 
-// audience returns the members whom a message is for, without its sender.
+// audience returns the members to whom a message may be pushed.
 func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, error) {
 	all := &audience{muted: map[wire.UserID]bool{}}
 	for after := wire.UserID(""); ; {
@@ -66,10 +66,11 @@ func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, err
 		for i := range page.Members {
 			one := &page.Members[i]
 			after = one.User
-			if one.User != m.From && one.JoinedSeq < m.Seq && (len(m.Targets) == 0 || slices.Contains(m.Targets, one.User)) {
+			may, quiet := m.MayPushTo(one)
+			if may {
 				all.users = append(all.users, one.User)
 			}
-			if one.Quiet {
+			if quiet {
 				all.muted[one.User] = true
 			}
 		}
@@ -81,6 +82,33 @@ func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, err
 			return all, nil
 		}
 	}
+}
+
+// stillDue returns those of the users for whom a message is still to be pushed.
+func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID) (map[wire.UserID]bool, error) {
+	of := make(map[wire.UserID][]wire.Seq, len(users))
+	for _, user := range users {
+		of[user] = []wire.Seq{seq}
+	}
+	of, err := a.host.StillUnread(a.id, id, of)
+	due := make(map[wire.UserID]bool, len(of))
+	for user, seqs := range of {
+		due[user] = len(seqs) > 0
+	}
+	return due, err
+}
+
+// isBanned reports whether the app has banned a user. A stream that they had open is then not pushed.
+func (a *App) isBanned(ctx context.Context, user wire.UserID) (bool, error) {
+	if bans, ok := a.host.(banChecker); ok && user != "" {
+		return bans.IsBanned(ctx, a.id, user)
+	}
+	return false, nil
+}
+
+// banChecker is a [Node] that knows whom an app has banned.
+type banChecker interface {
+	IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error)
 }
 
 // woken returns a test for who of them is pushed, after what the app has said.

@@ -29,16 +29,10 @@ func (f *follow) setNotices(on bool, at wire.Offset) {
 }
 
 func (f *follow) isSelective(e *state.Entry) bool {
-	switch {
-	case e.Kind.IsNotice():
+	if e.Kind.IsNotice() {
 		return !f.notices
-	case e.Kind.IsPrivate(), e.OnlyForActor():
-		return true
-	case e.Message == nil:
-		return e.Target != 0
-	default:
-		return len(e.Message.Targets) > 0
 	}
+	return e.IsSelective()
 }
 
 func oldestMessage(entries []*state.Entry) wire.Offset {

@@ -331,3 +331,17 @@ func sweepTokenRing(t *Txn, ringKey []byte) bool {
 	t.core.rings.Drop(ringKey)
 	return true
 }
+
+// Once runs a part of a command under a random token of its own, unless that has a result already. A success is
+// remembered as a command's would be.
+func (t *Txn) Once(s Scope, tables Answers, token Token, do func() Result) Result {
+	m := tokenMemory{t: t, token: token, scope: s, Answers: tables}
+	r, done := m.recallRandom()
+	if done {
+		return r
+	}
+	if r = do(); r.Refusal == None {
+		m.rememberRandom(&r)
+	}
+	return r
+}

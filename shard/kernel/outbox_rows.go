@@ -17,7 +17,7 @@ const outboxKindEnd OutboxKind = 16 // is above all kinds
 
 // toUser tells whether rows of the kind go from the conversation to the user that
 // they name, or the other way round.
-func (k OutboxKind) toUser() bool { return k != 2 && k != 3 }
+func (k OutboxKind) toUser() bool { return k != 2 && k != 3 && k != 14 }
 
 // An OutboxRef names one version of an outbox row. It stands between two subjects,
 // a conversation and a user; or others, whose names are then in these fields.

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -67,11 +68,27 @@ type Invitee struct {
 	User  wire.UserID
 	State CallState
 	Data  string // of their answer, or of the caller's cancellation
+
+	// Blocked says that they block the caller, who is not to know. The call seems to ring, and is hidden
+	// from them. It needs format level 18.
+	Blocked bool `json:",omitempty"`
 }
 
+// inviteeBlocked is added to the durable form of a state.
+const inviteeBlocked CallState = 0x40
+
 func (i *Invitee) fields(f *form) {
+	state := i.State
+	if i.Blocked {
+		state |= inviteeBlocked
+	}
 	f.of(&i.User, &i.Data)
-	below(f, &i.State, callStateEnd)
+	if unsigned(f, &state); f.in == nil {
+		return
+	}
+	if i.State, i.Blocked = state&^inviteeBlocked, state&inviteeBlocked != 0; i.State >= callStateEnd {
+		f.in.Fail(fmt.Errorf("%w: an invitee's state %d", bin.ErrRange, state))
+	}
 }
 
 // CallOptions are what the caller chooses.
@@ -95,11 +112,16 @@ type Call struct {
 	Offset            wire.Offset // of its first entry
 	Started, Deadline int64       // milliseconds since 1970
 	Dropped           bool        // the invitee blocks the caller, who is not to know: only the caller sees it
+	Face              Face        `json:",omitzero"` // of the caller, until the record has it; from format level 18
 }
+
+func (c *Call) isExtended() bool { return c.Face != Face{} }
 
 func (c *Call) fields(f *form) {
 	f.of(&c.CallRef, &c.CallOptions, &c.Caller, &c.Offset, &c.Started, &c.Deadline, &c.Dropped)
-	several(f, &c.Invitees)
+	if several(f, &c.Invitees); f.extended {
+		f.of(&c.Face.Name, &c.Face.Avatar)
+	}
 }
 
 // Users returns the invitees who are in a state.
@@ -124,11 +146,13 @@ func (c *Call) stateOf(user wire.UserID) CallState {
 	return 0
 }
 
-func (c *Call) hiddenFrom(user wire.UserID) bool { return c.Dropped && user != c.Caller && user != "" }
+func (c *Call) hiddenFrom(user wire.UserID) bool {
+	return c.Dropped && user != c.Caller && user != "" || c.isBlockedBy(user)
+}
 
-// listedFor reports whether a ringing call is one of the user's incoming or outgoing calls.
-func (c *Call) listedFor(user wire.UserID) bool {
-	return !c.OnlineOnly && !c.hiddenFrom(user) && (user == c.Caller || c.stateOf(user) == CallRinging)
+// involves reports whether a ringing call is one of the user's incoming or outgoing calls.
+func (c *Call) involves(user wire.UserID) bool {
+	return user == c.Caller || decide(notifiable{call: c}, &situation{user: user}).ringing
 }
 
 // CallRef names a call within an app.
@@ -170,6 +194,8 @@ type callStep struct {
 	users []wire.UserID
 	state CallState
 	data  string
+
+	noRecord bool // the caller is banned from the app
 }
 
 // advance applies a step that was checked, stores the call, and reports the step.
@@ -183,18 +209,19 @@ func (c *Call) advance(t *txn, conv *conversation, step callStep) wire.Offset {
 	conv.writeInfo(t)
 	offset := conv.appendAs(t, step.actor, &Entry{
 		Kind: EntryCallStarted + EntryKind(step.state-CallRinging), Stamp: conv.info.Patched, Users: step.users, Changed: []byte(c.ID), Expired: c.Dropped,
+		Until: c.blockedAmong(step.users),
 	})
 	if c.has(CallRinging) {
 		t.Put(callKey(conv.scope, true, c.ID), encodeRow(c))
 	} else {
-		c.finish(t, conv)
+		c.finish(t, conv, !step.noRecord)
 	}
-	c.notify(t, conv, step.users)
+	c.notify(t, conv, c.notified(step.users))
 	return offset
 }
 
 // finish moves a call that has stopped ringing to its other key, and leaves its record.
-func (c *Call) finish(t *txn, conv *conversation) {
+func (c *Call) finish(t *txn, conv *conversation, record bool) {
 	ringing, finished := callKey(conv.scope, true, c.ID), callKey(conv.scope, false, c.ID)
 	t.Delete(ringing)
 	t.ClearTimer(c.Deadline, timerCall, ringing)
@@ -202,10 +229,13 @@ func (c *Call) finish(t *txn, conv *conversation) {
 	if retention := conv.info.retentionAt(t.Stamp); retention > 0 {
 		keep = min(keep, retention)
 	}
-	c.Push = nil
+	face := c.Face
+	c.Push, c.Face = nil, Face{}
 	t.Put(finished, encodeRow(c))
 	t.SetTimer(t.Stamp+keep, timerCall, finished)
-	c.record(t, conv)
+	if record {
+		c.record(t, conv, face)
+	}
 }
 
 // sweepCall times out a call that rings, and deletes one that has finished. A refusal keeps the timer.

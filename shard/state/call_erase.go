@@ -27,7 +27,7 @@ func usersInCall(_ *RowOwner, value []byte) userFields {
 	}
 	return userFields{c.userIDs(), func() []byte {
 		if c.Caller == Erased {
-			c.Data, c.Push = "", nil
+			c.Data, c.Push, c.Face = "", nil, Face{}
 		}
 		for i, one := range c.Invitees {
 			if one.User == Erased || one.State == CallCancelled && c.Caller == Erased {

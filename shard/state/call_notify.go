@@ -19,15 +19,24 @@ func (c *Call) notified(invitees []wire.UserID) []wire.UserID {
 	return slices.DeleteFunc(append([]wire.UserID{c.Caller}, invitees...), func(u wire.UserID) bool { return u == Erased || c.hiddenFrom(u) })
 }
 
-func (c *Call) notify(t *txn, conv *conversation, invitees []wire.UserID) {
-	ringing := ringingCalls(t, conv.scope)
-	for _, user := range c.notified(invitees) {
+// notify tells users that the call has changed, and whether a call still rings for them in the conversation.
+func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
+	var ringing []*Call
+	if conv.head.flags&headGone == 0 {
+		ringing = ringingCalls(t, conv.scope)
+	}
+	current := t.AtLevel(notificationsLevel) // blocks and bans must then find calls that are not listed, too
+	for _, user := range users {
 		ids := undeliveredCalls(t, conv, user)
 		if !slices.Contains(ids, c.ID) {
 			ids = append(ids, c.ID)
 		}
-		listed := slices.ContainsFunc(ringing, func(call *Call) bool { return call.listedFor(user) })
-		note(t, conv.scope, OutboxCalls, kernel.OutboxNote{On: listed, Body: []byte(strings.Join(ids, " "))}, user)
+		n := kernel.OutboxNote{Body: []byte(strings.Join(ids, " "))}
+		n.On = slices.ContainsFunc(ringing, func(call *Call) bool { return (current || !call.OnlineOnly) && call.involves(user) })
+		if current && n.On && c.stateOf(user) == CallRinging {
+			n.By = c.Caller
+		}
+		note(t, conv.scope, OutboxCalls, n, user)
 	}
 }
 
@@ -36,8 +45,8 @@ func undeliveredCalls(t *txn, conv *conversation, user wire.UserID) []string {
 	return strings.Fields(string(n.Body))
 }
 
-// userCalls marks a conversation in which a user has a ringing call. It has a timer, because a
-// destroyed conversation does not report the end of its calls.
+// userCalls marks a conversation in which a user has a ringing call. It has a timer, because below
+// format level 18 a destroyed conversation does not report the end of its calls.
 type userCalls struct{ Expires int64 }
 
 func (u *userCalls) fields(f *form) { f.of(&u.Expires) }
@@ -57,6 +66,9 @@ func takeCalls(t *txn, o *kernel.OutboxRow) bool {
 		row.Expires = t.Stamp + MaxCallTimeoutMillis
 		t.Put(key, encodeRow(&row))
 		t.SetTimer(row.Expires, timerUserCalls, key)
+	}
+	if o.By != "" && loadContact(t, u.scope, o.By).Blocks { // the block came after the caller's node had looked
+		noteCallStop(t, u.scope, o.Conversation, o.By)
 	}
 	for id := range strings.FieldsSeq(string(o.Body)) {
 		u.append(t, &Entry{Kind: EntryCallChanged, Conversation: o.Conversation, Tag: id})

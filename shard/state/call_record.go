@@ -7,9 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// record leaves a message of the caller for a call that has stopped ringing. Its text is for
-// clients that do not know calls. Only a call that nobody answered is unread, and is pushed.
-func (c *Call) record(t *txn, conv *conversation) {
+// MissedCallText is the text of the record of a call that nobody answered.
+const MissedCallText = "[missed call]"
+
+// record leaves a message of the caller for a call that has stopped ringing. Its text is for clients
+// that do not know calls.
+func (c *Call) record(t *txn, conv *conversation, face Face) {
 	if c.OnlineOnly || c.Caller == Erased || conv.maySend(t, c.Caller) != kernel.None {
 		return
 	}
@@ -19,11 +22,10 @@ func (c *Call) record(t *txn, conv *conversation) {
 		summary.Invitees[i].Data = "" // so that it is no larger than other messages
 	}
 	m := t.newMessage()
-	m.From, m.Body, m.ContentType = c.Caller, []byte("[missed call]"), PlainContent
-	m.More = &MessageMore{Carried: Carried{Traits: TraitCall}, Nickname: caller.Nickname, Role: caller.Role, Call: &summary}
-	if c.has(CallAccepted) || c.has(CallRejected) {
+	m.From, m.Body, m.ContentType = c.Caller, []byte(MissedCallText), PlainContent
+	m.More = &MessageMore{Carried: Carried{Traits: TraitCall, Face: face}, Nickname: caller.Nickname, Role: caller.Role, Call: &summary}
+	if c.wasAnswered() {
 		m.Body = []byte("[call]")
-		m.More.Traits |= TraitUncounted | TraitNoPush
 	}
 	if c.NoPush {
 		m.More.Traits |= TraitNoPush
@@ -32,13 +34,63 @@ func (c *Call) record(t *txn, conv *conversation) {
 		m.Targets = []wire.UserID{c.Caller}
 		m.More.Traits |= TraitDropped
 	}
+	if c.address(t, conv, m); c.Data != "" && t.AtLevel(notificationsLevel) && c.predatesMembers(t, conv) {
+		summary.Data = ""
+	}
 	conv.send(t, m)
+}
+
+func (c *Call) wasAnswered() bool { return c.has(CallAccepted) || c.has(CallRejected) }
+
+// address decides whom a record notifies: the invitees who have timed out or were cancelled. Below format
+// level 18 it is all members if nobody answered, and otherwise none.
+func (c *Call) address(t *txn, conv *conversation, m *Message) {
+	missed := slices.Concat(c.Users(CallTimedOut), c.Users(CallCancelled))
+	switch current := t.AtLevel(notificationsLevel); {
+	case len(missed) == 0, !current && c.wasAnswered():
+		m.More.Traits |= TraitUncounted | TraitNoPush
+	case current:
+		missed = slices.DeleteFunc(missed, func(u wire.UserID) bool { return !m.visibleTo(u) || t.member(conv.scope, u).User == "" })
+		m.More.Traits, m.More.Missed = m.More.Traits|TraitMissed, append(missed, c.Caller)
+	}
+}
+
+// maxJoinLook is how many log entries the end of a call reads to find out whether someone has joined.
+const maxJoinLook = 1000
+
+// predatesMembers reports whether members may have joined who can read the record, but not the call.
+func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
+	if conv.info.Policy.Past {
+		return false
+	}
+	prefix, looked := memberScope(conv.scope).Key(nil, tableEntry), 0
+	t.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+		e, err := decodeEntryRow(wire.Offset(kernel.LastNumber(key)), value)
+		if t.Fail(err); err != nil || e.Stamp < c.Started || !conv.isTopic() && e.Offset < c.Offset {
+			return false
+		}
+		looked++
+		joined = e.Kind == EntryMembersAdded || looked == maxJoinLook
+		return !joined
+	})
+	return joined
+}
+
+// refuseRecordEdit refuses a user's edit of a call's record, whose text readers take as the cluster's.
+func (m *Message) refuseRecordEdit(t *txn) kernel.Result {
+	if m.Is(TraitCall) && t.Header.Actor != "" && t.AtLevel(notificationsLevel) {
+		return kernel.Refuse(kernel.Forbidden, "the record of a call cannot be edited")
+	}
+	return kernel.Result{}
 }
 
 // callField is the part of the durable form that only records of calls have.
 func (m *MessageMore) callField(f *form) {
 	if m.Traits&TraitCall != 0 {
 		maybe(f, &m.Call)
+	}
+	if m.Traits&TraitMissed != 0 {
+		several(f, &m.Missed)
 	}
 }
 

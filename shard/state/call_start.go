@@ -18,6 +18,10 @@ type StartCall struct {
 	Users         []wire.UserID // none: all other members
 	TimeoutMillis int64
 	Rules         PairRules
+
+	// These need format level 18.
+	Face     Face          `json:",omitzero"`  // of the caller
+	Blockers []wire.UserID `json:",omitempty"` // invitees who block the caller, as the node has read it
 }
 
 func (*StartCall) Kind() kernel.Kind         { return kindStartCall }
@@ -29,6 +33,10 @@ func (c *StartCall) fields(f *form) {
 	f.of(&c.Conversation, &c.CallOptions, &c.TimeoutMillis)
 	several(f, &c.Users)
 	below(f, &c.Rules, pairRulesEnd)
+	if f.hasTail(c.Face != Face{} || len(c.Blockers) > 0) {
+		f.of(&c.Face.Name, &c.Face.Avatar)
+		several(f, &c.Blockers)
+	}
 }
 
 func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -46,10 +54,10 @@ func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	call := &Call{
 		CallRef: CallRef{c.Conversation, newCallID(conv, t.Stamp)}, CallOptions: c.CallOptions, Caller: h.Actor,
-		Offset: conv.head.offset + 1, Started: t.Stamp, Deadline: t.Stamp + c.TimeoutMillis, Dropped: dropped,
+		Offset: conv.head.offset + 1, Started: t.Stamp, Deadline: t.Stamp + c.TimeoutMillis, Dropped: dropped, Face: c.Face,
 	}
 	for _, user := range users {
-		call.Invitees = append(call.Invitees, Invitee{User: user, State: CallRinging})
+		call.Invitees = append(call.Invitees, Invitee{User: user, State: CallRinging, Blocked: slices.Contains(c.Blockers, user)})
 	}
 	if r := checkRoomForCall(t, conv, call.notified(users)); r.Refusal != kernel.None {
 		return r

@@ -128,7 +128,8 @@ func TestGroupCall_TXG130_TXG131_TXG132_TXG134_TXG135_TXM85(t *testing.T) {
 	w.stamp++ // the timer has not run yet
 	w.expect("conflict conflict", w.answer("dan", ref, CallAccepted), w.answer("ann", ref, CallCancelled))
 	w.sweep()
-	w.expect("[ringing[bob cat dan] accepted[bob] rejected[cat] timed-out[dan] [call]:unread=false]", w.steps("eve", "tea"))
+	w.expect("[ringing[bob cat dan] accepted[bob] rejected[cat] timed-out[dan] [call]:unread=true]", w.steps("eve", "tea"))
+	w.expect("[0 0 0 1 0]", w.unread("tea", "ann", "bob", "cat", "dan", "eve"))
 	w.expect("3 [] 2 [] true", w.notified("ann"), w.notified("dan"), w.joins("bob", ref))
 	w.stamp += callKeptMillis
 	w.sweep()

@@ -50,6 +50,8 @@ type ChatRow struct {
 
 func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted|c.Edited != 0 }
 
+func (c *ChatRow) hasNested() bool { return c.Nested != NestedUnread{} }
+
 func (c *ChatRow) fields(f *form) {
 	f.of(&c.Joined, &c.Version, &c.Cold, &c.Standing, &c.Pinned, &c.Marks, &c.Draft, &c.Drafted)
 	if several(f, &c.Labels); f.extended {
@@ -87,10 +89,16 @@ func (c *ChatRow) stray() bool {
 type Totals struct {
 	Unread uint64
 	Loud   uint64 // without those of quiet chats
+
+	Threads uint64 `json:",omitempty"` // as in [NestedUnread]
+	Topics  uint64 `json:",omitempty"`
 }
+
+func (t *Totals) hasNested() bool { return t.Threads|t.Topics != 0 }
 
 // Add counts one more chat.
 func (t *Totals) Add(s Standing) {
+	t.Threads, t.Topics = t.Threads+s.Nested.Threads, t.Topics+s.Nested.Topics
 	if t.Unread += s.Unread; !s.Quiet {
 		t.Loud += s.Unread
 	}
@@ -119,12 +127,17 @@ type chatList struct {
 
 func (d *chatList) isExtended() bool { return d.Epoch|d.Tracked|d.Inbox != 0 }
 
+func (d *chatList) hasNested() bool { return d.Totals.hasNested() }
+
 const maxWarmInHead = 32
 
 func (d *chatList) fields(f *form) {
 	f.of(&d.Changes, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
 	if several(f, &d.Warm); f.extended {
 		f.of(&d.Epoch, &d.Tracked, &d.Inbox)
+	}
+	if f.nested {
+		f.of(&d.Totals.Threads, &d.Totals.Topics)
 	}
 }
 
@@ -259,7 +272,7 @@ func (d *chatList) count(c *ChatRow, in bool) []byte {
 	}
 	switch {
 	case c.Settled():
-		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet})
+		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet, Nested: NestedUnread{Threads: step * c.Nested.Threads, Topics: step * c.Nested.Topics}})
 		return listKey(d.scope, listOrder, c.Place())
 	case c.stray():
 		d.Strays += uint32(step)

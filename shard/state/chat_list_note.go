@@ -17,6 +17,8 @@ type chatNote struct {
 
 func (n *chatNote) isExtended() bool { return n.Revision != 0 || n.Offset != 0 }
 
+func (n *chatNote) hasNested() bool { return n.Nested != NestedUnread{} }
+
 func (n *chatNote) fields(f *form) {
 	if f.of(&n.Joined, &n.Standing); f.extended {
 		f.of(&n.Revision, &n.Offset)

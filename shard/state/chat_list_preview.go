@@ -14,9 +14,15 @@ type Standing struct {
 	Unread uint64 `json:",omitempty"`
 	Quiet  bool   `json:",omitempty"`
 	Absent bool   `json:",omitempty"` // it was deleted, and no message has come since
+
+	Nested NestedUnread `json:",omitzero"`
 }
 
-func (s *Standing) fields(f *form) { f.of(&s.Active, &s.Unread, &s.Quiet, &s.Absent) }
+func (s *Standing) fields(f *form) {
+	if f.of(&s.Active, &s.Unread, &s.Quiet, &s.Absent); f.nested {
+		f.of(&s.Nested)
+	}
+}
 
 // activeLook is at how many messages for others a member's standing looks. One of theirs that
 // lies deeper is counted and shown, but has not moved the chat up.
@@ -37,7 +43,9 @@ func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) S
 		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
 		return false
 	})
-	s.Absent = s.Absent && s.Unread == 0
+	if s.Absent = s.Absent && s.Unread == 0; c.head.nested != 0 {
+		s.addNested(&recipient{r, c, *m})
+	}
 	return s
 }
 
@@ -86,8 +94,12 @@ const maxMentions = 20
 
 // MentionOf returns how a message mentions a user; false: it does not.
 func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
-	one := Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}
-	return one, m.Counted && m.From != user && (one.Named || one.All)
+	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, inConversation(m, user).mentioned
+}
+
+// inConversation returns what a new message adds to the conversation's own counts, which leave out replies.
+func inConversation(m *Message, user wire.UserID) verdict {
+	return onArrival(m, user, ThreadCursor{Following: !m.Is(TraitThreadReply)})
 }
 
 // ChatPreview is a conversation as one member's list shows it.
@@ -138,11 +150,14 @@ type messageCache struct {
 	scope  kernel.Scope
 	recent [4]*Message
 	next   int
+
+	community *conversation // whose topics were read last
+	topics    []*conversation
 }
 
 func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
 	if c.scope != s {
-		*c = messageCache{Reader: c.Reader, scope: s}
+		c.scope, c.recent = s, [len(c.recent)]*Message{}
 	}
 	for _, m := range c.recent {
 		if m != nil && m.Seq == seq {
@@ -154,13 +169,14 @@ func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
 	return c.recent[c.next]
 }
 
-// Add brings a full preview up to the next message for its member, as the state would.
+// Add brings a full preview up to the next message for its member, as the state would. It leaves the
+// counts of threads, which depend on what the member follows.
 func (g *ChatPreview) Add(m *Message, user wire.UserID) {
 	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
 	if g.Ignored {
 		return
 	}
-	if m.Counted && m.From != user {
+	if inConversation(m, user).unread {
 		g.Unread, g.Absent = g.Unread+1, false
 	}
 	if one, ok := MentionOf(m, user); ok && len(g.Mentions) < maxMentions {

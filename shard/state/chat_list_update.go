@@ -89,11 +89,14 @@ func (c listing) invalidate() {
 }
 
 func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
-	if c.head.isSmall() {
+	switch {
+	case c.head.isSmall():
 		c.markDirty(after, afterSeq, nil)
-	} else if c.head.isCold() {
+	case c.head.isCold():
 		c.head.flags |= headWarming
 		c.warm(atOnce)
+	default:
+		c.updateCommunity(nil)
 	}
 }
 
@@ -110,7 +113,7 @@ func changesLists(t *txn, kind EntryKind) bool {
 func (c listing) read(user wire.UserID) {
 	if c.migrate(c.head.offset); c.head.isSmall() {
 		c.markDirty(c.head.offset, c.head.seq, []wire.UserID{user})
-	} else if c.head.isCold() {
+	} else if c.head.isCold() || c.isTopic() {
 		c.updateMembers(user)
 	}
 }
@@ -118,6 +121,7 @@ func (c listing) read(user wire.UserID) {
 // updateMembers brings some members' rows up to date.
 func (c listing) updateMembers(users ...wire.UserID) {
 	if c.head.flags&headListed == 0 {
+		c.updateCommunity(users)
 		return
 	}
 	if c.countChange(); c.head.isSmall() {
@@ -178,7 +182,7 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 		return kernel.None
 	}
 	warming, due := c.head.flags&headWarming != 0, max(t.unlessFuture(c.lastArrived(t)), t.unlessFuture(c.info.Patched))+c.quietMillis()
-	if c.head.members > maxColdMembers {
+	if c.staysWarm() {
 		due = t.Stamp + largeMillis
 	}
 	if !warming && due > t.Stamp {

@@ -13,13 +13,18 @@ import (
 type PeerValue interface {
 	*ChatUpdate | *StoredChat
 	formed
+	nestable
 }
 
-const peerVersion = 1
+// The second version has the counts of threads and topics, and is used only for a value with some.
+const peerVersion, nestedPeerVersion = 1, 2
 
 // AppendPeerValue appends | version, 1 | fields |.
 func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
-	f := form{out: append(b, peerVersion), extended: true}
+	f := form{out: append(b, peerVersion), extended: true, nested: v.hasNested()}
+	if f.nested {
+		f.out[len(b)] = nestedPeerVersion
+	}
 	v.fields(&f)
 	return f.out
 }
@@ -27,13 +32,16 @@ func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
 // DecodePeerValue reads what AppendPeerValue wrote. The result shares nothing with b.
 func DecodePeerValue[T PeerValue](b []byte, v T) error {
 	f := form{in: bin.NewReader(b), extended: true}
-	kernel.CheckVersion(f.in, peerVersion)
+	f.nested = kernel.ReadVersion(f.in, nestedPeerVersion) == nestedPeerVersion
 	v.fields(&f)
 	if err := f.in.Close(); err != nil {
 		return fmt.Errorf("decode a %T: %w", v, err)
 	}
 	return nil
 }
+
+func (c *StoredChat) hasNested() bool { return c.Row.hasNested() }
+func (u *ChatUpdate) hasNested() bool { return u.Preview.Nested != NestedUnread{} }
 
 func (c *StoredChat) fields(f *form) {
 	f.of(&c.Remark, &c.Version.Epoch, &c.Version.Offset, &c.Inbox, &c.Row.Conversation, &c.Row)

@@ -27,7 +27,8 @@ func peerSamples() []peerSample {
 	repeated, stored := full(&ChatUpdate{}), full(&StoredChat{})
 	repeated.Preview.Last = repeated.Messages[0]
 	stored.Row.Conversation, stored.Row.Revision, stored.Row.Offset = "tea", 1, 2
-	return []peerSample{samplePeerValue(full(&ChatUpdate{})), samplePeerValue(repeated), samplePeerValue(stored)}
+	nested := &ChatUpdate{Preview: ChatPreview{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}}}
+	return []peerSample{samplePeerValue(full(&ChatUpdate{})), samplePeerValue(repeated), samplePeerValue(stored), samplePeerValue(nested)}
 }
 
 func TestPeerValues(t *testing.T) {
@@ -48,7 +49,12 @@ func TestPeerValues(t *testing.T) {
 	if got, err := DecodeLogEntry(encoded, ""); err != nil || !reflect.DeepEqual(got, entry) {
 		t.Errorf("%+v decodes to %+v, %v", entry, got, err)
 	}
-	golden.Check(t, "peer_values", fmt.Sprintf("%sfeed: %x\n", &all, encoded))
+	entry.List.Nested.Topics, entry.List.Totals.Threads = 1, 2
+	nested := EncodeLogEntry(nil, "", entry)
+	if got, err := DecodeLogEntry(nested, ""); err != nil || !reflect.DeepEqual(got, entry) {
+		t.Errorf("%+v decodes to %+v, %v", entry, got, err)
+	}
+	golden.Check(t, "peer_values", fmt.Sprintf("%sfeed: %x\nnested feed: %x\n", &all, encoded, nested))
 }
 
 func FuzzPeerValues(f *testing.F) {

@@ -17,10 +17,14 @@ type form struct {
 	out []byte
 
 	extended bool // it includes the fields of the second version of [extendable] rows
+	nested   bool // and those of the third version of [nestable] rows
 }
 
 // extendable is a row whose second version has more fields. Without them it keeps the first version.
 type extendable interface{ isExtended() bool }
+
+// nestable is a row whose third version has the counts of threads and topics. They are zero below format level 18.
+type nestable interface{ hasNested() bool }
 
 // formed has a durable form: fields names its fields in their order.
 type formed interface{ fields(f *form) }
@@ -40,6 +44,9 @@ func encodeRow(v formed) []byte {
 	if e, ok := v.(extendable); ok && e.isExtended() {
 		f.out[0], f.extended = 2, true
 	}
+	if n, ok := v.(nestable); ok && n.hasNested() {
+		f.out[0], f.extended, f.nested = 3, true, true
+	}
 	v.fields(&f)
 	return f.out
 }
@@ -51,9 +58,13 @@ func decodeRow(b []byte, v formed) error {
 	}{reader: *bin.NewReader(b)}
 	f := &both.form
 	f.in = &both.reader
-	if _, ok := v.(extendable); ok {
+	switch v.(type) {
+	case nestable:
+		version := kernel.ReadVersion(f.in, 3)
+		f.extended, f.nested = version >= 2, version == 3
+	case extendable:
 		f.extended = kernel.ReadVersion(f.in, 2) == 2
-	} else {
+	default:
 		kernel.CheckVersion(f.in, 1)
 	}
 	if v.fields(f); f.in.Close() == nil {
@@ -156,6 +167,15 @@ func below[T ~uint8 | ~uint32](f *form, v *T, end T) {
 	if unsigned(f, v); f.in != nil && *v >= end {
 		f.in.Fail(fmt.Errorf("%w: %T %d", bin.ErrRange, *v, *v))
 	}
+}
+
+// hasTail reports whether fields that a later format level has added to the end of a command are there.
+// They are written only if they are set.
+func (f *form) hasTail(set bool) bool {
+	if f.in != nil {
+		return f.in.Len() > 0
+	}
+	return set
 }
 
 // maybe is | whether it is there, 1 | it |.

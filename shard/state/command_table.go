@@ -96,6 +96,7 @@ const (
 	kindMoveThreadCursor kernel.Kind = 110
 	kindCreateTopic      kernel.Kind = 111
 	kindDeleteTopics     kernel.Kind = 112
+	kindMarkThreadsRead  kernel.Kind = 113
 
 	// Of forwards.
 	kindBeginCopy kernel.Kind = 144
@@ -228,6 +229,7 @@ var commandTable = [...]commandSpec{
 	kindMoveThreadCursor: {"MoveThreadCursor", 13, byClients, empty[MoveThreadCursor]},
 	kindCreateTopic:      {"CreateTopic", 13, byClients, empty[CreateTopic]},
 	kindDeleteTopics:     {"DeleteTopics", 13, byClients | onFullDisk, empty[DeleteTopics]},
+	kindMarkThreadsRead:  {"MarkThreadsRead", 18, byClients, empty[MarkThreadsRead]},
 
 	// Files.
 	kindBeginUpload:  {"BeginUpload", 12, byClients, empty[BeginUpload]},

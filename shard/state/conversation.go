@@ -55,6 +55,8 @@ type head struct {
 	listedSince wire.Offset // the last offset under the older rules
 
 	journal journal // of the fifth version, which is that of a head with one
+
+	nested byte // of the sixth version, from format level 18
 }
 
 // skip makes the log go on behind the next offsets.
@@ -69,6 +71,13 @@ const (
 	headListed              // it tells its members' lists of chats: chat_list_update.go
 	headWarm                // their slots do not know its standing
 	headWarming             // and have yet to be told so
+)
+
+// The bits of head.nested. Without them, a preview reads nothing about threads and topics.
+const (
+	headHasThreads    = 1 << iota // it has had a reply at level 18, and keeps tableUnreadThread
+	headHasTopics                 // one of its topics has changed at level 18
+	headTopicsChanged             // and a timer is about to report another change
 )
 
 // Info is what is known of a conversation beside its counts.
@@ -97,7 +106,7 @@ type Property struct {
 }
 
 const (
-	headVersion = 5
+	headVersion = 6
 	infoVersion = 5
 	// graceVersion precedes the info of a conversation whose retention was shortened.
 	graceVersion = 6
@@ -120,21 +129,9 @@ const (
 //
 //	| list changes | listed since |
 //
-// The fifth ends with the [journal].
+// The fifth ends with the [journal]. The sixth has before it | nested, 1 | whether there is one, 1 |.
 func appendHead(b []byte, h *head) []byte {
-	version := byte(1)
-	if h.asked != 0 || h.bans != 0 || h.mutes != 0 || h.managers != 0 {
-		version = 2
-	}
-	if len(h.gaps) > 0 {
-		version = 3
-	}
-	if h.listChanges != 0 {
-		version = 4
-	}
-	if len(h.journal) > 0 {
-		version = headVersion
-	}
+	version := h.version()
 	b = append(b, version, h.flags)
 	for _, v := range [...]uint64{
 		uint64(h.seq), uint64(h.offset), uint64(h.timestamp), h.count, uint64(h.members),
@@ -158,7 +155,30 @@ func appendHead(b []byte, h *head) []byte {
 	if b = bin.AppendUvarint(bin.AppendUvarint(b, h.listChanges), uint64(h.listedSince)); version == 4 {
 		return b
 	}
+	if version == headVersion {
+		if b = bin.AppendBool(append(b, h.nested), len(h.journal) > 0); len(h.journal) == 0 {
+			return b
+		}
+	}
 	return bin.AppendString(b, []byte(h.journal))
+}
+
+// version returns the oldest version that has room for the head.
+func (h *head) version() byte {
+	switch {
+	case h.nested != 0:
+		return headVersion
+	case len(h.journal) > 0:
+		return 5
+	case h.listChanges != 0:
+		return 4
+	case len(h.gaps) > 0:
+		return 3
+	case h.asked != 0 || h.bans != 0 || h.mutes != 0 || h.managers != 0:
+		return 2
+	default:
+		return 1
+	}
 }
 
 func decodeHead(b []byte) (head, error) {
@@ -180,7 +200,10 @@ func decodeHead(b []byte) (head, error) {
 	if version > 3 {
 		h.listChanges, h.listedSince = in.Uvarint(), wire.Offset(in.Uvarint())
 	}
-	if version > 4 {
+	if version > 5 {
+		h.nested = in.Byte()
+	}
+	if version == 5 || version > 5 && in.Bool() {
 		h.journal = readJournal(in)
 	}
 	if err := in.Close(); err != nil {

@@ -82,6 +82,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 	t.invalidate(c.scope.App, c.id(), 0)
 	offset := c.append(t, &Entry{Kind: EntryDestroyed, Expired: expired, Stamp: c.info.next(t.Stamp)})
 	c.tellCommunity(t, TopicDeleted)
+	c.endCalls(t)
 	c.destroyTopics(t)
 	c.remove(t, users)
 	return offset, kernel.None

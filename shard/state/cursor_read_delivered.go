@@ -114,6 +114,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	t.Put(t.KeyBuf, t.ValBuf)
 	if now.Read/pruneEvery != old.Read/pruneEvery {
 		pruneRead(t, c.scope, m.User, now.Read)
+		c.pruneUnreadThreads(t, m.User)
 	}
 	if now.Read != old.Read {
 		listing{c, t}.read(m.User)
@@ -134,6 +135,9 @@ func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	now, stamp := old, t.Stamp
 	if read := min(m.Read, c.head.seq); read > old.Read || mutant.On(mutant.CursorGoesBack) && read > 0 { // a planted bug, see package mutant
 		now.Read, now.ReadAt = read, max(t.unlessFuture(old.ReadAt), clampTime(m.ReadAt, stamp))
+	}
+	if m.Read != 0 && m.Read >= now.Read {
+		now.ReadAt = c.pastStreamEnds(t, now.Read, now.ReadAt, clampTime(m.ReadAt, stamp))
 	}
 	if !c.sharesCursors() {
 		return now

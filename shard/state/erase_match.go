@@ -180,7 +180,7 @@ func usersInMessage(o *RowOwner, value []byte) userFields {
 	ids := append(pointersTo(m.Mentions, m.Targets), &m.From)
 	if m.More != nil {
 		ids = append(ids, &m.More.Editor)
-		ids = append(ids, m.More.Call.userIDs()...)
+		ids = append(append(ids, m.More.Call.userIDs()...), pointersTo(m.More.Missed)...)
 	}
 	return userFields{ids, func() []byte { return appendMessage(nil, m) }}
 }

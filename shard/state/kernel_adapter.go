@@ -131,6 +131,8 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 		t.Delete(w.Row)
 	case timerListing:
 		return sweepListing(t, w.Row)
+	case timerTopics:
+		return sweepTopics(t, w.Row)
 	case timerStream:
 		sweepStream(t, w.Row)
 	case timerBanned:
@@ -164,6 +166,8 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 		return takeApplicants(t, o)
 	case OutboxCalls:
 		return takeCalls(t, o)
+	case OutboxCallStop:
+		return takeCallStop(t, o)
 	case OutboxDecision:
 		return takeDecision(t, o)
 	case OutboxBond:

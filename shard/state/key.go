@@ -50,6 +50,7 @@ const (
 
 	// Threads and topics; root is the conversation.
 	tableThread        byte = 0x39 // | seq of the last reply, 8 |  the thread's root
+	tableUnreadThread  byte = 0x67 // | n, 1 | user, n | root, 8 |  the thread may have unread replies for the user
 	tableTopic         byte = 0x3a // | topic |                a topic of this community
 	tableTopicSettings byte = 0x3b // | user |                 what a member has chosen in this topic
 	tableJoinMark      byte = 0x3c // | offset in the community, 8 |  where this topic stood when users joined

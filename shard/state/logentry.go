@@ -39,7 +39,7 @@ const (
 	EntryTrimmed                        // the oldest messages were removed, see [Entry.Rewritten]
 	EntryRewritten                      // messages were deleted or changed without an entry of their own, see [Entry.Rewritten]
 	EntryThread                         // the [ThreadSummary] of Message has changed
-	EntryThreadCursor                   // for Users[0] alone: they have moved their cursor in the thread of Message, see [Entry.ThreadCursor]
+	EntryThreadCursor                   // for Users[0] alone: they have moved their cursor in the thread of Message, its root or a reply, see [Entry.ThreadCursor]
 	EntryTopic                          // a topic of this community has changed, see [Entry.Topic]
 	EntryAttributes                     // attributes were set or removed, see [DecodeExtensions]; none: read them again
 	EntryCounters                       // all counters as they are now, see [DecodeCounters]
@@ -49,6 +49,7 @@ const (
 	EntryDisappeared                    // the lifetime of Message is over
 	EntryDisappearingSet                // later messages have another lifetime, see [Entry.Lifetime]
 	EntryScheduleFailed                 // for Users[0] alone: their scheduled message was refused, see [Entry.ScheduleFailure]
+	EntryTopicActivity   EntryKind = 44 // for nobody: topics of this community have changed, so chat lists read it again
 	EntryJoined          EntryKind = 64 // user log: the user is a member of Conversation since ConversationOffset, and Until there
 	EntryLeft            EntryKind = 65 // user log: the user is no member of Conversation since then; Expired: it is gone
 	EntryTagTaken        EntryKind = 66 // user log: Tag belongs to Device with Login

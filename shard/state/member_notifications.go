@@ -88,12 +88,17 @@ func (c *Notify) apply(t *txn, _ *kernel.Header) kernel.Result {
 
 func (c roster) notify(m *member, quiet, ignores bool) {
 	if c.isTopic() {
-		c.notifyInTopic(m.User, quiet, ignores)
+		user := m.User
+		c.notifyInTopic(user, quiet, ignores)
+		listing(c).updateMembers(user)
 		return
 	}
 	if more := m.more(); more.Ignores != ignores {
 		more.Ignores, more.IgnoredSeq = ignores, c.head.seq
 		m.More = &more
+		for _, topic := range c.topics(c.t) { // so that their push notifications are withdrawn too
+			topic.tellChanged(c.t)
+		}
 	}
 	m.Quiet = quiet
 	c.t.writeMember(c.scope, m)

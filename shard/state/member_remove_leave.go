@@ -115,6 +115,7 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 		c.forgetMember(u)
 		outboxMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})
 	}
+	c.cancelCallsOf(users)
 	return offset
 }
 

@@ -54,7 +54,7 @@ func (m *Message) Sent() int64 { return cmp.Or(m.Brought, m.Timestamp) }
 // visibleTo tells whether the message is for a reader. The app reads everything
 // that is there.
 func (m *Message) visibleTo(user wire.UserID) bool {
-	if m.Deleted {
+	if m.Deleted || m.Is(TraitCall) && m.More.Call.isBlockedBy(user) {
 		return false
 	}
 	return len(m.Targets) == 0 || user == "" || user == m.From || slices.Contains(m.Targets, user)

@@ -70,5 +70,5 @@ func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.Messag
 
 // lower has a message that counted for unread not count any more.
 func lower(t *txn, s kernel.Scope, m *Message) {
-	t.Put(s.Number(nil, tableRecalled, uint64(m.Seq)), appendRecalled(nil, recallRow{from: m.From, targets: m.Targets}))
+	t.Put(s.Number(nil, tableRecalled, uint64(m.Seq)), appendRecalled(nil, recallRow{from: m.From, targets: m.addressees()}))
 }

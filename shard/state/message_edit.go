@@ -110,16 +110,21 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if m.Counted {
 		unmention(t, conv.scope, m)
 	}
+	named := m.Mentions
 	m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = c.Body, c.ContentType, nil, distinct(c.Mentions), c.MentionAll
 	if m.Counted {
 		mention(t, conv.scope, m)
 	}
+	conv.editReply(t, m, named)
 	return conv.change(t, EntryEdited, m)
 }
 
 // check refuses what the actor may not make of the message.
 func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Result {
 	actor := t.Header.Actor
+	if r := m.refuseRecordEdit(t); r.Refusal != kernel.None {
+		return r
+	}
 	if r := conv.speechOf(t, actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}

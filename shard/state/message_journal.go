@@ -174,7 +174,7 @@ func (j journal) exceptions(user wire.UserID, after, upto wire.Seq) (n int64) {
 
 // fitsJournal reports whether a record can say all that a new message's response and exceptions would.
 func fitsJournal(t *txn, m *Message) bool {
-	return t.AtLevel(journalLevel) && len(m.Targets) == 0 && !m.Imported && m.Timestamp == t.Stamp
+	return t.AtLevel(journalLevel) && len(m.addressees()) == 0 && !m.Imported && m.Timestamp == t.Stamp
 }
 
 // addToJournal counts a new message, and defers the response to its command if it can.

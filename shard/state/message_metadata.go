@@ -29,6 +29,7 @@ const (
 	TraitStreamed     // its text is or was written with [AppendMessage]; format level 13
 	TraitPoll         // it has [Carried.Poll]; format level 13
 	TraitDisappearing // it has [Carried.Lifetime]; format level 13
+	TraitMissed       // it is the record of a call, and has [MessageMore.Missed]; format level 18
 	traitEnd
 )
 
@@ -77,6 +78,10 @@ type MessageMore struct {
 	ThreadSeq wire.Seq      `json:",omitempty"` // with TraitThreadReply: of the root
 	Summary   ThreadSummary `json:",omitzero"`  // with TraitThreadRoot
 	StreamEnd StreamEnd     `json:",omitempty"` // with TraitStreamed
+
+	// Missed are, with TraitMissed, the caller and the invitees who are notified of the record. Unlike
+	// Call they outlive a recall, because unread counts have been kept for them.
+	Missed []wire.UserID `json:",omitempty"`
 }
 
 func (m *MessageMore) fields(f *form) {
@@ -120,7 +125,7 @@ func (c *Carried) check(p *Policy) kernel.Result {
 	switch {
 	case len(c.Custom) > maxCustomBytes, len(c.Quote) > maxQuoteBytes, len(c.Face.Name) > MaxPersonName, len(c.Face.Avatar) > maxAvatarBytes:
 		return kernel.Refuse(kernel.Limit, "the custom data or the quote are too large")
-	case c.Traits >= traitEnd, c.Traits&(TraitThreadRoot|TraitDropped|TraitCall|TraitPinned) != 0, c.Quote != "" && c.ReplyTo == "":
+	case c.Traits >= traitEnd, c.Traits&(TraitThreadRoot|TraitDropped|TraitCall|TraitMissed|TraitPinned) != 0, c.Quote != "" && c.ReplyTo == "":
 		return kernel.Refuse(kernel.Invalid, "a quote is of the message that is replied to")
 	case c.Traits&TraitTallied != 0 && (!p.Members || !p.Has(FeatureReceipts)):
 		return kernel.Refuse(kernel.Forbidden, "this conversation has no receipts")

@@ -60,7 +60,7 @@ func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
 		return kernel.Result{}
 	case actor != m.From:
 		return kernel.Refuse(kernel.Forbidden, "only the sender and managers may recall a message")
-	case window != 0 && t.Stamp > m.Arrived()+window && !m.Recalled:
+	case window != 0 && t.Stamp > conv.completed(t, m)+window && !m.Recalled:
 		return kernel.Refuse(kernel.Forbidden, "it is too late to recall the message")
 	default:
 		return kernel.Result{}

@@ -114,7 +114,10 @@ func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 	c.Files = readFileIDs(in)
 }
 
-func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
+func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result { return c.send(t, h, false) }
+
+// send applies the command, for a sender who is there or has scheduled it.
+func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Result {
 	conv := t.conversation(t.Scope)
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "")
@@ -160,7 +163,9 @@ func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	m.From, m.Body, m.ContentType, m.Targets = from, c.Body, c.ContentType, targets
 	m.Mentions, m.MentionAll, m.Receipt = distinct(c.Mentions), c.MentionAll, c.Receipt
 	m.ID, m.Imported, m.Push, m.More = c.ID, c.ID != "", c.Push, more
-	conv.send(t, m)
+	if conv.send(t, m); m.Is(TraitThreadReply) {
+		conv.addReply(t, m, scheduled)
+	}
 	conv.attachFiles(t, c.Files, m.Seq)
 	conv.openStream(t, m, c.More)
 	result.MessageID, result.Seq, result.Offset, result.Timestamp = m.ID, m.Seq, m.Offset, m.Timestamp
@@ -253,9 +258,6 @@ func (c *conversation) send(t *txn, m *Message) {
 		c.count(t, m)
 	}
 	c.keep(t, m, before)
-	if m.Is(TraitThreadReply) {
-		c.addReply(t, m)
-	}
 }
 
 // keep writes a message that has its place; before is the time of the one before it.

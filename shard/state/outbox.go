@@ -18,6 +18,7 @@ const (
 	OutboxDecision   kernel.OutboxKind = 9  // conversation to user: what was decided on their request
 	OutboxBond       kernel.OutboxKind = 10 // pair to user: how they stand with the other
 	OutboxCalls      kernel.OutboxKind = 13 // conversation to user: which of their calls have changed, and whether one rings
+	OutboxCallStop   kernel.OutboxKind = 14 // user to conversation: a block or ban stops calls that ring there
 	OutboxScheduled  kernel.OutboxKind = 15 // conversation to user: their scheduled messages have changed
 )
 

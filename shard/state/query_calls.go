@@ -20,7 +20,7 @@ type Calls struct{ *source }
 
 // readableBy reports whether a member may see a call: they take part, or can read its part of the log.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
-	return c != nil && !c.hiddenFrom(user) && (c.Offset >= a.First || c.Caller == user || c.stateOf(user) != 0)
+	return c != nil && decide(notifiable{call: c}, &situation{user: user, first: a.First}).visible
 }
 
 func (s Calls) withCall(r Reader, id string, query func(reading, *Call) kernel.Refusal) error {
@@ -46,7 +46,7 @@ func (s Calls) Get(r Reader, id string) (found *Call, err error) {
 func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
 	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {
-			return call.OnlineOnly || !call.readableBy(r.User, a) || own && !call.listedFor(r.User)
+			return call.OnlineOnly || !call.readableBy(r.User, a) || own && !call.involves(r.User)
 		})
 		return kernel.None
 	})
@@ -98,12 +98,13 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 // ToPush returns a call, and the invitees whose phones should ring now.
 func (s Calls) ToPush(app wire.AppID, ref CallRef) (found *Call, users []wire.UserID, err error) {
 	err = s.withCall(Reader{App: app, Conversation: ref.Conversation}, ref.ID, func(c reading, call *Call) kernel.Refusal {
-		if found = call; call.Dropped || call.OnlineOnly || call.NoPush || call.blocked(c.v, c.scope, call.Caller, 0) != kernel.None {
-			return kernel.None
-		}
+		found = call
+		barred := c.bars(c.v, call.Caller)
 		users = slices.DeleteFunc(call.Users(CallRinging), func(user wire.UserID) bool {
 			m, ok := loadMember(c.v, c.scope, user)
-			return !ok || m.Quiet || m.more().Ignores
+			at := m.situation()
+			at.barred = barred
+			return !ok || !decide(notifiable{call: call}, &at).pushed
 		})
 		return kernel.None
 	})

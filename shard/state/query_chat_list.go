@@ -18,13 +18,16 @@ type ChatFilter struct {
 	Folder        string `json:",omitempty"`
 	Absent        bool   `json:",omitempty"` // also those
 	Unread        bool   `json:",omitempty"` // only those with unread messages
+	Nested        bool   `json:",omitempty"` // with Unread: or with unread threads or topics
 }
+
+func (f *ChatFilter) isUnread(c *ChatRow) bool { return c.Unread > 0 || f.Nested && c.hasNested() }
 
 // Wants tells whether a chat, whose standing holds, is wanted.
 func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	pair := IsPair(c.Conversation)
 	switch {
-	case f.Pairs && !pair, f.Groups && pair, c.Absent && !f.Absent, f.Unread && c.Unread == 0, f.Marks != 0 && f.Marks&c.Marks == 0:
+	case f.Pairs && !pair, f.Groups && pair, c.Absent && !f.Absent, f.Unread && !f.isUnread(c), f.Marks != 0 && f.Marks&c.Marks == 0:
 		return false
 	default:
 		return f.Folder == "" || slices.Contains(labels.Names(c.Labels), f.Folder)

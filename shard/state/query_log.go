@@ -271,7 +271,7 @@ func messageEntry(m *Message) Entry {
 // It is the one rule of who sees what in a log, for pages and for pushes.
 func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	switch {
-	case e.withdrawn(), e.hidesVoteFrom(user):
+	case e.withdrawn(), e.hidesVoteFrom(user), e.Kind == EntryTopicActivity:
 		return nil
 	case user == "":
 		return e
@@ -279,7 +279,7 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 		return nil
 	case e.Target != 0 && e.Message == nil:
 		return nil // the message was trimmed, and with it who may know of it
-	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.OnlyForActor() && user != e.Actor:
+	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.hidesCallFrom(user):
 		return nil
 	case !e.Kind.IsNotice(), p.Notices, user == e.Actor:
 		return e
@@ -289,6 +289,18 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	own := *e
 	own.Users = []wire.UserID{user}
 	return &own
+}
+
+// IsSelective reports whether [Entry.For] may hide the entry from some members, whatever the policy is.
+func (e *Entry) IsSelective() bool {
+	switch m := e.Message; {
+	case e.Kind.IsPrivate(), e.Kind == EntryTopicActivity, e.OnlyForActor(), e.Kind.IsCallStep() && e.Until != 0:
+		return true
+	case m == nil:
+		return e.Target != 0
+	default:
+		return len(m.Targets) > 0 || m.Is(TraitCall)
+	}
 }
 
 // Position is where a log ends and where it begins.

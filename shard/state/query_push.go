@@ -29,8 +29,8 @@ func liveMessage(r kernel.Reader, c *conversation, seq wire.Seq) *Message {
 	return nil
 }
 
-// StillUnread returns, for each user, those of the given messages that they can read and have not
-// read. It leaves out the users who have none. A conversation that this replica does not know is
+// StillUnread returns, for each user, those of the given messages that their devices should show, if the chat
+// is not quiet. It leaves out the users who have none. A conversation that this replica does not know is
 // refused; one that has ended has no unread messages.
 func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
 	v, err := s.View()
@@ -46,17 +46,20 @@ func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.U
 	unread, messages := map[wire.UserID][]wire.Seq{}, map[wire.Seq]*Message{}
 	for _, user := range slices.Sorted(maps.Keys(of)) {
 		member, ok := loadMember(v, c.scope, user)
-		if !ok || member.more().Ignores {
+		if !ok {
 			continue
 		}
-		read := readOf(v, c, &member)
+		to := recipient{v, c, member}
 		for _, seq := range of[user] {
 			m, loaded := messages[seq]
 			if !loaded {
 				m = liveMessage(v, c, seq)
 				messages[seq] = m
 			}
-			if m != nil && member.isUnread(v, c, m, read) && m.visibleTo(user) && member.keeps(v, c, seq) {
+			if m == nil {
+				continue
+			}
+			if verdict := to.pushVerdict(m); verdict.pushed || verdict.silenced {
 				unread[user] = append(unread[user], seq)
 			}
 		}

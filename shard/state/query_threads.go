@@ -1,7 +1,7 @@
 package state
 
 import (
-	"slices"
+	"iter"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -30,6 +30,30 @@ func (c *conversation) replies(r kernel.Reader, root wire.Seq, in SeqRange, olde
 	return seqs
 }
 
+// walkReplies yields up to maxThreadUnread of a thread's replies within a range.
+func (c *conversation) walkReplies(r kernel.Reader, root wire.Seq, in SeqRange, oldestFirst bool) iter.Seq[*Message] {
+	const firstBatch = 8 // most callers stop at the first reply
+	return func(yield func(*Message) bool) {
+		rest := in
+		for _, limit := range [...]int{firstBatch, maxThreadUnread - firstBatch} {
+			seqs := c.replies(r, root, rest, oldestFirst, limit)
+			for _, seq := range seqs {
+				if m := loadMessage(r, c.scope, seq); m != nil && !yield(m) {
+					return
+				}
+			}
+			switch {
+			case len(seqs) < limit:
+				return
+			case oldestFirst:
+				rest.From = seqs[limit-1] + 1
+			default:
+				rest.Upto = seqs[limit-1] - 1
+			}
+		}
+	}
+}
+
 // wants reports whether a message belongs to the thread, or the main line, that the query asks for.
 func (q *HistoryQuery) wants(m *Message) bool {
 	if !m.Is(TraitThreadReply) {
@@ -44,11 +68,10 @@ func (c reading) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) 
 	if thread == "" {
 		return 0, true
 	}
-	if m := findMessage(c.v, c.scope, thread); m != nil {
-		return m.Seq, true
+	if root = c.rootSeq(c.v, thread); root <= c.head.floorSeq {
+		return 0, root != 0
 	}
-	seq, ok := thread.Seq(c.id())
-	return 0, ok && seq <= c.head.floorSeq
+	return root, true
 }
 
 // scanReplies calls f with the message rows of a thread's replies, until it returns false.
@@ -77,6 +100,11 @@ type Thread struct {
 	Root      *Message
 	Unread    uint64
 	Mentioned bool // in an unread reply
+
+	// RootUnavailable says that the reader cannot read the root. Root then has only its id, its
+	// sequence number, and a summary of those among the newest replies that they can read.
+	RootUnavailable bool
+	Conversation    wire.ConversationID
 }
 
 // ThreadQuery asks for a page of a conversation's threads, the one with the newest reply first.
@@ -92,27 +120,39 @@ type ThreadQuery struct {
 type threadReader struct {
 	reading
 
-	access *Access
-	member Member
-	work   int
+	to         *recipient
+	work, size int
 }
 
-// Threads returns the threads whose roots the reader may see, and the From of the next page, or 0.
-// A page may be short or empty although more follows.
+func (c reading) threadReader(user wire.UserID) *threadReader {
+	return &threadReader{reading: c, to: c.recipient(c.v, user)}
+}
+
+// findRoot returns the root of a thread that the reader knows by its root or by a reply, or 0.
+func (c reading) findRoot(id wire.MessageID, reader wire.UserID, a *Access) wire.Seq {
+	if root := c.find(id, reader, a); root != nil && !root.Is(TraitThreadReply) {
+		return root.Seq
+	}
+	if reply := c.recipient(c.v, reader).replyIn(id); reply != nil {
+		return reply.More.ThreadSeq
+	}
+	return 0
+}
+
+// Threads returns the threads of which the reader can read the root or a reply, and the From of the next
+// page, or 0. A page may be short or empty although more follows.
 func (s Asides) Threads(r Reader, q ThreadQuery) (page []Thread, next wire.Seq, err error) {
 	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
-		reader := &threadReader{reading: c, access: a}
-		reader.member, _ = loadMember(c.v, c.scope, r.User)
-		reader.member.User = r.User
+		reader := c.threadReader(r.User)
 		if q.Root == "" {
 			page, next = reader.page(&q)
 			return kernel.None
 		}
-		root := c.find(q.Root, r.User, a)
-		if root == nil || root.Is(TraitThreadReply) {
+		root := c.findRoot(q.Root, r.User, a)
+		if root == 0 {
 			return kernel.NotFound
 		}
-		if one, ok := reader.thread(root.Seq, &q); ok {
+		if one, ok := reader.thread(root, &q); ok {
 			page = []Thread{one}
 		}
 		return kernel.None
@@ -124,14 +164,14 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 	if next = r.head.seq; q.From != 0 {
 		next = min(next, q.From)
 	}
-	for size, more := 0, true; more; {
-		lasts, roots := r.threadsUpto(next, q.Limit+1)
+	for more := true; more; {
+		lasts, roots := r.threadsUpto(r.v, next, q.Limit+1)
 		for i, root := range roots {
-			if len(page) >= q.Limit || size >= pageBytes || r.work >= threadPageWork {
+			if len(page) >= q.Limit || r.size >= pageBytes || r.work >= threadPageWork {
 				return page, lasts[i]
 			}
 			if one, ok := r.thread(root, q); ok {
-				page, size = append(page, one), size+one.Root.size()
+				page, r.size = append(page, one), r.size+one.Root.size()
 			}
 			next = lasts[i] - 1
 		}
@@ -141,10 +181,10 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 }
 
 // threadsUpto returns the last replies and the roots of up to limit threads, backwards from a sequence number.
-func (c reading) threadsUpto(last wire.Seq, limit int) (lasts, roots []wire.Seq) {
-	c.v.ScanBack(c.scope.Number(nil, tableThread, 0), c.scope.Number(nil, tableThread, uint64(last)+1), func(key, value []byte) bool {
+func (c *conversation) threadsUpto(r kernel.Reader, last wire.Seq, limit int) (lasts, roots []wire.Seq) {
+	r.ScanBack(c.threadKey(0), c.threadKey(last+1), func(key, value []byte) bool {
 		var row threadRow
-		ok := readRow(c.v, value, &row)
+		ok := readRow(r, value, &row)
 		lasts, roots = append(lasts, wire.Seq(kernel.LastNumber(key))), append(roots, row.Root)
 		return ok && len(roots) < limit
 	})
@@ -154,40 +194,60 @@ func (c reading) threadsUpto(last wire.Seq, limit int) (lasts, roots []wire.Seq)
 // thread reads a thread, and reports whether the query wants it.
 func (r *threadReader) thread(root wire.Seq, q *ThreadQuery) (one Thread, wanted bool) {
 	r.work++
-	user := r.member.User
-	if one.ThreadCursor, _ = loadThreadCursor(r.v, r.scope, root, user); (q.Followed || q.Unread) && !one.Following {
+	if one.ThreadCursor, one.Conversation = r.to.threadCursor(root), r.id(); one.Following {
+		r.countUnread(&one, root)
+	}
+	if q.Followed && !one.Following || q.Unread && one.Unread == 0 {
 		return one, false
 	}
-	if one.Root = loadMessage(r.v, r.scope, root); !r.shows(one.Root, user, r.access) {
-		return one, false
+	one.Root = loadMessage(r.v, r.scope, root)
+	if one.RootUnavailable = one.Root == nil || !r.to.verdict(one.Root, ThreadCursor{}).visible; one.RootUnavailable {
+		one.Root = r.stub(root)
+		return one, one.Root != nil
 	}
-	r.markOwn(one.Root, user)
+	r.markOwn(one.Root, r.to.member.User)
 	r.loadStreamText(r.v, one.Root)
-	if one.Following && r.info.Policy.Unread && !r.member.more().Ignores {
-		r.countUnread(&one)
+	return one, q.Root != "" || one.Root.Is(TraitThreadRoot) || r.stub(root) != nil // its replies may all be for others
+}
+
+// stub returns what stands for a root, or nil if the reader can read none of the replies.
+func (r *threadReader) stub(root wire.Seq) (stub *Message) {
+	for m := range r.walkReplies(r.v, root, SeqRange{r.to.after() + 1, r.head.seq}, false) {
+		if r.work++; !r.to.verdict(m, ThreadCursor{}).visible {
+			continue
+		}
+		if stub == nil {
+			more := &MessageMore{Carried: Carried{Traits: TraitThreadRoot}, Summary: ThreadSummary{LastSeq: m.Seq, LastMillis: m.Arrived()}}
+			stub = &Message{ID: m.More.Thread, Seq: root, More: more}
+		}
+		if !m.Recalled {
+			stub.More.Summary.Replies++
+		}
 	}
-	return one, !q.Unread || one.Unread > 0
+	return stub
 }
 
 // countUnread reads the replies themselves, so that edits, recalls and hiding need no bookkeeping.
-func (r *threadReader) countUnread(one *Thread) {
-	user := r.member.User
-	for _, seq := range r.replies(r.v, one.Root.Seq, SeqRange{one.readBy(&r.member) + 1, r.head.seq}, false, maxThreadUnread) {
+func (r *threadReader) countUnread(one *Thread, root wire.Seq) {
+	for m := range r.walkReplies(r.v, root, r.to.unreadRange(one.ThreadCursor), false) {
 		r.work++
-		if m := loadMessage(r.v, r.scope, seq); r.shows(m, user, r.access) && !m.Recalled && !m.Is(TraitUncounted) {
-			one.Unread++
-			one.Mentioned = one.Mentioned || m.MentionAll || slices.Contains(m.Mentions, user)
+		if v := r.to.verdict(m, one.ThreadCursor); v.unread {
+			one.Unread, one.Mentioned = one.Unread+1, one.Mentioned || v.mentioned
 		}
 	}
 }
 
 // Followers returns a page of the members who follow a thread.
 func (s Asides) Followers(r Reader, thread wire.MessageID, p Paging) (page MemberPage, err error) {
-	err = s.about(r, thread, func(c reading, root *Message) kernel.Refusal {
+	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+		root := c.findRoot(thread, r.User, a)
+		if root == 0 && c.find(thread, r.User, a) == nil {
+			return kernel.NotFound
+		}
 		page.Preset = c.info.Policy.Preset
 		for more := true; more; {
 			var users []wire.UserID
-			scanAfter(c.v, followerKey(c.scope, root.Seq, ""), p.After, func(user wire.UserID, value []byte) bool {
+			scanAfter(c.v, followerKey(c.scope, root, ""), p.After, func(user wire.UserID, value []byte) bool {
 				var cursor ThreadCursor
 				if readRow(c.v, value, &cursor) && cursor.Following {
 					users, p.After = append(users, user), user

@@ -109,7 +109,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	})
 	for _, m := range trimmed {
 		users[m.From] = true
-		for _, u := range m.Targets {
+		for _, u := range m.addressees() {
 			users[u] = true
 		}
 		days[m.Timestamp/dayMillis] = c.dayKey(m.Timestamp)
@@ -125,8 +125,9 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 		return
 	}
 	deleteRows(t, c, tableMessage, uint64(floor)+1, uint64(upto)+1)
+	keepsThreads := c.trimAsides(t, trimmed, upto)
 	for table := range rowTable {
-		if rowTable[table].retention.action == trimBySequence {
+		if rowTable[table].retention.action == trimBySequence && (byte(table) != tableAside || !keepsThreads) {
 			deleteRows(t, c, byte(table), 0, uint64(upto)+1)
 		}
 	}

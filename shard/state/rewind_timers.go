@@ -10,7 +10,7 @@ import (
 func (s *subjects) RepairTimer(w kernel.Timer) int64 {
 	t := &s.txn
 	switch w.Kind {
-	case timerListing, timerRemove:
+	case timerListing, timerRemove, timerTopics:
 		return t.Stamp // the sweep decides what is due
 	case timerCounters:
 		return repairCounters(t, w)

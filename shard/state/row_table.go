@@ -211,6 +211,12 @@ var rowTable = [256]rowKind{
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{action: trimBySequence},
 	},
+	tableUnreadThread: {
+		name: "UnreadThread", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{owns: keyBeginsWithUser},
+		conversation: rule{action: deleteIfPresent},
+		retention:    kept("it holds two sequences, and is deleted when the user reads on"),
+	},
 	tableTopic: {
 		name: "Topic", owner: ownerConversation, restore: restoreFirst,
 		user:         namesNoUser("it holds a sequence"),
@@ -381,7 +387,7 @@ var rowTable = [256]rowKind{
 	tableUserCalls: {
 		name: "UserCalls", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
-		conversation: kept("it holds only the id, and expires"),
+		conversation: rule{deleteThroughOutbox, "from format level 18; before, it holds only the id, and expires"},
 		retention:    rule{expireByTimer, "when no call can ring any more"},
 	},
 	tableCard: {
@@ -509,7 +515,7 @@ var rowTable = [256]rowKind{
 	0x70: {
 		name: "kernel.Timer", owner: ownerApp, restore: restoreLast,
 		user:         userRule{note: "it is deleted if the user owns the row that it names"},
-		conversation: kept("it does nothing when it is due"),
+		conversation: rule{deleteThroughOutbox, "that of a UserCalls row; any other stays, and does nothing when it is due"},
 		retention:    rule{expireByTimer, "it is deleted when it is due"},
 	},
 	0x71: {

@@ -50,6 +50,9 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(r, "may not speak here")
 	}
 	list := t.scheduleList(conv.scope, h.Actor)
+	if i := slices.IndexFunc(list.all, c.repeats); i >= 0 && t.AtLevel(notificationsLevel) {
+		return kernel.Result{Existed: true, Count: list.all[i].ID, Timestamp: list.all[i].At}
+	}
 	if r := c.check(conv, list); r.Refusal != kernel.None {
 		return r
 	}
@@ -71,6 +74,16 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 	list.add(now)
 	list.notify()
 	return kernel.Result{Count: now.ID, Timestamp: now.At}
+}
+
+// repeats reports whether the command is for a new message with the client id of a pending one. Like sends,
+// they are the same only within a day.
+func (c *Schedule) repeats(s *Scheduled) bool {
+	if c.ID != 0 || c.Send == nil || c.Send.More == nil || s.Send.More == nil || s.Refusal != kernel.None {
+		return false
+	}
+	id := c.Send.More.ClientID
+	return id != "" && id == s.Send.More.ClientID && c.At > s.At-dayMillis && c.At < s.At+dayMillis
 }
 
 func (c *Schedule) check(conv *conversation, list *scheduleList) kernel.Result {

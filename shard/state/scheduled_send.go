@@ -2,6 +2,7 @@ package state
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"slices"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -19,6 +20,7 @@ type SendScheduled struct {
 	Conversation   wire.ConversationID
 	Banned, Erased bool // the sender, in the whole app
 	Rules          PairRules
+	Face           *Face `json:",omitempty"` // the sender's profile as it is now; needs format level 18
 }
 
 func (*SendScheduled) Kind() kernel.Kind         { return kindSendScheduled }
@@ -32,6 +34,10 @@ func (c *SendScheduled) SetPairRules(rules PairRules) { c.Rules = rules }
 func (c *SendScheduled) fields(f *form) {
 	f.of(&c.Conversation, &c.Banned, &c.Erased)
 	below(f, &c.Rules, pairRulesEnd)
+	if f.hasTail(c.Face != nil) {
+		c.Face = cmp.Or(c.Face, new(Face))
+		f.of(&c.Face.Name, &c.Face.Avatar)
+	}
 }
 
 func (c *SendScheduled) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -69,9 +75,7 @@ func (c *SendScheduled) apply(t *txn, h *kernel.Header) kernel.Result {
 func (c *SendScheduled) send(conv *conversation, list *scheduleList, s *Scheduled) {
 	t, r := list.t, kernel.Refuse(kernel.BannedUser, "the app has banned the sender")
 	if !c.Banned {
-		send := list.sendOf(s)
-		send.setRules(c.Rules)
-		r = send.apply(t, t.Header)
+		r = c.sendOnce(t, list.sendOf(s))
 	}
 	switch r.Refusal {
 	case kernel.None:
@@ -83,6 +87,28 @@ func (c *SendScheduled) send(conv *conversation, list *scheduleList, s *Schedule
 		conv.appendAside(t, &Entry{Kind: EntryScheduleFailed, Users: []wire.UserID{list.sender}, Changed: encodeRow(&s.ScheduleStatus)})
 	}
 	list.add(s)
+}
+
+// sendOnce sends a message, unless one with its client id was sent within the last day.
+func (c *SendScheduled) sendOnce(t *txn, send SendMessage) kernel.Result {
+	if send.setRules(c.Rules); c.Face != nil {
+		send.More.Face = *c.Face
+	}
+	apply := func() kernel.Result { return send.send(t, t.Header, true) }
+	if send.More.ClientID == "" || !t.AtLevel(notificationsLevel) {
+		return apply()
+	}
+	r := t.Once(t.Scope, conversationAnswers(), ClientIDToken(t.Header.Actor, send.More.ClientID), apply)
+	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // keys live longer while the time is in doubt, but nobody would learn of this loss
+		return apply()
+	}
+	return r
+}
+
+// ClientIDToken returns the idempotency key of a user's message with a client id.
+func ClientIDToken(user wire.UserID, id string) kernel.Token {
+	sum := sha256.Sum256([]byte(string(user) + "\x00message\x00" + id))
+	return kernel.Token{Random: string(sum[:16])}
 }
 
 // ScheduledSender returns whose messages may be due, if a timer is that of a scheduled message.

@@ -39,10 +39,15 @@ type Stream struct {
 	Active   int64  // the time of the last append
 	Tail     []byte // the end of the shown text, which is in no chunk yet
 	Withheld []byte // written, and not yet shown: see [Filtered]
+	Ended    int64  `json:",omitempty"` // the time of its end, from format level 18
 }
 
+func (s *Stream) isExtended() bool { return s.Ended != 0 }
+
 func (s *Stream) fields(f *form) {
-	f.of(&s.Written, &s.Shown, &s.Altered, &s.Active, &s.Tail, &s.Withheld)
+	if f.of(&s.Written, &s.Shown, &s.Altered, &s.Active, &s.Tail, &s.Withheld); f.extended {
+		f.of(&s.Ended)
+	}
 }
 
 // StreamStart describes the first text of a stream. The send's body is what interceptors have left of it.
@@ -119,7 +124,11 @@ func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) k
 	c.loadStreamText(t, m)
 	key := streamKey(c.scope, m.Seq)
 	deleteBetween(t, chunkKey(key, 0), kernel.PrefixEnd(key))
-	t.Put(key, encodeRow(&Stream{Written: s.Written, Altered: s.Altered}))
+	left := Stream{Written: s.Written, Altered: s.Altered}
+	if t.AtLevel(notificationsLevel) {
+		left.Ended = t.Stamp
+	}
+	t.Put(key, encodeRow(&left))
 	m.changeMore().StreamEnd = why
 	return c.changeWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
 }

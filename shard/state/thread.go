@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -9,7 +10,8 @@ import (
 
 // A thread is a root message and its replies. Replies are messages of the same log, so everything
 // that holds for messages holds for them. They are not part of the conversation's unread count.
-// Rows beside the root list the replies and the followers, and go when retention removes the root.
+// Rows beside the root list the replies and the followers. From format level 18 a thread outlives its
+// root, and those rows stay until retention removes the last reply.
 //
 // These threads are unrelated to [PresetThread], which is a user's chat with a service.
 
@@ -42,7 +44,7 @@ func replyKey(s kernel.Scope, root, reply wire.Seq) []byte {
 	return appendSeq(asideKey(s, root, asideReply), reply)
 }
 
-// threadRow lists a thread under its last reply.
+// threadRow lists a thread under its last reply. Before format level 18, that is the last one without targets.
 type threadRow struct{ Root wire.Seq }
 
 func (r *threadRow) fields(f *form) { f.of(&r.Root) }
@@ -63,38 +65,118 @@ func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Resu
 	}
 }
 
+// findAnchor is findRoot, but returns one of the thread's replies if the actor can read that and not the root.
+func findAnchor(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
+	root, r := findRoot(t, c, id)
+	if r.Refusal == kernel.NotFound && c.indexesThreads(t) {
+		if reply := c.recipient(t, t.Header.Actor).replyIn(id); reply != nil {
+			return reply, kernel.Result{}
+		}
+	}
+	return root, r
+}
+
+// rootSeq returns the sequence number of the root of the thread that a message starts or belongs to.
+func (m *Message) rootSeq() wire.Seq {
+	if m.Is(TraitThreadReply) {
+		return m.More.ThreadSeq
+	}
+	return m.Seq
+}
+
+// maxRootLook is among how many of the newest threads a trimmed root is sought whose id does not give its position.
+const maxRootLook = 1000
+
+// rootSeq returns where the message with an id is or, if it was trimmed, probably was. It returns 0 for none.
+func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
+	if m := findMessage(r, c.scope, id); m != nil {
+		return m.Seq
+	}
+	if seq, ok := id.Seq(c.id()); ok && seq <= c.head.floorSeq {
+		return seq
+	}
+	if c.head.floorSeq == 0 {
+		return 0
+	}
+	lasts, roots := c.threadsUpto(r, c.head.seq, maxRootLook)
+	for i, root := range roots {
+		if root > c.head.floorSeq {
+			continue
+		}
+		if m := loadMessage(r, c.scope, lasts[i]); m != nil && m.More != nil && m.More.Thread == id {
+			return root
+		}
+	}
+	return 0
+}
+
 // findThread finds the root of a new message, if it is a reply.
 func (m *MessageMore) findThread(t *txn, c *conversation) kernel.Result {
 	if m.Traits&TraitThreadReply == 0 {
 		return kernel.Result{}
 	}
-	root, r := findRoot(t, c, m.Thread)
-	if root != nil {
-		m.ThreadSeq = root.Seq
+	anchor, r := findAnchor(t, c, m.Thread)
+	if anchor != nil {
+		m.ThreadSeq = anchor.rootSeq()
 	}
 	return r
 }
 
-// addReply adds a message that was just stored to its thread.
-func (c *conversation) addReply(t *txn, reply *Message) {
-	root := loadMessage(t, c.scope, reply.More.ThreadSeq)
-	if root == nil {
-		return
-	}
+// addReply adds a reply that was just stored to its thread.
+func (c *conversation) addReply(t *txn, reply *Message, scheduled bool) {
+	seq := reply.More.ThreadSeq
+	root, f := cmp.Or(loadMessage(t, c.scope, seq), &Message{Deleted: true}), c.followers(t, seq)
 	row := replyRow{Counted: len(reply.Targets) == 0}
-	t.Put(replyKey(c.scope, root.Seq, reply.Seq), encodeRow(&row))
-	c.addFollowers(t, root, reply)
-	if !row.Counted {
+	t.Put(replyKey(c.scope, seq, reply.Seq), encodeRow(&row))
+	f.addReply(reply, root.From, scheduled)
+	if f.indexed {
+		c.markThreaded(t)
+		for _, previous := range c.replies(t, seq, SeqRange{1, reply.Seq - 1}, false, 1) {
+			t.Delete(c.threadKey(previous))
+		}
+	} else if !row.Counted {
 		return
 	}
-	more := root.changeMore()
 	if root.Is(TraitThreadRoot) {
-		t.Delete(c.scope.Number(nil, tableThread, uint64(more.Summary.LastSeq)))
+		t.Delete(c.threadKey(root.More.Summary.LastSeq))
 	}
-	t.Put(c.scope.Number(nil, tableThread, uint64(reply.Seq)), encodeRow(&threadRow{root.Seq}))
-	more.Traits |= TraitThreadRoot
-	more.Summary = ThreadSummary{more.Summary.Replies + 1, reply.Seq, reply.Arrived()}
-	c.writeSummary(t, root)
+	t.Put(c.threadKey(reply.Seq), encodeRow(&threadRow{seq}))
+	if row.Counted && !root.Deleted {
+		more := root.changeMore()
+		more.Traits |= TraitThreadRoot
+		more.Summary = ThreadSummary{more.Summary.Replies + 1, reply.Seq, reply.Arrived()}
+		c.writeSummary(t, root)
+	}
+}
+
+func (c *conversation) threadKey(lastReply wire.Seq) []byte {
+	return c.scope.Number(nil, tableThread, uint64(lastReply))
+}
+
+// trimAsides deletes the rows beside the messages that are being trimmed, except those of threads that
+// have later replies. It reports false, and does nothing, if there is no such thread to consider.
+func (c *conversation) trimAsides(t *txn, trimmed []*Message, upto wire.Seq) bool {
+	if !c.indexesThreads(t) || len(keysOf(t, c.threadKey(upto+1), c.threadKey(c.head.seq+1), 1)) == 0 {
+		return false
+	}
+	goesOn := func(root wire.Seq) bool { return len(c.replies(t, root, SeqRange{upto + 1, c.head.seq}, true, 1)) > 0 }
+	_, roots := c.threadsUpto(t, upto, trimmedAtOnce)
+	for _, root := range roots {
+		if root <= c.head.floorSeq && !goesOn(root) {
+			deleteRows(t, c, tableAside, uint64(root), uint64(root)+1)
+		}
+	}
+	from := c.scope.Number(nil, tableAside, uint64(c.head.floorSeq)+1)
+	for _, m := range trimmed {
+		if m.Is(TraitThreadReply) {
+			t.Delete(replyKey(c.scope, m.More.ThreadSeq, m.Seq))
+		} else if goesOn(m.Seq) {
+			deleteBetween(t, from, asideKey(c.scope, m.Seq, asideReply))
+			from = asideKey(c.scope, m.Seq, asideFollower+1)
+		}
+	}
+	deleteBetween(t, from, c.scope.Number(nil, tableAside, uint64(upto)+1))
+	return true
 }
 
 // uncountReply takes a message that is recalled or deleted out of its root's summary, if it is in one.

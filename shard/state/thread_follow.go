@@ -1,6 +1,8 @@
 package state
 
 import (
+	"slices"
+
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -10,9 +12,16 @@ import (
 type ThreadCursor struct {
 	Following bool
 	Read      wire.Seq // replies up to here are read
+	ReadAt    int64    `json:",omitempty"` // when they last read it, in milliseconds since 1970; from format level 18
 }
 
-func (c *ThreadCursor) fields(f *form) { f.of(&c.Following, &c.Read) }
+func (c *ThreadCursor) isExtended() bool { return c.ReadAt != 0 }
+
+func (c *ThreadCursor) fields(f *form) {
+	if f.of(&c.Following, &c.Read); f.extended {
+		f.of(&c.ReadAt)
+	}
+}
 
 // ThreadCursor returns the content of an [EntryThreadCursor].
 func (e *Entry) ThreadCursor() (c ThreadCursor) {
@@ -29,29 +38,56 @@ func loadThreadCursor(r kernel.Reader, s kernel.Scope, root wire.Seq, user wire.
 	return c, found
 }
 
-// readBy returns the sequence number up to which no reply is unread for the cursor's member.
-func (c *ThreadCursor) readBy(m *Member) wire.Seq {
-	more := m.more()
-	return max(c.Read, m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq)
+// addReply updates the followers for a new reply. The root's sender, who may be unknown, and both users of
+// a direct chat follow unless they have chosen not to. The reply's sender follows and has read the thread. A
+// scheduled reply is sent while they may be away, so it leaves a cursor that they have.
+func (f *followers) addReply(reply *Message, rootSender wire.UserID, scheduled bool) {
+	byDefault := []wire.UserID{rootSender}
+	if f.indexed && IsPair(f.c.id()) {
+		byDefault = f.c.allMembers(f.t)
+	}
+	for _, user := range byDefault {
+		if _, found := f.cursor(user); !found {
+			f.follow(user, reply, ThreadCursor{Read: reply.Seq - 1})
+		}
+	}
+	f.addMentioned(reply)
+	if _, found := f.cursor(reply.From); !f.indexed || scheduled && !found {
+		f.follow(reply.From, reply, ThreadCursor{Read: reply.Seq})
+	} else if !scheduled {
+		f.follow(reply.From, reply, ThreadCursor{Read: reply.Seq, ReadAt: f.c.pastStreamEnds(f.t, reply.Seq, f.t.Stamp, f.t.Stamp)})
+	}
+	if f.indexed {
+		f.indexReply(reply)
+	}
 }
 
-// addFollowers makes followers of a reply's sender and of those whom it mentions. The root's sender
-// becomes one too, unless they have chosen not to.
-func (c *conversation) addFollowers(t *txn, root, reply *Message) {
-	follow := func(user wire.UserID, read wire.Seq) {
-		if user != "" && reply.visibleTo(user) && t.member(c.scope, user).User != "" {
-			t.Put(followerKey(c.scope, root.Seq, user), encodeRow(&ThreadCursor{true, read}))
-		}
-	}
-	if _, found := loadThreadCursor(t, c.scope, root.Seq, root.From); !found {
-		follow(root.From, reply.Seq-1)
-	}
+// addMentioned makes followers of those whom a reply names.
+func (f *followers) addMentioned(reply *Message) {
 	for _, user := range reply.Mentions {
-		if old, _ := loadThreadCursor(t, c.scope, root.Seq, user); !old.Following {
-			follow(user, reply.Seq-1)
+		if old, _ := f.cursor(user); !old.Following && (user != reply.From || !f.indexed) {
+			f.follow(user, reply, ThreadCursor{Read: max(old.Read, reply.Seq-1)})
 		}
 	}
-	follow(reply.From, reply.Seq)
+}
+
+// follow makes a follower of a member who can read a reply.
+func (f *followers) follow(user wire.UserID, reply *Message, at ThreadCursor) {
+	if at.Following = true; user != "" && reply.visibleTo(user) && f.t.member(f.c.scope, user).User != "" {
+		f.put(user, at)
+	}
+}
+
+// editReply follows an edit that may have changed whom a reply mentions. Only those whom it names for the first time follow.
+func (c *conversation) editReply(t *txn, reply *Message, named []wire.UserID) {
+	if !reply.Is(TraitThreadReply) || !c.indexesThreads(t) {
+		return
+	}
+	added := *reply
+	added.Mentions = slices.DeleteFunc(slices.Clone(reply.Mentions), func(u wire.UserID) bool { return slices.Contains(named, u) })
+	f := c.followers(t, reply.More.ThreadSeq)
+	f.addMentioned(&added)
+	f.indexReply(reply)
 }
 
 // MoveThreadCursor has the actor follow or unfollow a thread, or marks its replies as read. Those
@@ -78,36 +114,56 @@ func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
-	root, r := findRoot(t, conv, c.Thread)
+	anchor, r := findAnchor(t, conv, c.Thread)
 	if r.Refusal != kernel.None {
 		return r
 	}
-	old, found := loadThreadCursor(t, conv.scope, root.Seq, h.Actor)
-	now := ThreadCursor{c.Follow.of(old.Following), old.Read}
-	read := SeqRange{old.Read + 1, conv.head.seq}
-	if old.Following {
-		read.Upto = min(read.Upto, c.Read)
+	offset, moved := conv.followers(t, anchor.rootSeq()).move(h.Actor, anchor, c.Follow, c.Read)
+	if moved && conv.head.nested&headHasThreads != 0 {
+		listing{conv, t}.updateMembers(h.Actor)
 	}
-	if last := conv.replies(t, root.Seq, read, false, 1); now.Following && len(last) > 0 {
-		now.Read = last[0]
-	}
-	if now == old && (found || c.Follow == SwitchKeep) {
-		return kernel.Result{Existed: true}
-	}
-	row := encodeRow(&now)
-	t.Put(followerKey(conv.scope, root.Seq, h.Actor), row)
-	return kernel.Result{Offset: conv.logThread(t, &Entry{Kind: EntryThreadCursor, Target: root.Seq, Message: root, Users: []wire.UserID{h.Actor}, Changed: row})}
+	return kernel.Result{Offset: offset, Existed: !moved}
 }
 
-// isUnread reports whether a message is after the member's cursor: read, or for a reply that of its thread.
-func (m *Member) isUnread(r kernel.Reader, c *conversation, message *Message, read wire.Seq) bool {
-	if !message.Is(TraitThreadReply) {
-		return message.Seq > read
+// move changes a member's cursor. It logs that for their devices, if there is a message by which they know the thread.
+func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto wire.Seq) (_ wire.Offset, moved bool) {
+	old, found := f.cursor(user)
+	now := f.moved(old, follow, upto)
+	if now == old && (found || follow == SwitchKeep) {
+		return 0, false
 	}
-	cursor, _ := loadThreadCursor(r, c.scope, message.More.ThreadSeq, m.User)
-	if !cursor.Following || message.Seq <= cursor.readBy(m) {
-		return false
+	wasLarge := f.isLarge()
+	if f.put(user, now); f.indexed {
+		f.indexCursor(user, now)
 	}
-	root := loadMessage(r, c.scope, message.More.ThreadSeq) // without it, the member could not mark the reply as read
-	return root != nil && root.visibleTo(m.User) && m.keeps(r, c, root.Seq)
+	if f.isLarge() && !wasLarge {
+		for _, other := range f.users {
+			cursor, _ := f.cursor(other)
+			f.indexCursor(other, cursor)
+		}
+	}
+	if anchor == nil {
+		return 0, true
+	}
+	return f.c.logThread(f.t, &Entry{Kind: EntryThreadCursor, Target: anchor.Seq, Message: anchor, Users: []wire.UserID{user}, Changed: encodeRow(&now)}), true
+}
+
+func (f *followers) moved(old ThreadCursor, follow Switch, upto wire.Seq) ThreadCursor {
+	now, t := old, f.t
+	if now.Following = follow.of(old.Following); !now.Following {
+		return now
+	}
+	read := SeqRange{old.Read + 1, f.c.head.seq}
+	if old.Following {
+		read.Upto = min(read.Upto, upto)
+	}
+	if last := f.c.replies(t, f.root, read, false, 1); len(last) > 0 {
+		if now.Read = last[0]; f.indexed {
+			now.ReadAt = t.Stamp
+		}
+	}
+	if now.ReadAt != 0 && read.Upto >= old.Read {
+		now.ReadAt = f.c.pastStreamEnds(t, now.Read, now.ReadAt, t.Stamp)
+	}
+	return now
 }

@@ -120,7 +120,7 @@ func TestThreadFollowersAndUnread(t *testing.T) {
 	f.says("cal false", page.Members[0].User, page.More)
 	f.erase(Erasure{User: "bob"})
 	left, _ := f.seqs(HistoryQuery{Conversation: id, Reader: "cal", Thread: second})
-	f.says("[1:0:0] [4]", f.threads("ann", ThreadQuery{}), left)
+	f.says("[1:0:0 2:1:0] [4]", f.threads("ann", ThreadQuery{}), left)
 }
 
 func TestThreadRefusals(t *testing.T) {

@@ -24,6 +24,7 @@ const (
 	timerDisappear kernel.TimerKind = 18 // a message: its lifetime is over
 	timerPoll      kernel.TimerKind = 19 // a message: its poll closes
 	timerScheduled kernel.TimerKind = 20 // a scheduled message: it is due, or has failed long ago
+	timerTopics    kernel.TimerKind = 17 // a community's head: changes of its topics are to be logged
 )
 
 // DeletesInSteps reports whether the sweep of a timer may leave rows for another that is due at once.

@@ -17,7 +17,11 @@ func (s *rowScenario) writeThreadsAndTopics() {
 	}
 	topic := s.done(forgotten, topicOf("club", "news")).Conversation
 	s.conversations = append([]wire.ConversationID{topic}, s.conversations...)
-	s.done(forgotten, replyIn(topic, s.done("ann", &SendMessage{Conversation: topic}).MessageID))
+	root := s.done("ann", &SendMessage{Conversation: topic}).MessageID
+	s.done(forgotten, replyIn(topic, root))
+	if s.level >= notificationsLevel {
+		s.done("ann", replyIn(topic, root))
+	}
 	s.done(forgotten, &Notify{Conversation: topic, Quiet: true})
 	s.done("", &AddMembers{Conversation: "club", Users: []wire.UserID{"latecomer"}})
 }

@@ -44,20 +44,22 @@ func (s *Queries) UnreadAfter(app wire.AppID, id wire.ConversationID, user wire.
 	}
 	read := max(readOf(v, c, &m), after)
 	u := Unread{Count: unreadOf(v, c, &m, read), Read: read, Last: c.head.seq, Offset: c.head.offset}
-	switch after := max(read, c.head.floorSeq); {
-	case u.Count == 0:
-	case m.more().Hidden == 0:
-		u.Mentioned = mentionedAfter(v, sc, user, after)
-	default:
-		u.Mentioned = len(unreadMentions(v, c, user, after, loadHidden(v, sc, &m, after))) > 0
-	}
+	u.Mentioned = u.Count > 0 && isMentioned(v, c, &m, read)
 	return u, v.Close()
+}
+
+// isMentioned reports whether a message after one mentions a member, without what they have hidden.
+func isMentioned(r kernel.Reader, c *conversation, m *Member, read wire.Seq) bool {
+	after := max(read, c.head.floorSeq)
+	if m.more().Hidden == 0 {
+		return mentionedAfter(r, c.scope, m.User, after)
+	}
+	return len(unreadMentions(r, c, m.User, after, loadHidden(r, c.scope, m, after))) > 0
 }
 
 // readOf returns the message up to which nothing is unread for a member.
 func readOf(r kernel.Reader, c *conversation, m *Member) wire.Seq {
-	more := m.more()
-	return max(loadCursor(r, c.scope, m.User).Read, m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq)
+	return max(loadCursor(r, c.scope, m.User).Read, m.situation().since)
 }
 
 // unreadOf counts what a member has not read after a message, without what they have hidden.
@@ -68,7 +70,11 @@ func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64
 	n := countUnread(r, c, m.User, read)
 	for seq := range loadHidden(r, c.scope, m, max(read, c.head.floorSeq)) { // in any order, the sum is the same
 		one := loadMessage(r, c.scope, seq)
-		if n > 0 && one != nil && one.Counted && !one.Deleted && one.From != m.User && r.Get(c.scope.Number(nil, tableRecalled, uint64(seq))) == nil {
+		if n == 0 || one == nil {
+			continue
+		}
+		s := (&recipient{r, c, *m}).situation(one, ThreadCursor{Following: !one.Is(TraitThreadReply), Read: read})
+		if s.hidden = false; decide(notifiable{message: one}, &s).unread {
 			n--
 		}
 	}
@@ -125,14 +131,14 @@ func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 // is excepted; one for some is an exception of each of them.
 func (c *conversation) count(t *txn, m *Message) {
 	c.flushJournal(t)
-	if len(m.Targets) == 0 {
+	if len(m.addressees()) == 0 {
 		c.head.count++
 		if m.From != "" {
 			t.except(c, m.From, -1)
 		}
 		return
 	}
-	for _, u := range m.Targets {
+	for _, u := range m.addressees() {
 		if u != m.From {
 			t.except(c, u, 1)
 		}

@@ -34,7 +34,9 @@ func (c *BanUser) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Result{Existed: true, Timestamp: t.Stamp}
 	}
 	u.head.Banned = !c.Unban
-	u.write(t)
+	if u.write(t); u.head.Banned {
+		stopCallsOf(t, u.scope, "")
+	}
 	return kernel.Result{Timestamp: t.Stamp}
 }
 

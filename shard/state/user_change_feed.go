@@ -24,13 +24,15 @@ type feedData struct{ *Entry }
 func (d feedData) fields(f *form) {
 	maybe(f, &d.List)
 	hasFace := d.Face != nil
-	if f.of(&hasFace); !hasFace {
-		return
+	if f.of(&hasFace); hasFace {
+		if f.in != nil {
+			d.Face = new(Face)
+		}
+		f.of(&d.Face.Name, &d.Face.Avatar)
 	}
-	if f.in != nil {
-		d.Face = new(Face)
+	if c := d.List; c != nil && f.hasTail(c.Nested != NestedUnread{} || c.Totals.hasNested()) {
+		f.of(&c.Nested, &c.Totals.Threads, &c.Totals.Topics)
 	}
-	f.of(&d.Face.Name, &d.Face.Avatar)
 }
 
 // nextChange returns the number of a feed's next change. Numbers begin at the time, so they do not

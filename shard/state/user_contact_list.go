@@ -78,6 +78,9 @@ func takeBond(t *txn, o *kernel.OutboxRow) bool {
 		}
 		c.Remark, c.Labels, c.Properties = "", nil, nil
 	}
+	if c.Blocks && was&RelationBlocked == 0 {
+		stopCallsOf(t, u.scope, c.User)
+	}
 	writeContact(t, u, &c, c.Relation() != was)
 	return true
 }

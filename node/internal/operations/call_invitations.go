@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
@@ -33,6 +34,36 @@ func startCall(c *call) kernel.Command {
 			NoPush: r.GetPushOptions().GetDisabled(), Push: pushData(c, &pb.SendMessage{PushOptions: r.GetPushOptions()}),
 		},
 	}
+}
+
+// handleStartCall adds what the conversation's shard cannot know: the caller's name, and who blocks them.
+func handleStartCall(c *call) {
+	if !cluster.KnowsNotifications(c.Table()) {
+		c.runCommand()
+		return
+	}
+	start := startCall(c).(*state.StartCall)
+	if c.Err != nil {
+		c.fail(c.Err)
+		return
+	}
+	c.Shards.Go(func(ctx context.Context) {
+		blockers, err := c.Shards.Chat(c.caller).CallBlockers(ctx, start.Conversation, start.Users)
+		if err != nil {
+			c.fail(protocol.WithOp(c.Op, err))
+			return
+		}
+		change, err := c.encodeCommand(func(command kernel.Command) {
+			c.applySettings(command)
+			complete := command.(*state.StartCall)
+			complete.Blockers, complete.Face = blockers, *cmp.Or(c.caller.Face, &state.Face{})
+		})
+		if err != nil {
+			c.fail(err)
+			return
+		}
+		c.submit(change)
+	})
 }
 
 func startedCall(_ *pb.Request, r kernel.Result) *pb.Response {

@@ -45,3 +45,11 @@ func changeLabel(c *call) kernel.Command {
 		Add: protocol.IDs[wire.UserID](&c.Checker, "id", r.GetAdd(), 0), Remove: protocol.IDs[wire.UserID](&c.Checker, "id", r.GetRemove(), 0),
 	}
 }
+
+// markAllReadFields is the FieldLevel of mark_all_read. An older node would mark the chats instead.
+func markAllReadFields(req *pb.Request) uint32 {
+	if r := req.GetMarkAllRead(); r.GetThreads() || r.GetTopics() {
+		return 18
+	}
+	return 8
+}

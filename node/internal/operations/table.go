@@ -144,6 +144,8 @@ var table = []*Operation{
 	},
 	{Name: "delete_topics", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: deleteTopics},
 	{Name: "list_topics", Response: "topics", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: listTopics},
+	{Name: "list_followed_threads", Response: "threads", Level: 18, Callers: UsersOnly, Rate: Reads, Effect: audit.ReadsMessages, Handle: viaChat(chat.Client.ListFollowedThreads)},
+	{Name: "list_mentions", Response: "mentions", Level: 18, Callers: UsersOnly, Rate: Reads, Effect: audit.ReadsMessages, Handle: viaChat(chat.Client.ListMentions)},
 
 	// Files.
 	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("name"), Rate: Writes, Handle: inSteps(beginUpload)},
@@ -171,7 +173,7 @@ var table = []*Operation{
 	{Name: "set_chats", Level: 8, Callers: UsersOnly, Rate: Writes, Command: setChats},
 	{Name: "set_quiet", Label: "member.set_quiet", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: setQuiet},
 	{Name: "set_notify", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Handle: viaChat(chat.Client.SetNotify)},
-	{Name: "mark_all_read", Level: 8, Callers: UsersOnly, Rate: Writes, Handle: viaChat(chat.Client.MarkAllRead)},
+	{Name: "mark_all_read", Level: 8, FieldLevel: markAllReadFields, Callers: UsersOnly, Rate: Writes, Handle: viaChat(chat.Client.MarkAllRead)},
 	{Name: "change_label", Level: 8, Callers: UsersOnly, Rate: Writes, Command: changeLabel},
 	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListLabels)},
 
@@ -190,7 +192,7 @@ var table = []*Operation{
 	// Calls.
 	{
 		Name: "start_call", Response: "call_started", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Names: names("data"), Rate: Sends,
-		Command: startCall, Result: startedCall,
+		Command: startCall, Result: startedCall, Handle: handleStartCall,
 	},
 	{Name: "accept_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Names: names("data"), Rate: Writes, Command: acceptCall},
 	{Name: "reject_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Names: names("data"), Rate: Writes, Command: rejectCall},

@@ -46,8 +46,8 @@ func listThreads(c *call) query {
 	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, next, err := st.Asides.Threads(r, wanted)
 		out := &pb.ThreadPage{}
-		for _, t := range page {
-			out.Threads = append(out.Threads, &pb.Thread{Root: protocol.Message(t.Root), Following: t.Following, ReadSeq: uint64(t.Read), Unread: t.Unread, Mentioned: t.Mentioned})
+		for i := range page {
+			out.Threads = append(out.Threads, protocol.Thread(&page[i]))
 		}
 		if next != 0 {
 			out.Next = strconv.FormatUint(uint64(next), 36)

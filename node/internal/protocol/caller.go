@@ -31,7 +31,7 @@ func Header(c *Caller, req *pb.Request) kernel.Header {
 	h := kernel.Header{App: c.App, Actor: c.User, Origin: c.Origin, Age: uint64(req.GetAgeMillis())}
 	switch id := req.GetSendMessage().GetClientId(); {
 	case id != "":
-		h.Token = idempotencyKey(c, "message", id)
+		h.Token = state.ClientIDToken(c.User, id)
 	case Idempotent(req):
 	case c.Key != "":
 		h.Token = idempotencyKey(c, "key", c.Key)

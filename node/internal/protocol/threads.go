@@ -14,6 +14,11 @@ func threadSummary(m *state.Message) *pb.ThreadSummary {
 	return &pb.ThreadSummary{Replies: s.Replies, LastSeq: uint64(s.LastSeq), LastMillis: s.LastMillis}
 }
 
+// Thread converts a thread.
+func Thread(t *state.Thread) *pb.Thread {
+	return &pb.Thread{Root: Message(t.Root), RootUnavailable: t.RootUnavailable, Following: t.Following, ReadSeq: uint64(t.Read), Unread: t.Unread, Mentioned: t.Mentioned}
+}
+
 // threadEntry converts the entries about threads and topics.
 func threadEntry(out *pb.LogEntry, e *state.Entry) {
 	switch root := e.Message; {
@@ -24,7 +29,10 @@ func threadEntry(out *pb.LogEntry, e *state.Entry) {
 	case e.Kind == state.EntryThread:
 		out.What = &pb.LogEntry_ThreadChanged{ThreadChanged: &pb.ThreadChanged{Id: string(root.ID), Seq: uint64(root.Seq), Summary: threadSummary(root)}}
 	default:
-		cursor := e.ThreadCursor()
-		out.What = &pb.LogEntry_ThreadCursor{ThreadCursor: &pb.ThreadCursor{Id: string(root.ID), Seq: uint64(root.Seq), Following: cursor.Following, ReadSeq: uint64(cursor.Read)}}
+		cursor, id, seq := e.ThreadCursor(), root.ID, root.Seq
+		if root.Is(state.TraitThreadReply) { // it stands for a root that the user cannot read
+			id, seq = root.More.Thread, root.More.ThreadSeq
+		}
+		out.What = &pb.LogEntry_ThreadCursor{ThreadCursor: &pb.ThreadCursor{Id: string(id), Seq: uint64(seq), Following: cursor.Following, ReadSeq: uint64(cursor.Read)}}
 	}
 }

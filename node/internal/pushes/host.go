@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
@@ -124,6 +125,14 @@ func (h *Host) ProfileName(ctx context.Context, app wire.AppID, user wire.UserID
 		return "", err
 	}
 	return face.Name, err
+}
+
+// IsBanned reports whether the app has banned or erased a user.
+func (h *Host) IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	a, err := h.Queries().Ask(ctx, app, user, string(user), &ask.Request{Sessions: &ask.Sessions{}})
+	return err == nil && (a.Sessions.Banned || a.Sessions.Erased), err
 }
 
 // Allows implements [push.Node].

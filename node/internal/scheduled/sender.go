@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 const (
@@ -27,9 +28,13 @@ type Shards interface {
 	Go(func(context.Context))
 }
 
+// FaceSource returns a user's name and avatar, or nil if a command need not, or cannot yet, carry them.
+type FaceSource func(context.Context, wire.AppID, wire.UserID) (*state.Face, error)
+
 // Sender sends the due messages of the shards that this node leads.
 type Sender struct {
 	shards Shards
+	faces  FaceSource
 	bans   *userban.Checker
 	logger *slog.Logger
 
@@ -40,8 +45,8 @@ type Sender struct {
 }
 
 // NewSender returns an idle sender.
-func NewSender(shards Shards, logger *slog.Logger) *Sender {
-	return &Sender{shards: shards, bans: userban.NewChecker(shards), logger: logger, queued: map[state.Reader]bool{}}
+func NewSender(shards Shards, faces FaceSource, logger *slog.Logger) *Sender {
+	return &Sender{shards: shards, faces: faces, bans: userban.NewChecker(shards), logger: logger, queued: map[state.Reader]bool{}}
 }
 
 // TimersFired starts the sends that some timers call for. It never waits.
@@ -97,6 +102,9 @@ func (s *Sender) send(ctx context.Context, from state.Reader) error {
 		err := s.bans.CheckNow(ctx, from.App, from.User)
 		c.Banned, c.Erased = errors.Is(err, userban.ErrBanned), errors.Is(err, userban.ErrErased)
 		if err != nil && !c.Banned && !c.Erased {
+			return err
+		}
+		if c.Face, err = s.faces(ctx, from.App, from.User); err != nil {
 			return err
 		}
 	}

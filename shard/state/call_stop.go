@@ -1,0 +1,132 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// From format level 18, calls stop ringing when something comes between their users: a block, a ban, the
+// caller's removal, or the end of the conversation. Blocks and bans from the app are known in the user's
+// slot, which also knows where they have calls. It sends an [OutboxCallStop] to those conversations.
+
+// maxStoppedCallers is how many blocked callers one undelivered outbox row names: the newest.
+const maxStoppedCallers = 100
+
+// callStop is the body of an [OutboxCallStop].
+type callStop struct {
+	Banned  bool          // the user is banned from the app
+	Blocked []wire.UserID // by the user
+}
+
+func (s *callStop) fields(f *form) {
+	f.of(&s.Banned)
+	several(f, &s.Blocked)
+}
+
+// stopCallsOf has a user's ringing calls with someone whom they now block stopped. Without one, the
+// user is banned from the app, and their own calls stop.
+func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
+	if !t.AtLevel(notificationsLevel) {
+		return
+	}
+	prefix := user.Key(nil, tableUserCalls)
+	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxCallConversations) {
+		noteCallStop(t, user, wire.ConversationID(key[len(prefix):]), blocked)
+	}
+}
+
+func noteCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wire.UserID) {
+	var stop callStop
+	ref := kernel.OutboxRef{Kind: OutboxCallStop, App: user.App, Conversation: id, User: wire.UserID(user.Root), Version: t.markNonce()}
+	if pending := t.PendingNote(&ref).Body; len(pending) > 0 {
+		readRow(t, pending, &stop)
+	}
+	if blocked == "" {
+		stop.Banned = true
+	} else if !slices.Contains(stop.Blocked, blocked) {
+		stop.Blocked = append(stop.Blocked[max(0, len(stop.Blocked)+1-maxStoppedCallers):], blocked)
+	}
+	t.Note(&kernel.OutboxRow{OutboxRef: ref, OutboxNote: kernel.OutboxNote{At: t.Stamp, Body: encodeRow(&stop)}})
+}
+
+// takeCallStop applies an [OutboxCallStop] in the conversation's slot. It is harmless to repeat.
+func takeCallStop(t *txn, o *kernel.OutboxRow) bool {
+	var stop callStop
+	conv := t.conversation(conversationScope(o.App, o.Conversation))
+	if conv.live(t.Stamp) != kernel.None || decodeRow(o.Body, &stop) != nil {
+		return false
+	}
+	for _, call := range ringingCalls(t, conv.scope) {
+		switch own := call.Caller == o.User; {
+		case own && (stop.Banned || IsPair(conv.id()) && slices.Contains(stop.Blocked, call.Invitees[0].User)):
+			call.advance(t, conv, callStep{actor: call.Caller, users: call.Users(CallRinging), state: CallCancelled, noRecord: stop.Banned})
+		case slices.Contains(stop.Blocked, call.Caller):
+			call.block(t, conv, o.User)
+		}
+	}
+	return true
+}
+
+// block hides the call from an invitee for whom it rings.
+func (c *Call) block(t *txn, conv *conversation, user wire.UserID) {
+	at := slices.IndexFunc(c.Invitees, func(i Invitee) bool { return i.User == user && i.State == CallRinging && !i.Blocked })
+	if at >= 0 {
+		c.Invitees[at].Blocked = true
+		t.Put(callKey(conv.scope, true, c.ID), encodeRow(c))
+		c.notify(t, conv, []wire.UserID{user})
+	}
+}
+
+// isBlockedBy reports whether a user is an invitee who blocks the caller. The call may be nil.
+func (c *Call) isBlockedBy(user wire.UserID) bool {
+	return c != nil && slices.ContainsFunc(c.Invitees, func(i Invitee) bool { return i.Blocked && i.User == user })
+}
+
+// blockedAmong returns a bit for each of some invitees who blocks the caller. A step keeps them in [Entry.Until].
+func (c *Call) blockedAmong(users []wire.UserID) (bits int64) {
+	for i, user := range users {
+		if c.isBlockedBy(user) {
+			bits |= 1 << i
+		}
+	}
+	return bits
+}
+
+// hidesCallFrom reports whether the entry is a step of a call whose caller the user blocks.
+func (e *Entry) hidesCallFrom(user wire.UserID) bool {
+	if !e.Kind.IsCallStep() {
+		return false
+	}
+	at := slices.Index(e.Users, user)
+	return e.OnlyForActor() && user != e.Actor || at >= 0 && e.Until&(1<<at) != 0
+}
+
+// ReachedUsers returns the users of a call's step without those who block the caller.
+func (e *Entry) ReachedUsers() []wire.UserID {
+	return slices.DeleteFunc(slices.Clone(e.Users), e.hidesCallFrom)
+}
+
+// cancelCallsOf cancels the calls of former members, in the conversation and its topics.
+func (c roster) cancelCallsOf(users []wire.UserID) {
+	if !c.t.AtLevel(notificationsLevel) {
+		return
+	}
+	for _, conv := range append(c.topics(c.t), c.conversation) {
+		for _, call := range ringingCalls(c.t, conv.scope) {
+			if slices.Contains(users, call.Caller) {
+				call.advance(c.t, conv, callStep{actor: call.Caller, users: call.Users(CallRinging), state: CallCancelled})
+			}
+		}
+	}
+}
+
+// endCalls tells those in the ringing calls of a conversation that was just destroyed.
+func (c *conversation) endCalls(t *txn) {
+	if t.AtLevel(notificationsLevel) {
+		for _, call := range ringingCalls(t, c.scope) {
+			call.notify(t, c, call.notified(call.Users(CallRinging)))
+		}
+	}
+}

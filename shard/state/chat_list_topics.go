@@ -1,0 +1,65 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// A topic has no row in chat lists. Its changes count as changes of its community, whose preview reads
+// the topics.
+const (
+	// topicActivityMillis is how often a community that pushes no updates reports changes of its topics.
+	topicActivityMillis = 1000
+	// maxColdTopicReads bounds the members times the topics of a community that can become cold, which
+	// takes reading each topic for each member.
+	maxColdTopicReads = 2000
+)
+
+// updateCommunity follows a change of a topic for some members, or with none for all. It does nothing in
+// other conversations.
+func (c listing) updateCommunity(users []wire.UserID) {
+	if !c.isTopic() {
+		return
+	}
+	t := c.t
+	community := listing{t.conversation(memberScope(c.scope)), t}
+	if community.live(t.Stamp) != kernel.None {
+		return
+	}
+	h := &community.head
+	if h.nested&headHasTopics == 0 {
+		if !t.AtLevel(notificationsLevel) {
+			return
+		}
+		h.nested, users = h.nested|headHasTopics, nil
+		community.touch(t)
+	}
+	switch {
+	case len(users) > 0:
+		community.updateMembers(users...)
+	case h.isSmall():
+		community.invalidate()
+	case h.flags&headListed != 0 && h.nested&headTopicsChanged == 0:
+		h.nested |= headTopicsChanged
+		community.touch(t)
+		t.SetTimer(t.Stamp+topicActivityMillis, timerTopics, community.scope.Key(nil, tableHead))
+	}
+}
+
+// sweepTopics logs that a community's topics have changed. That warms it, and has watches read it again.
+func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
+	switch c := t.conversationAt(headKey); {
+	case c == nil: // a restore may write the timer before the head
+		return kernel.NotFound
+	case c.live(t.Stamp) == kernel.None && c.head.nested&headTopicsChanged != 0:
+		c.head.nested &^= headTopicsChanged
+		c.appendAside(t, &Entry{Kind: EntryTopicActivity})
+	}
+	return kernel.None
+}
+
+// staysWarm reports whether updating all members' rows would take too long.
+func (c listing) staysWarm() bool {
+	members := int(c.head.members)
+	return members > maxColdMembers || c.head.nested&headHasTopics != 0 && members*countRows(c.t, c.topicKey(""), maxTopics) > maxColdTopicReads
+}

@@ -1,0 +1,114 @@
+package state
+
+import (
+	"cmp"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// recipient reads from the state what [decide] needs to know of one member. Its methods cannot be
+// called during a scan.
+type recipient struct {
+	r      kernel.Reader
+	c      *conversation
+	member Member // of the app and in a room, it has only the user
+}
+
+// recipient returns a user who is known to have access to the conversation.
+func (c *conversation) recipient(r kernel.Reader, user wire.UserID) *recipient {
+	to := &recipient{r: r, c: c}
+	if t, ok := r.(*txn); ok {
+		to.member = t.member(c.scope, user).Member
+	} else {
+		to.member, _ = loadMember(r, c.scope, user)
+	}
+	to.member.User = user
+	return to
+}
+
+// cursor returns the member's cursor in the conversation itself.
+func (to *recipient) cursor() ThreadCursor {
+	row := loadCursor(to.r, to.c.scope, to.member.User)
+	return ThreadCursor{Following: true, Read: row.Read, ReadAt: row.ReadAt}
+}
+
+func (to *recipient) threadCursor(root wire.Seq) ThreadCursor {
+	cursor, _ := loadThreadCursor(to.r, to.c.scope, root, to.member.User)
+	return cursor
+}
+
+// after returns the message after which the member can read.
+func (to *recipient) after() wire.Seq {
+	return max(to.c.head.floorSeq, to.member.after(&to.c.info.Policy))
+}
+
+// unreadRange returns where messages can be unread for the member, with this cursor.
+func (to *recipient) unreadRange(cursor ThreadCursor) SeqRange {
+	return SeqRange{max(cursor.Read, to.member.situation().since, to.c.head.floorSeq) + 1, to.c.head.seq}
+}
+
+// situation leaves out what only push notifications need.
+func (to *recipient) situation(m *Message, cursor ThreadCursor) situation {
+	s, c := to.member.situation(), to.c
+	s.after, s.uncounted, s.cursor = to.after(), !c.info.Policy.Unread, cursor
+	s.hidden = !to.member.keeps(to.r, c, m.Seq)
+	s.lowered = m.Recalled && (m.Is(TraitThreadReply) || to.r.Get(c.scope.Number(nil, tableRecalled, uint64(m.Seq))) != nil)
+	return s
+}
+
+// verdict decides about a message, given the cursor that covers it. For a push, use [recipient.pushVerdict].
+func (to *recipient) verdict(m *Message, cursor ThreadCursor) verdict {
+	s := to.situation(m, cursor)
+	return decide(notifiable{message: m}, &s)
+}
+
+// pushVerdict is the complete verdict about a message.
+func (to *recipient) pushVerdict(m *Message) verdict {
+	var s situation
+	if m.Is(TraitThreadReply) {
+		s = to.situation(m, to.threadCursor(m.More.ThreadSeq))
+	} else {
+		s = to.situation(m, to.cursor())
+	}
+	if m.Is(TraitStreamed) {
+		s.ended, s.barred = cmp.Or(to.c.streamEnded(to.r, m), m.Edited), to.c.bars(to.r, m.From)
+	}
+	return decide(notifiable{message: m}, &s)
+}
+
+// bars reports whether a user is banned from the conversation or its community, or is kept from writing
+// to a direct chat by a block.
+func (c *conversation) bars(r kernel.Reader, sender wire.UserID) bool {
+	if blocked, _ := estranged(r, c.scope, sender, 0); blocked != kernel.None {
+		return true
+	}
+	if c.isTopic() {
+		c = loadConversation(r, memberScope(c.scope))
+	}
+	return c != nil && c.banned(r, sender)
+}
+
+// threadAnchor returns a message by which the member knows a thread: its root, or else the newest
+// reply that they can read. It returns nil if they know of no such thread.
+func (to *recipient) threadAnchor(root wire.Seq) *Message {
+	if m := loadMessage(to.r, to.c.scope, root); m != nil && to.verdict(m, ThreadCursor{}).visible {
+		return m
+	}
+	for m := range to.c.walkReplies(to.r, root, SeqRange{to.after() + 1, to.c.head.seq}, false) {
+		if to.verdict(m, ThreadCursor{}).visible {
+			return m
+		}
+	}
+	return nil
+}
+
+// replyIn returns the newest reply that the member can read of a thread whose root they cannot, or nil.
+func (to *recipient) replyIn(thread wire.MessageID) *Message {
+	if root := to.c.rootSeq(to.r, thread); root != 0 {
+		if m := to.threadAnchor(root); m != nil && m.Is(TraitThreadReply) && m.More.Thread == thread {
+			return m
+		}
+	}
+	return nil
+}

@@ -1,0 +1,49 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// A streamed message is unread from its start, but it is complete only at its end. Its push notification
+// and its recall window depend on the time of that end.
+
+// streamEnded returns when a streamed message ended. It returns 0 if it is open, or ended below format level 18.
+func (c *conversation) streamEnded(r kernel.Reader, m *Message) int64 {
+	var s Stream
+	loadRow(r, streamKey(c.scope, m.Seq), &s)
+	return s.Ended
+}
+
+// completed returns the time from which a message's recall window counts.
+func (c *conversation) completed(t *txn, m *Message) int64 {
+	switch {
+	case !m.Is(TraitStreamed) || !t.AtLevel(notificationsLevel):
+		return m.Arrived()
+	case m.Streaming():
+		return t.Stamp
+	default:
+		return max(m.Arrived(), c.streamEnded(t, m))
+	}
+}
+
+// maxStreamLook is how many rows of streams a read mark considers.
+const maxStreamLook = 32
+
+// pastStreamEnds returns the time of a cursor that was last moved at had, and is confirmed at now. That is
+// had, unless a stream that the cursor covers has ended in between: then the user has seen its end.
+func (c *conversation) pastStreamEnds(t *txn, read wire.Seq, had, now int64) int64 {
+	if c.info.Patched < had || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit
+		return had
+	}
+	first, looked, result := streamKey(c.scope, 0), 0, had
+	t.ScanBack(first, streamKey(c.scope, read+1), func(key, value []byte) bool {
+		var s Stream
+		if len(key) == len(first) && readRow(t, value, &s) && s.Ended != 0 && had <= s.Ended && s.Ended <= now {
+			result = max(result, now, s.Ended+1)
+		}
+		looked++
+		return looked < maxStreamLook
+	})
+	return result
+}

@@ -1,0 +1,51 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// threadsMarkedAtOnce bounds the work of one [MarkThreadsRead].
+const threadsMarkedAtOnce = 100
+
+// MarkThreadsRead marks the replies of all threads that the actor follows in a conversation as read.
+// Result.More says that there may be more threads: repeat it with Result.Seq as From.
+type MarkThreadsRead struct {
+	Conversation wire.ConversationID
+	Upto         wire.Seq // later replies stay unread
+	From         wire.Seq // the first root to consider
+}
+
+// Kind implements [kernel.Command].
+func (*MarkThreadsRead) Kind() kernel.Kind { return kindMarkThreadsRead }
+
+// Subject implements [kernel.Command].
+func (c *MarkThreadsRead) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+
+// Append implements [kernel.Command].
+func (c *MarkThreadsRead) Append(b []byte) []byte { return appendForm(b, c) }
+
+// Decode implements [kernel.Command].
+func (c *MarkThreadsRead) Decode(in *bin.Reader) { readForm(in, c) }
+
+func (c *MarkThreadsRead) fields(f *form) { f.of(&c.Conversation, &c.Upto, &c.From) }
+
+func (c *MarkThreadsRead) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, _, result := ownMember(t)
+	if result.Refusal != kernel.None {
+		return result
+	}
+	to := conv.recipient(t, h.Actor)
+	rows := to.unreadThreadRows(c.From, true, threadsMarkedAtOnce)
+	for _, row := range rows {
+		if _, moved := conv.followers(t, row.Root).move(h.Actor, to.threadAnchor(row.Root), SwitchKeep, c.Upto); moved {
+			result.Count++
+		}
+		result.Seq = row.Root + 1
+	}
+	if result.More = len(rows) == threadsMarkedAtOnce; result.Count > 0 {
+		listing{conv, t}.updateMembers(h.Actor)
+	}
+	return result
+}

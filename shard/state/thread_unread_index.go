@@ -1,0 +1,157 @@
+package state
+
+import (
+	"math"
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// tableUnreadThread lists for each member the threads that may have unread replies for them, so that a chat
+// list reads no other threads. It only narrows the search: [decide] is asked about the replies themselves. So a
+// recall, a deletion or a clearing need not update it. Replies from before format level 18 are not in it.
+
+// maxIndexedFollowers bounds the rows that one reply writes. A thread with more followers stays listed for
+// all of them, whether they have read it or not.
+const maxIndexedFollowers = 256
+
+// alwaysListed is the [unreadThreadRow.Mentioned] of such a thread.
+const alwaysListed wire.Seq = math.MaxUint64
+
+type unreadThreadRow struct {
+	Root      wire.Seq // in the key
+	Mentioned wire.Seq // no later reply mentions the member
+}
+
+func (r *unreadThreadRow) fields(f *form) { f.of(&r.Mentioned) }
+
+func (c *conversation) unreadThreadKey(user wire.UserID, root wire.Seq) []byte {
+	return c.scope.NameNumber(nil, tableUnreadThread, string(user), uint64(root))
+}
+
+// unreadThreadRows returns up to limit of the member's rows, from a root on.
+func (to *recipient) unreadThreadRows(from wire.Seq, oldestFirst bool, limit int) (rows []unreadThreadRow) {
+	scan := to.r.ScanBack
+	if oldestFirst {
+		scan = to.r.Scan
+	}
+	scan(to.c.unreadThreadKey(to.member.User, from), to.c.unreadThreadKey(to.member.User, math.MaxUint64), func(key, value []byte) bool {
+		rows = append(rows, unreadThreadRow{Root: wire.Seq(kernel.LastNumber(key))})
+		return readRow(to.r, value, &rows[len(rows)-1]) && len(rows) < limit
+	})
+	return rows
+}
+
+// followers are the cursors of one thread while a command changes them.
+type followers struct {
+	t    *txn
+	c    *conversation
+	root wire.Seq
+
+	indexed bool          // the rules of format level 18 apply
+	users   []wire.UserID // with a cursor: the first maxIndexedFollowers + 1, and all that the command has written
+}
+
+func (c *conversation) followers(t *txn, root wire.Seq) *followers {
+	f := &followers{t: t, c: c, root: root, indexed: c.indexesThreads(t)}
+	if f.indexed {
+		scanAfter(t, followerKey(c.scope, root, ""), "", func(user wire.UserID, _ []byte) bool {
+			f.users = append(f.users, user)
+			return !f.isLarge()
+		})
+	}
+	return f
+}
+
+// indexesThreads reports whether the rules of format level 18 apply to threads. Once they have, they
+// do whatever the level of a later Raft entry is.
+func (c *conversation) indexesThreads(t *txn) bool {
+	return t.AtLevel(notificationsLevel) || c.head.nested&headHasThreads != 0
+}
+
+func (f *followers) isLarge() bool { return len(f.users) > maxIndexedFollowers }
+
+func (f *followers) cursor(user wire.UserID) (_ ThreadCursor, found bool) {
+	return loadThreadCursor(f.t, f.c.scope, f.root, user)
+}
+
+func (f *followers) put(user wire.UserID, cursor ThreadCursor) {
+	f.t.Put(followerKey(f.c.scope, f.root, user), encodeRow(&cursor))
+	if !slices.Contains(f.users, user) {
+		f.users = append(f.users, user)
+	}
+}
+
+// indexReply lists the thread for those who have not read a reply that is new or edited.
+func (f *followers) indexReply(reply *Message) {
+	var previous wire.Seq
+	if before := f.c.replies(f.t, f.root, SeqRange{1, reply.Seq - 1}, false, 1); len(before) > 0 {
+		previous = before[0]
+	}
+	for _, user := range f.users {
+		cursor, _ := f.cursor(user)
+		switch v := onArrival(reply, user, cursor); {
+		case f.isLarge(), user == reply.From:
+			f.indexCursor(user, cursor)
+		case v.mentioned:
+			f.list(user, f.c.head.seq, reply.Seq)
+		case v.unread && previous > cursor.Read: // if it is not listed yet, those replies are older than the index
+			f.list(user, previous, 0)
+		case v.unread:
+			f.list(user, 0, 0)
+		}
+	}
+}
+
+// indexCursor follows a change of a user's cursor.
+func (f *followers) indexCursor(user wire.UserID, cursor ThreadCursor) {
+	switch key := f.c.unreadThreadKey(user, f.root); {
+	case cursor.Following && f.isLarge():
+		f.list(user, alwaysListed, alwaysListed)
+	case cursor.Following && len(f.c.replies(f.t, f.root, SeqRange{cursor.Read + 1, f.c.head.seq}, false, 1)) > 0:
+		f.list(user, f.c.head.seq, 0)
+	case f.t.Get(key) != nil:
+		f.t.Delete(key)
+	}
+}
+
+// list writes a user's row. Its Mentioned is initial if the row is new, and is otherwise raised to atLeast.
+func (f *followers) list(user wire.UserID, initial, atLeast wire.Seq) {
+	var row unreadThreadRow
+	switch key := f.c.unreadThreadKey(user, f.root); {
+	case !loadRow(f.t, key, &row):
+		f.t.Put(key, encodeRow(&unreadThreadRow{Mentioned: initial}))
+	case row.Mentioned < atLeast:
+		f.t.Put(key, encodeRow(&unreadThreadRow{Mentioned: atLeast}))
+	}
+	f.c.markThreaded(f.t)
+}
+
+func (c *conversation) markThreaded(t *txn) {
+	if c.head.nested&headHasThreads == 0 {
+		c.head.nested |= headHasThreads
+		c.touch(t)
+	}
+}
+
+// pruneUnreadThreads deletes some of a member's rows whose replies are gone, or are no longer theirs to read.
+func (c *conversation) pruneUnreadThreads(t *txn, user wire.UserID) {
+	if c.head.nested&headHasThreads == 0 {
+		return
+	}
+	to := c.recipient(t, user)
+	if to.member.more().Ignores { // a topic's replies count again when its community is no longer ignored
+		return
+	}
+	var n nestedCounter
+	for _, row := range to.unreadThreadRows(0, false, nestedWork) {
+		if n.work >= nestedWork {
+			return
+		}
+		before := n.Threads
+		if n.addThread(to, row); n.Threads == before && (row.Mentioned != alwaysListed || !to.threadCursor(row.Root).Following) {
+			t.Delete(c.unreadThreadKey(user, row.Root))
+		}
+	}
+}

@@ -1,0 +1,112 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// NestedUnread counts what is unread in a conversation's threads and topics.
+type NestedUnread struct {
+	Threads          uint64 `json:",omitempty"` // followed threads with unread replies, also in topics
+	MentionedThreads uint64 `json:",omitempty"`
+	Topics           uint64 `json:",omitempty"` // topics with unread messages other than replies
+	MentionedTopics  uint64 `json:",omitempty"`
+}
+
+func (n *NestedUnread) fields(f *form) {
+	f.of(&n.Threads, &n.MentionedThreads, &n.Topics, &n.MentionedTopics)
+}
+
+const (
+	// maxUnreadThreads is up to how many unread threads a chat counts.
+	maxUnreadThreads = 100
+	// nestedWork is after how many threads and replies that count ends early.
+	nestedWork = 2000
+)
+
+// addNested counts a member's threads and topics. A chat that stays deleted has no counts, so that the
+// totals are those of the chats in the list.
+func (s *Standing) addNested(to *recipient) {
+	var n nestedCounter
+	n.addThreads(to)
+	if s.Absent = s.Absent && n.Threads == 0; !s.Absent && to.c.head.nested&headHasTopics != 0 {
+		for _, topic := range to.c.liveTopics(to.r) {
+			n.addTopic(to.r, topic, to.member)
+		}
+	}
+	s.Nested = n.NestedUnread
+}
+
+type nestedCounter struct {
+	NestedUnread
+
+	work int
+}
+
+func (n *nestedCounter) addTopic(r kernel.Reader, topic *conversation, member Member) {
+	if topic.head.nested == 0 && loadCursor(r, topic.scope, member.User).Read >= topic.head.seq {
+		return
+	}
+	member.inTopic(r, topic.scope)
+	if read := readOf(r, topic, &member); unreadOf(r, topic, &member, read) > 0 {
+		if n.Topics++; isMentioned(r, topic, &member, read) {
+			n.MentionedTopics++
+		}
+	}
+	n.addThreads(&recipient{r, topic, member})
+}
+
+func (n *nestedCounter) addThreads(to *recipient) {
+	if to.c.head.nested&headHasThreads == 0 || to.member.more().Ignores {
+		return
+	}
+	for _, row := range to.unreadThreadRows(0, false, nestedWork-n.work) {
+		if n.Threads == maxUnreadThreads || n.work >= nestedWork {
+			return
+		}
+		n.addThread(to, row)
+	}
+}
+
+func (n *nestedCounter) addThread(to *recipient, row unreadThreadRow) {
+	n.work++
+	cursor := to.threadCursor(row.Root)
+	in := to.unreadRange(cursor)
+	if !n.finds(to, row.Root, in, func(m *Message) bool { return to.verdict(m, cursor).unread }) {
+		return
+	}
+	in.Upto = min(in.Upto, row.Mentioned)
+	if n.Threads++; n.finds(to, row.Root, in, func(m *Message) bool { return to.verdict(m, cursor).mentioned }) {
+		n.MentionedThreads++
+	}
+}
+
+// finds reports whether one of a thread's replies in a range is wanted.
+func (n *nestedCounter) finds(to *recipient, root wire.Seq, in SeqRange, wanted func(*Message) bool) bool {
+	for m := range to.c.walkReplies(to.r, root, in, false) {
+		if n.work++; wanted(m) {
+			return true
+		}
+	}
+	return false
+}
+
+// liveTopics returns a community's topics, as any reader has them. A [messageCache] reads them once for all members.
+func (c *conversation) liveTopics(r kernel.Reader) (all []*conversation) {
+	if t, ok := r.(*txn); ok { // their heads may not be written yet
+		return c.topics(t)
+	}
+	cache, caches := r.(*messageCache)
+	if caches && cache.community == c {
+		return cache.topics
+	}
+	for _, row := range c.topicRows(r) {
+		if topic := loadConversation(r, conversationScope(c.scope.App, row.ID)); topic.live(r.Now()) == kernel.None {
+			all = append(all, topic)
+		}
+	}
+	if caches {
+		cache.community, cache.topics = c, all
+	}
+	return all
+}
