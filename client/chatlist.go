@@ -15,6 +15,7 @@ type ChatList struct {
 	mu     sync.Mutex
 	chats  map[wire.ConversationID]*Chat // nil: it is gone
 	totals Totals
+	nested NestedTotals
 	next   string
 	resets int
 }
@@ -33,7 +34,14 @@ func (l *ChatList) Apply(c ChatsChanged) {
 	for _, id := range c.Gone {
 		l.chats[id] = nil
 	}
-	l.totals = c.Totals
+	l.totals, l.nested = c.Totals, c.Nested
+}
+
+// Nested returns the totals of unread threads and topics.
+func (l *ChatList) Nested() NestedTotals {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.nested
 }
 
 // More reads the next page, and tells whether there is another one.

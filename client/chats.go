@@ -68,6 +68,11 @@ type Chat struct {
 	Drafted     time.Time
 	Folders     []string
 	Deleted     bool // or a pair without a message
+
+	UnreadThreads    int // followed threads with unread replies, here and in its topics; up to 100
+	MentionedThreads int // those of them that mention the user
+	UnreadTopics     int // topics with unread messages other than replies
+	MentionedTopics  int // those of them that mention the user
 }
 
 // Mention is an unread message that mentions the user.
@@ -84,12 +89,20 @@ type Totals struct {
 
 func totalsOf(p *pb.Totals) Totals { return Totals{p.GetUnread(), p.GetLoud()} }
 
+// NestedTotals are the sums of all chats' UnreadThreads and UnreadTopics.
+type NestedTotals struct{ Threads, Topics uint64 }
+
+func nestedTotalsOf(p *pb.Totals) NestedTotals {
+	return NestedTotals{p.GetUnreadThreads(), p.GetUnreadTopics()}
+}
+
 func chatOf(p *pb.Chat) Chat {
 	c := Chat{
 		ID: wire.ConversationID(p.GetConversation()), Kind: Kind(p.GetKind()), Preset: Preset(p.GetPreset()), Title: p.GetTitle(), Avatar: p.GetAvatar(),
 		Peer: wire.UserID(p.GetPeer()), MemberCount: int(p.GetMemberCount()), Unread: p.GetUnread(), Read: wire.Seq(p.GetReadSeq()),
 		LastOffset: wire.Offset(p.GetLastOffset()), Active: timeOf(p.GetActiveMillis()), Notify: Notify(p.GetNotify()), Pinned: p.GetPinned(),
 		Marks: Marks(p.GetMarks()), Draft: p.GetDraft(), Drafted: timeOf(p.GetDraftMillis()), Folders: p.GetFolders(), Deleted: p.GetDeleted(),
+		UnreadThreads: int(p.GetUnreadThreads()), MentionedThreads: int(p.GetMentionedThreads()), UnreadTopics: int(p.GetUnreadTopics()), MentionedTopics: int(p.GetMentionedTopics()),
 		Mentions: each(p.GetMentions(), func(m *pb.Mention) Mention { return Mention{wire.Seq(m.GetSeq()), m.GetNamed(), m.GetAll()} }),
 	}
 	if p.GetLast() != nil {
@@ -111,11 +124,12 @@ type ChatQuery struct {
 type ChatPage struct {
 	Listed[Chat]
 	Totals Totals
+	Nested NestedTotals
 }
 
 func chatPage(resp *pb.Response, err error) (ChatPage, error) {
 	p := resp.GetChats()
-	return ChatPage{listed(p.GetChats(), p.GetNext(), chatOf), totalsOf(p.GetTotals())}, err
+	return ChatPage{listed(p.GetChats(), p.GetNext(), chatOf), totalsOf(p.GetTotals()), nestedTotalsOf(p.GetTotals())}, err
 }
 
 // List pages through the chats.
@@ -164,6 +178,32 @@ func (c Chats) Delete(ctx context.Context, id wire.ConversationID) error {
 // MarkAllRead moves the read cursors of chats to their ends.
 func (c Chats) MarkAllRead(ctx context.Context, scope Scope) error {
 	return onlyError(write(ctx, c.link, "", &pb.MarkAllRead{Scope: pb.Scope(scope)}))
+}
+
+// UnreadParts says what [Chats.MarkRead] marks. The zero value is the chats' own messages.
+type UnreadParts struct {
+	Chats   bool // their own messages
+	Threads bool // the replies in followed threads, also in topics
+	Topics  bool
+}
+
+// MarkRead is MarkAllRead for threads and topics too. All parts together include every mention.
+func (c Chats) MarkRead(ctx context.Context, scope Scope, parts UnreadParts) error {
+	return onlyError(write(ctx, c.link, "", &pb.MarkAllRead{Scope: pb.Scope(scope), Chats: parts.Chats, Threads: parts.Threads, Topics: parts.Topics}))
+}
+
+// Threads returns a page of the threads that the user follows in all chats, or of those with unread
+// replies. Each root names its conversation. Only an empty Next is the end.
+func (c Chats) Threads(ctx context.Context, unread bool, p Paging) (Listed[Thread], error) {
+	resp, err := read(ctx, c.link, &pb.ListFollowedThreads{Unread: unread, After: p.After, Limit: limitOf(p.Limit)})
+	return listed(resp.GetThreads().GetThreads(), resp.GetThreads().GetNext(), func(t *pb.Thread) Thread { return threadOf(t, t.GetRoot().GetConversation()) }), err
+}
+
+// Mentions returns a page of the unread messages that mention the user, in all chats, threads and
+// topics. Only an empty Next is the end.
+func (c Chats) Mentions(ctx context.Context, p Paging) (Listed[Message], error) {
+	resp, err := read(ctx, c.link, &pb.ListMentions{After: p.After, Limit: limitOf(p.Limit)})
+	return listed(resp.GetMentions().GetMessages(), resp.GetMentions().GetNext(), func(m *pb.Message) Message { return messageOf(m, m.GetConversation()) }), err
 }
 
 // Folders returns the handle for the user's folders of chats.

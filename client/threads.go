@@ -29,6 +29,14 @@ type Thread struct {
 	Read      wire.Seq
 	Unread    int  // of a follower, among the newest 1,000 replies
 	Mentioned bool // in an unread reply
+
+	// RootUnavailable says that the user cannot read the root. It then has only its id, its sequence
+	// number and a summary of the replies that they can read.
+	RootUnavailable bool
+}
+
+func threadOf(p *pb.Thread, conversation string) Thread {
+	return Thread{messageOf(p.GetRoot(), conversation), p.GetFollowing(), wire.Seq(p.GetReadSeq()), int(p.GetUnread()), p.GetMentioned(), p.GetRootUnavailable()}
 }
 
 // ThreadQuery says which threads to list.
@@ -50,9 +58,7 @@ func (v *Conversation) Threads() Threads { return Threads{v} }
 func (t Threads) List(ctx context.Context, q ThreadQuery) (Listed[Thread], error) {
 	id := string(t.v.id)
 	resp, err := read(ctx, t.v.link, &pb.ListThreads{Conversation: id, Thread: string(q.Root), Followed: q.Followed, Unread: q.Unread, After: q.After, Limit: limitOf(q.Limit)})
-	return listed(resp.GetThreads().GetThreads(), resp.GetThreads().GetNext(), func(p *pb.Thread) Thread {
-		return Thread{messageOf(p.GetRoot(), id), p.GetFollowing(), wire.Seq(p.GetReadSeq()), int(p.GetUnread()), p.GetMentioned()}
-	}), err
+	return listed(resp.GetThreads().GetThreads(), resp.GetThreads().GetNext(), func(p *pb.Thread) Thread { return threadOf(p, id) }), err
 }
 
 // Follow turns the user's unread count and push notifications for a thread on or off.

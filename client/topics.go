@@ -30,6 +30,8 @@ type Topic struct {
 	Mentioned bool // in an unread message
 	Read      wire.Seq
 	Notify    Notify // the setting in effect, which may be the community's
+
+	UnreadThreads, MentionedThreads int // as in [Chat]
 }
 
 // Create adds a topic, and returns its id. The owner and managers may.
@@ -56,6 +58,7 @@ func (t Topics) List(ctx context.Context, p Paging, only ...wire.ConversationID)
 
 func topicOf(p *pb.Topic) Topic {
 	t := Topic{Info: *infoOf(p.GetConversation()), Unread: int(p.GetUnread()), Mentioned: p.GetMentioned(), Read: wire.Seq(p.GetReadSeq()), Notify: Notify(p.GetNotify())}
+	t.UnreadThreads, t.MentionedThreads = int(p.GetUnreadThreads()), int(p.GetMentionedThreads())
 	if p.GetLast() != nil {
 		t.Last = new(messageOf(p.GetLast(), string(t.ID)))
 	}

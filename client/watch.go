@@ -28,6 +28,7 @@ type ChatsChanged struct {
 	Chats  []Chat
 	Gone   []wire.ConversationID // left, destroyed or deleted
 	Totals Totals
+	Nested NestedTotals
 	Reset  bool   // forget all: the chats are the first page
 	Next   string // with Reset: where the next one begins
 }
@@ -223,7 +224,7 @@ func (h *Handlers) tell(e *pb.Events) {
 	}
 	if c := e.GetChats(); c != nil && h.Chats != nil {
 		h.Chats(ChatsChanged{
-			Chats: each(c.GetChats(), chatOf), Totals: totalsOf(c.GetTotals()), Reset: c.GetReset_(), Next: c.GetNext(),
+			Chats: each(c.GetChats(), chatOf), Totals: totalsOf(c.GetTotals()), Nested: nestedTotalsOf(c.GetTotals()), Reset: c.GetReset_(), Next: c.GetNext(),
 			Gone: each(c.GetGone(), func(id string) wire.ConversationID { return wire.ConversationID(id) }),
 		})
 	}

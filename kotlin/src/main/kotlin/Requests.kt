@@ -24,6 +24,7 @@ import quorate.v1.ClearHistory
 import quorate.v1.ClosePoll
 import quorate.v1.CloseSession
 import quorate.v1.ConfigureRoom
+import quorate.v1.Conversation as ConversationInfo
 import quorate.v1.ConversationList
 import quorate.v1.ConversationPage
 import quorate.v1.Counters
@@ -73,9 +74,11 @@ import quorate.v1.ListChats
 import quorate.v1.ListContacts
 import quorate.v1.ListConversations
 import quorate.v1.ListDevices
+import quorate.v1.ListFollowedThreads
 import quorate.v1.ListJoinRequests
 import quorate.v1.ListLabels
 import quorate.v1.ListMembers
+import quorate.v1.ListMentions
 import quorate.v1.ListPinned
 import quorate.v1.ListReactors
 import quorate.v1.ListReaders
@@ -91,6 +94,7 @@ import quorate.v1.MarkRequestsRead
 import quorate.v1.MarkThreadRead
 import quorate.v1.MarkViewers
 import quorate.v1.MemberPage
+import quorate.v1.MentionPage
 import quorate.v1.MessagePage
 import quorate.v1.MoveCursor
 import quorate.v1.Mute
@@ -154,7 +158,6 @@ import quorate.v1.Vote
 import quorate.v1.WatchChats
 import quorate.v1.WatchMessages
 import quorate.v1.WatchPeople
-import quorate.v1.Conversation as ConversationInfo
 
 /**
  * Every request of the protocol, by its name in wire/quorate.proto in camel case. The generated class of the same name documents its fields.
@@ -330,6 +333,10 @@ public object Requests {
         get() = ConversationRequest(OpCase.HIDE_MESSAGES, Order.CONVERSATION, HideMessages.newBuilder()) { done }
     public val clearHistory: ConversationRequest<ClearHistory.Builder, Done>
         get() = ConversationRequest(OpCase.CLEAR_HISTORY, Order.CONVERSATION, ClearHistory.newBuilder()) { done }
+    public val listFollowedThreads: RequestType<ListFollowedThreads.Builder, ThreadPage>
+        get() = RequestType(OpCase.LIST_FOLLOWED_THREADS, Order.FREE, ListFollowedThreads.newBuilder()) { threads }
+    public val listMentions: RequestType<ListMentions.Builder, MentionPage>
+        get() = RequestType(OpCase.LIST_MENTIONS, Order.FREE, ListMentions.newBuilder()) { mentions }
     public val markAllRead: RequestType<MarkAllRead.Builder, Done>
         get() = RequestType(OpCase.MARK_ALL_READ, Order.USER, MarkAllRead.newBuilder()) { done }
     public val changeLabel: RequestType<ChangeLabel.Builder, Done>
