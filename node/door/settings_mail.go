@@ -30,6 +30,19 @@ func (u *UserSettings) mail() []setting {
 			Name: mailPrefix + "secret", Default: "none", Values: anyText,
 			Help: "The password at the SMTP server. QQ Mail and 163 need an authorization code, and Gmail an app password. none: no authentication. It is never shown.",
 		}, &m.Password, acceptAny),
+		checked(Setting{
+			Name: mailPrefix + "oauth.url", Default: "none", Values: "none, or a URL such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token",
+			Help: "The token endpoint of an SMTP server that needs OAuth, as Microsoft 365 does. Nodes then log in with XOAUTH2, and ignore users.mail.secret.",
+		}, &m.OAuth.URL, mailer.CheckTokenURL),
+		checked(Setting{
+			Name: mailPrefix + "oauth.client", Default: "none", Values: anyText, Help: "The client id, required with users.mail.oauth.url.",
+		}, &m.OAuth.Client, acceptAny),
+		checked(Setting{
+			Name: mailPrefix + "oauth" + secretSuffix, Default: "none", Values: anyText, Help: "The client secret, required with users.mail.oauth.url. It is never shown.",
+		}, &m.OAuth.Secret, acceptAny),
+		checked(Setting{
+			Name: mailPrefix + "oauth.scope", Default: mailer.MicrosoftScope, Values: anyText, Help: "The scope of the access token.",
+		}, &m.OAuth.Scope, acceptAny),
 		base(mailPrefix+"url", &m.URL, "https://api.example.com", "The address at which users reach the nodes, required with users.mail.server. Links in mails begin with it. A proxy must pass /1.1/mail/."),
 		choice(mailPrefix+"verify", &u.VerifyEmail, []string{VerifyOnRequest, VerifyAlways, VerifyRequired},
 			"When verification mails are sent. request: when a client asks for one. send: also at sign-up and when the address changes. require: as send, and a login by password gets error 216 until the address is verified."),

@@ -82,7 +82,7 @@ func another(s Setting) string {
 		return "https://example.com/users"
 	case s.Name == settingDomains:
 		return "files.example.com old.example.com"
-	case s.Name == filesPrefix+"url", s.Name == settingUpstream, s.Name == "livekit.url":
+	case s.Name == filesPrefix+"url", s.Name == settingUpstream, s.Name == "livekit.url", s.Name == mailPrefix+"oauth.url":
 		return "https://files.example.com"
 	case s.Name == hooksPrefix:
 		return "_messageReceived"

@@ -163,3 +163,22 @@ func FuzzUsername(f *testing.F) {
 		}
 	})
 }
+
+func TestHangingServerDelaysNoOther(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sender := NewSender(func(ctx context.Context, _, address string) (net.Conn, error) {
+			if address == "hangs.example:587" {
+				<-ctx.Done()
+			}
+			return nil, errors.New("dialled")
+		}, nil)
+		for range 2 * maxInFlight {
+			go func() { _ = sender.Send(t.Context(), settings("smtp://hangs.example"), message("ann@example.org")) }()
+		}
+		synctest.Wait()
+		began := time.Now()
+		if err := sender.Send(t.Context(), settings("smtp://example.com"), message("ann@example.org")); !strings.Contains(err.Error(), "dialled") || time.Since(began) > 0 {
+			t.Errorf("%v after %v, want an attempt at once", err, time.Since(began))
+		}
+	})
+}

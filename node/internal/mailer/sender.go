@@ -18,11 +18,13 @@ import (
 
 	gomail "github.com/wneessen/go-mail"
 	"github.com/wneessen/go-mail/smtp"
+
+	"github.com/quorate/quorate/node/internal/keyedsem"
 )
 
 const (
 	timeout     = 8 * time.Second // of one mail, waiting included; a request has 10
-	maxInFlight = 64              // connections of all apps; further mails wait
+	maxInFlight = 64              // connections to one server; further mails wait
 	maxReceived = 1 << 20         // bytes from the server in one connection
 )
 
@@ -33,12 +35,13 @@ type Dial func(ctx context.Context, network, address string) (net.Conn, error)
 type Sender struct {
 	dial     Dial
 	roots    *x509.CertPool
-	inFlight chan struct{}
+	tokens   *tokenCache
+	inFlight *keyedsem.Semaphore[endpoint]
 }
 
 // NewSender returns a sender that trusts the given CAs, or those of the system if roots is nil.
 func NewSender(dial Dial, roots *x509.CertPool) *Sender {
-	return &Sender{dial: dial, roots: roots, inFlight: make(chan struct{}, maxInFlight)}
+	return &Sender{dial: dial, roots: roots, tokens: newTokenCache(dial, roots), inFlight: keyedsem.New[endpoint](maxInFlight)}
 }
 
 // Send returns once the server has accepted the mail. An error names the step that failed and has
@@ -53,12 +56,10 @@ func (s *Sender) Send(ctx context.Context, settings *Settings, m *Message) error
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	select {
-	case s.inFlight <- struct{}{}:
-		defer func() { <-s.inFlight }()
-	case <-ctx.Done():
+	if s.inFlight.Acquire(ctx, d.server) != nil {
 		return errors.New("too many mails are being sent: try again")
 	}
+	defer s.inFlight.Release(d.server)
 	if err = s.deliver(ctx, d); err == nil {
 		return nil
 	}
@@ -66,8 +67,10 @@ func (s *Sender) Send(ctx context.Context, settings *Settings, m *Message) error
 		err = errors.New("no answer in time; check the port, whether it needs smtps:// or smtp://, and the firewall")
 	}
 	text := err.Error()
-	if settings.Password != "" {
-		text = strings.ReplaceAll(text, settings.Password, "…")
+	for _, secret := range []string{d.password, d.oauth.Secret, d.token} {
+		if secret != "" {
+			text = strings.ReplaceAll(text, secret, "…")
+		}
 	}
 	return fmt.Errorf("SMTP server %v: %s: %.400s", d.server, d.step, oneLine(text))
 }
@@ -77,6 +80,8 @@ type delivery struct {
 	server         endpoint
 	hello          string
 	user, password string
+	oauth          OAuth
+	token          string // an access token, which takes the place of the password
 	from, to       string
 	content        []byte
 
@@ -98,7 +103,7 @@ func newDelivery(settings *Settings, m *Message) (*delivery, error) {
 	}
 	return &delivery{
 		server: server, hello: helloName(settings.URL), user: cmp.Or(settings.User, from.Address), password: settings.Password,
-		from: from.Address, to: m.To, content: content,
+		oauth: settings.OAuth, from: from.Address, to: m.To, content: content,
 	}, nil
 }
 
@@ -136,7 +141,13 @@ func compose(from *mail.Address, m *Message) ([]byte, error) {
 	return content.Bytes(), err
 }
 
-func (s *Sender) deliver(ctx context.Context, d *delivery) error {
+func (s *Sender) deliver(ctx context.Context, d *delivery) (err error) {
+	if d.oauth.URL != "" {
+		d.step = "get an access token (users.mail.oauth.*)"
+		if d.token, err = s.tokens.get(ctx, d.oauth); err != nil {
+			return err
+		}
+	}
 	d.step = "connect"
 	raw, err := s.dial(ctx, "tcp", d.server.String())
 	if err != nil {
@@ -149,6 +160,7 @@ func (s *Sender) deliver(ctx context.Context, d *delivery) error {
 		return err
 	}
 	if err := d.authenticate(client); err != nil {
+		s.tokens.forget(d.oauth)
 		return err
 	}
 	return d.transfer(client)

@@ -1,6 +1,7 @@
 // Package mailer sends the verification and password reset mails of an app through SMTP.
 //
-// A password leaves the machine only over TLS with a verified certificate, and no error contains it.
+// A password, client secret or access token leaves the machine only over TLS with a verified certificate,
+// and no error contains it.
 // A mail goes to exactly one address, and text from users can add neither headers nor markup.
 package mailer
 
@@ -22,6 +23,7 @@ type Settings struct {
 	Password string // empty: no authentication
 	From     string // an address, with or without a name
 	URL      string // at which users reach the nodes; links begin with it
+	OAuth    OAuth  // takes the place of Password
 
 	Verify, Reset Template
 }
@@ -37,7 +39,13 @@ func (s *Settings) Complete() error {
 			missing = append(missing, "users.mail."+one[0])
 		}
 	}
-	if s.User != "" && s.Password == "" {
+	if o := s.OAuth; o.URL+o.Client+o.Secret != "" {
+		for _, one := range [][2]string{{"url", o.URL}, {"client", o.Client}, {"secret", o.Secret}} {
+			if one[1] == "" {
+				missing = append(missing, "users.mail.oauth."+one[0])
+			}
+		}
+	} else if s.User != "" && s.Password == "" {
 		missing = append(missing, "users.mail.secret")
 	}
 	if len(missing) > 0 {

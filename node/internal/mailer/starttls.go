@@ -40,7 +40,7 @@ func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool
 	case offered:
 		config.InsecureSkipVerify = local // a local relay has a self-signed certificate, and could do without TLS
 		return client, client.StartTLS(config)
-	case local, private && d.password == "":
+	case local, private && d.password+d.token == "":
 		return client, nil
 	default:
 		return nil, errors.New("the server does not offer it, and nothing is sent without TLS; use smtps:// and port 465")
@@ -61,6 +61,9 @@ func cipherSuites() []uint16 {
 
 // authenticate relies on open for TLS.
 func (d *delivery) authenticate(client *smtp.Client) error {
+	if d.token != "" {
+		return d.authenticateWithToken(client)
+	}
 	if d.password == "" {
 		return nil
 	}
@@ -71,7 +74,32 @@ func (d *delivery) authenticate(client *smtp.Client) error {
 		return client.Auth(smtp.PlainAuth("", d.user, d.password, d.server.host, true))
 	case slices.Contains(mechanisms, "LOGIN"):
 		return client.Auth(smtp.LoginAuth(d.user, d.password, d.server.host, true))
+	case slices.Contains(mechanisms, "XOAUTH2"):
+		return fmt.Errorf("the server offers neither AUTH PLAIN nor AUTH LOGIN, but %q, which needs users.mail.oauth.url", offered)
 	default:
 		return fmt.Errorf("the server offers neither AUTH PLAIN nor AUTH LOGIN, but %q", offered)
 	}
+}
+
+func (d *delivery) authenticateWithToken(client *smtp.Client) error {
+	d.step = "log in as " + d.user + " with OAuth (users.mail.user; the client needs access to this mailbox)"
+	if _, offered := client.Extension("AUTH"); !slices.Contains(strings.Fields(strings.ToUpper(offered)), "XOAUTH2") {
+		return fmt.Errorf("the server does not offer AUTH XOAUTH2, but %q", offered)
+	}
+	return client.Auth(&xoauth2{response: []byte("user=" + d.user + "\x01auth=Bearer " + d.token + "\x01\x01")})
+}
+
+// xoauth2 sends its response after the server's prompt. The library puts it into the AUTH command,
+// whose line may have only 512 bytes (RFC 4954, section 4), and tokens are longer.
+type xoauth2 struct{ response []byte }
+
+// Start implements [smtp.Auth].
+func (*xoauth2) Start(*smtp.ServerInfo) (string, []byte, error) { return "XOAUTH2", nil, nil }
+
+// Next implements [smtp.Auth]. A second prompt describes an error, which follows after an empty line.
+func (x *xoauth2) Next(_ []byte, more bool) (response []byte, _ error) {
+	if more {
+		response, x.response = x.response, []byte{}
+	}
+	return response, nil
 }

@@ -55,6 +55,9 @@ type Server struct {
 	mu     sync.Mutex
 	mails  []Mail
 	logins int
+
+	tokens  []string // access tokens that were issued
+	revoked int      // so many of the first are refused
 }
 
 // Start runs a server until the test ends.
@@ -75,7 +78,7 @@ func Start(t testing.TB, opts Options) *Server {
 	server := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
 		return &session{server: s, conn: c, mechanisms: opts.Mechanisms}, nil
 	}))
-	server.AllowInsecureAuth, server.ErrorLog = true, log.New(io.Discard, "", 0)
+	server.AllowInsecureAuth, server.ErrorLog, server.MaxLineLength = true, log.New(io.Discard, "", 0), maxLine
 	if opts.StartTLS {
 		server.TLSConfig = config
 	}
@@ -98,7 +101,7 @@ func (s *Server) Mails() []Mail {
 	return slices.Clone(s.mails)
 }
 
-// Logins returns how many passwords the server has seen.
+// Logins returns how many passwords and access tokens the server has seen.
 func (s *Server) Logins() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -121,6 +124,8 @@ func (s *session) Auth(mechanism string) (sasl.Server, error) {
 	switch {
 	case !slices.Contains(s.mechanisms, mechanism):
 		return nil, smtp.ErrAuthUnknownMechanism
+	case mechanism == "XOAUTH2":
+		return xoauth2Server{s}, nil
 	case mechanism == sasl.Login:
 		return &loginServer{check: s.check}, nil
 	default:
