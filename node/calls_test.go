@@ -88,7 +88,14 @@ func TestCallsOnAllDevices_TXG129_TXG137_TXG138_TXG139(t *testing.T) {
 		sure(ann.Calls().Start(s.ctx, id, client.NewCall{Data: "blocked"}))
 		s.says("[] []", log(client.EntryCallStep), desk())
 
-		sure(ann.Calls().Start(s.ctx, ann.group("tea", client.Public, "tom"), client.NewCall{}))
+		tea := ann.group("tea", client.Public, "tom")
+		teaLog := late.follow(tea)
+		sure(ann.Calls().Start(s.ctx, tea, client.NewCall{Data: "blocked", Timeout: time.Second}))
+		s.says("[] []", teaLog(client.EntryCallStep), desk())
+		s.says("[] []", teaLog(client.EntryCallStep, client.EntryMessage), late.history(tea))
+
+		s.all(tom.People().Unblock(s.ctx, "ann"))
+		sure(ann.Calls().Start(s.ctx, tea, client.NewCall{}))
 		s.says("[[{tom ringing }]]", desk())
 		s.ok(ann.Conversation("tea").Destroy(s.ctx))
 		s.says("[[{tom cancelled }]] []", desk(), sure(tom.Calls().List(s.ctx, "")))

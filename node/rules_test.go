@@ -49,6 +49,8 @@ type callerState struct {
 	restriction operations.Restriction
 	// silent allows a stopped request to succeed, as long as it has no effect.
 	silent bool
+	// endsCalls says that the caller's ringing call was cancelled on the way, and so is over.
+	endsCalls bool
 	// expel takes the caller out of the app, which stops all that is not marked AllowsBanned.
 	expel func(s *stage, user string)
 }
@@ -57,7 +59,7 @@ func (c *callerState) stops(op *operations.Operation, p *ruleProtocol) bool {
 	if c.expel != nil {
 		return !op.AllowsBanned || p.name != "server API"
 	}
-	return op.StoppedBy&c.restriction != 0
+	return op.StoppedBy&c.restriction != 0 || c.endsCalls && (op.Name == "cancel_call" || op.Name == "get_call_token")
 }
 
 func callerStates() []callerState {
@@ -77,8 +79,8 @@ func callerStates() []callerState {
 		{name: "banned", setup: "plain room", steps: ban, restriction: operations.Ban},
 		{name: "muted", setup: "group", steps: mute, restriction: operations.Mute},
 		{name: "muted", setup: "live room", steps: muteForAnHour, restriction: operations.Mute},
-		{name: "left and returned", setup: "group", steps: rejoin},
-		{name: "muted, left and returned", setup: "group", steps: slices.Concat(muteForAnHour, rejoin), restriction: operations.Mute},
+		{name: "left and returned", setup: "group", steps: rejoin, endsCalls: true},
+		{name: "muted, left and returned", setup: "group", steps: slices.Concat(muteForAnHour, rejoin), restriction: operations.Mute, endsCalls: true},
 		{name: "silently blocked", setup: "direct chat", settings: dropped, steps: block, restriction: operations.Block, silent: true},
 		{name: "blocked", setup: "friend request", steps: block, restriction: operations.Block},
 		{name: "blocked", setup: "direct chat", settings: refused, steps: block, restriction: operations.Block},

@@ -16,7 +16,7 @@ type delivery struct {
 	last      wire.Offset
 	policy    state.Policy // as much of it as decides who sees what
 	selective bool         // some entry is not for everybody, or not the same for all
-	withheld  bool         // some entry is a change of membership that only those involved see
+	withheld  bool         // some entry changes chat lists, although most members do not see it
 	oldest    wire.Offset  // of the messages that the entries are about
 	shared    []*Batch     // of all entries, each for those who were told of everything up to its After
 }
@@ -33,6 +33,12 @@ func (f *follow) isSelective(e *state.Entry) bool {
 		return !f.notices
 	}
 	return e.IsSelective()
+}
+
+// isWithheld reports whether an entry is a change of membership that only those involved see, or says that
+// a community's topics have changed.
+func (f *follow) isWithheld(e *state.Entry) bool {
+	return e.Kind.IsNotice() && !f.notices || e.Kind == state.EntryTopicActivity
 }
 
 func oldestMessage(entries []*state.Entry) wire.Offset {

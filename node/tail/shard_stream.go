@@ -230,7 +230,7 @@ func (l *lockedTail) pushed(p push) {
 		}
 	}
 	d := delivery{push: p, upto: upto, last: f.last, policy: state.Policy{Notices: f.notices}, selective: slices.ContainsFunc(p.entries, f.isSelective), oldest: oldestMessage(p.entries)}
-	d.withheld = !f.notices && slices.ContainsFunc(p.entries, func(e *state.Entry) bool { return e.Kind.IsNotice() })
+	d.withheld = slices.ContainsFunc(p.entries, f.isWithheld)
 	t.fanOutLocked(f, &d)
 	if slices.ContainsFunc(p.entries, (*state.Entry).EndsPast) {
 		for _, sub := range f.subs {

@@ -28,7 +28,7 @@ type Sink interface {
 }
 
 // MembershipSink is a sink that wants to know when members come or go in a conversation whose
-// policy withholds those entries from its reader.
+// policy withholds those entries from its reader, and when a community's topics change.
 type MembershipSink interface {
 	MembershipChanged()
 }

@@ -25,7 +25,7 @@ func (s *callStop) fields(f *form) {
 	several(f, &s.Blocked)
 }
 
-// stopCallsOf has a user's ringing calls with someone whom they now block stopped. Without one, the
+// stopCallsOf has a user's ringing calls from someone whom they now block stopped. Without one, the
 // user is banned from the app, and their own calls stop.
 func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
 	if !t.AtLevel(notificationsLevel) {
@@ -59,10 +59,9 @@ func takeCallStop(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	for _, call := range ringingCalls(t, conv.scope) {
-		switch own := call.Caller == o.User; {
-		case own && (stop.Banned || IsPair(conv.id()) && slices.Contains(stop.Blocked, call.Invitees[0].User)):
-			call.advance(t, conv, callStep{actor: call.Caller, users: call.Users(CallRinging), state: CallCancelled, noRecord: stop.Banned})
-		case slices.Contains(stop.Blocked, call.Caller):
+		if stop.Banned && call.Caller == o.User {
+			call.advance(t, conv, callStep{actor: call.Caller, users: call.Users(CallRinging), state: CallCancelled, noRecord: true})
+		} else if slices.Contains(stop.Blocked, call.Caller) {
 			call.block(t, conv, o.User)
 		}
 	}

@@ -85,6 +85,14 @@ func TestCallsStopWithTheirCaller(t *testing.T) {
 	}
 }
 
+func TestBanStopsCallThatItOvertakes(t *testing.T) {
+	w := newCallWorld(t)
+	ref := w.start("ann", ringIn("tea", "bob"))
+	w.done("", &BanUser{User: "ann"})
+	w.settle()
+	w.expect("[cancelled] [0]", w.states("bob", ref), w.unread("tea", "bob"))
+}
+
 func TestLateJoinerReadsNoCallData(t *testing.T) {
 	f := newCurrentForum(t)
 	w := callWorld{f.rowScenario}
