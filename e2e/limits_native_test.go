@@ -143,6 +143,11 @@ func (l *limitsRun) threadCases(group func() nativeBody) []limitCase {
 	})
 	return []limitCase{
 		l.nativeCase("list_threads", `"unread":"200"`, func() nativeBody { longest(); return group().with("unread", true).with("limit", 1000) }),
+		l.nativeCase("list_followed_threads", `"following":true`, func() nativeBody { longest(); return nativeBody{"limit": 100} }),
+		l.nativeCase("list_mentions", "", func() nativeBody {
+			l.asMembers(1, "send_message", longest().with("body", body).with("mentions", []string{limitsOwner}))
+			return nativeBody{"limit": 100}
+		}),
 		l.nativeCase("list_thread_followers", "m000", func() nativeBody { return longest().with("limit", 1000) }),
 		l.nativeCase("mark_thread_read", "", func() nativeBody {
 			l.asMembers(1, "send_message", longest().with("body", body))

@@ -94,12 +94,14 @@ func (c *community) readUntilBanned(ctx context.Context, q *client.Client) {
 		return
 	}
 	defer sub.Close()
-	c.reply(ctx)
+	c.reply(ctx, q.User())
+	c.readMentions(ctx, q)
 	c.listen(ctx, q, sub)
 	c.call(ctx, c.owner, history.OpTopicBan, func(ctx context.Context) (string, error) {
 		return string(q.User()), refused(c.owner.Conversation(communityID).Group().Ban(ctx, 0, "", q.User()))
 	})
-	c.reply(ctx)
+	c.reply(ctx, q.User())
+	c.readMentions(ctx, q)
 	c.read(ctx, q)
 	c.listen(ctx, q, sub)
 }
@@ -115,11 +117,11 @@ func (c *community) call(ctx context.Context, q *client.Client, op history.Op, d
 	c.crew.rec.Add(e)
 }
 
-func (c *community) reply(ctx context.Context) {
+func (c *community) reply(ctx context.Context, reader wire.UserID) {
 	c.replies++
 	text := "reply" + strconv.Itoa(c.replies)
 	c.call(ctx, c.owner, history.OpThreadReply, func(ctx context.Context) (string, error) {
-		return text, errorOf(c.owner.Conversation(c.topic).Send(ctx, client.Draft{Body: []byte(text), Thread: c.root}))
+		return text, errorOf(c.owner.Conversation(c.topic).Send(ctx, client.Draft{Body: []byte(text), Thread: c.root, Mentions: []wire.UserID{reader}}))
 	})
 }
 
@@ -134,6 +136,21 @@ func (c *community) listen(ctx context.Context, q *client.Client, sub *client.Su
 		}
 	}
 	c.crew.rec.Add(history.Event{Op: history.OpTopicHeard, Client: string(q.User()), Text: strings.Join(texts, " ")})
+}
+
+// readMentions records the replies that mention a reader as delivered, and marks them as read.
+func (c *community) readMentions(ctx context.Context, q *client.Client) {
+	ctx, cancel := context.WithTimeout(ctx, c.crew.opts.Timeout)
+	defer cancel()
+	page, _ := q.Chats().Mentions(ctx, client.Paging{}) // a failure delivers nothing
+	var texts []string
+	for i := range page.Items {
+		texts = append(texts, string(page.Items[i].Body))
+	}
+	c.crew.rec.Add(history.Event{Op: history.OpTopicHeard, Client: string(q.User()), Text: strings.Join(texts, " ")})
+	if unread, _ := q.Chats().Threads(ctx, true, client.Paging{}); len(unread.Items) > 0 {
+		_ = q.Chats().MarkRead(ctx, client.AllChats, client.UnreadParts{Threads: true, Topics: true}) // no check depends on it
+	}
 }
 
 // read does not ask for a strong read: that of a topic must be one anyway.
