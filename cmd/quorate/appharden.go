@@ -17,7 +17,7 @@ type appHardenCmd struct {
 
 // Help is what --help adds.
 func (appHardenCmd) Help() string {
-	return `Makes new conversations private, lets only the back end choose their ids, and turns on rate limits for each user. It keeps every value that is already as strict, so a second run changes nothing. Existing conversations stay as they are. It leaves files.id-urls on, because old messages may have such URLs.
+	return `Makes new conversations private, lets only the back end choose their ids, stops blocked users from adding the blocker to them, and turns on rate limits for each user. It keeps every value that is already as strict, so a second run changes nothing. Existing conversations stay as they are. It leaves files.id-urls on, because old messages may have such URLs.
 
 To undo a change, run "quorate app set" with the old value. "quorate doctor" lists what is still open.`
 }

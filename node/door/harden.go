@@ -38,6 +38,10 @@ func Harden(texts map[string]string) (changes []Hardening) {
 		Setting: settingIDs, To: onlyApp, Effect: "only the back end chooses conversation ids",
 		Open: "take conversation ids that the back end means to use",
 	})
+	change(!ParseChatSettings(texts).BlocksStopAdds, Hardening{
+		Setting: settingAdders, To: onlyUnblocked, Effect: "a blocked user cannot add the blocker to a conversation",
+		Open: "add those who have blocked them to conversations",
+	})
 	queries := Hardening{Setting: settingPrefix + "private-queries", To: "on", Effect: "LeanCloud's SDKs find only their user's conversations"}
 	if s.Allow.Enabled {
 		queries.Open = "find other users' conversations with LeanCloud's SDKs"

@@ -12,6 +12,7 @@ func TestHardenOnlyTightens(t *testing.T) {
 	}
 	for name, want := range map[string]string{
 		"rate.send": "5", "rate.upload-bytes": "10MB", "rate.read": "1200", "rate.write": "300", "conversation.join": "invited", "conversation.ids": "app",
+		"conversation.adders": "unblocked",
 	} {
 		if settings[name] != want {
 			t.Errorf("%s is %q, want %q", name, settings[name], want)

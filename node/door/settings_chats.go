@@ -11,6 +11,8 @@ type ChatSettings struct {
 	Presence     state.Audience // the widest that users can choose; nobody: it is not even written down
 	Pairs        state.PairRules
 	RecallMillis *int64 // for how long senders can recall in new ones; nil: as the preset says
+
+	BlocksStopAdds bool // a user cannot add somebody who has blocked them to a conversation
 }
 
 // The names of these settings.
@@ -19,11 +21,14 @@ const (
 	settingWriters  = "pair.writers"
 	settingBlocked  = "pair.blocked"
 	settingRecall   = "conversation.recall"
+	settingAdders   = "conversation.adders"
 )
+
+const onlyUnblocked = "unblocked"
 
 // ParseChatSettings reads them without reading all settings.
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
-	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall]) == 0 {
+	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) == 0 {
 		return s
 	}
 	for _, o := range s.all() {
@@ -56,5 +61,7 @@ func (s *ChatSettings) all() []setting {
 		numbered(settingWriters, rule(state.PairFriendsOnly), "Who can send messages to each other in direct chats.", "anyone", "friends"),
 		numbered(settingBlocked, rule(state.PairTellBlocked),
 			"What happens to a direct message from a blocked sender: it is dropped but appears to be sent, or it is refused.", "dropped", "refused"),
+		numbered(settingAdders, func(i int) { s.BlocksStopAdds = i == 1 },
+			"Who can add a user to a conversation, among those whom its policy allows. With unblocked, nobody whom that user has blocked.", "anyone", onlyUnblocked),
 	}
 }

@@ -25,7 +25,12 @@ func (c *call) applySettings(command kernel.Command) {
 
 // encodeCommand converts the request, lets adjust complete the command, and encodes it.
 func (c *call) encodeCommand(adjust func(kernel.Command)) (protocol.Change, error) {
-	command, req := c.op.Command(c), c.req
+	return c.encode(c.op.Command(c), adjust)
+}
+
+// encode is encodeCommand for a request that is converted already.
+func (c *call) encode(command kernel.Command, adjust func(kernel.Command)) (protocol.Change, error) {
+	req := c.req
 	idempotent := req.GetCreateConversation().GetUnique() || protocol.Idempotent(req)
 	if req.GetN() == 0 && c.caller.Key == "" && !idempotent {
 		c.Fail(wire.CodeInvalid, "a command needs an idempotency key: n counts from 1")

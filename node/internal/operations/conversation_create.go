@@ -23,7 +23,7 @@ func handleCreateConversation(c *call) {
 		inSteps(createUnique)(c)
 		return
 	}
-	c.runCommand()
+	runAddition(c)
 }
 
 // applyDefaults fills in the app's join policy and recall window where the client gave none.

@@ -21,6 +21,13 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 	if c.Err != nil {
 		return nil, c.Err
 	}
+	screened, err := c.Shards.SkipBlockers(ctx, c.caller.App, c.caller.User, &state.CreateConversation{Unique: true, Members: resolve.Members})
+	if err != nil {
+		return nil, err
+	}
+	if screened.Command == nil {
+		return c.op.ResponseTo(c.Op, c.req, screened.Result(kernel.Result{})), nil
+	}
 	result, err := shardclient.FindUnique(resolve,
 		func() (kernel.Result, error) { return c.Shards.Apply(ctx, c.Op, c.header(), resolve) },
 		func(id wire.ConversationID) (kernel.Result, error) {

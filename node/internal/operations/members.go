@@ -16,6 +16,28 @@ func addMembers(c *call) kernel.Command {
 	return &state.AddMembers{Conversation: c.Conversation(r.GetConversation()), Users: c.Users(r.GetUsers(), wire.MaxMembersAdded)}
 }
 
+// runAddition is runCommand for a request that adds users, without those who have blocked the caller.
+// It waits for their shards, so that the session's later commands cannot overtake it.
+func runAddition(c *call) {
+	command := c.op.Command(c)
+	if c.Err != nil {
+		c.fail(c.Err)
+		return
+	}
+	screened, err := c.Shards.SkipBlockers(c.Context, c.caller.App, c.caller.User, command)
+	finish := func(result kernel.Result, err error) { c.finish(screened.Result(result), err) }
+	if err != nil || screened.Command == nil {
+		finish(kernel.Result{}, err)
+		return
+	}
+	change, err := c.encode(screened.Command, c.applySettings)
+	if err != nil {
+		c.fail(err)
+		return
+	}
+	c.Shards.SubmitChange(c.caller.App, change, finish)
+}
+
 func describeAddMembers(act *gate.Act, req *pb.Request) {
 	r := req.GetAddMembers()
 	act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), convertIDs[wire.UserID](r.GetUsers())

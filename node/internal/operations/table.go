@@ -55,7 +55,10 @@ var table = []*Operation{
 	{Name: "mark_viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(markViewers)},
 
 	// Members.
-	{Name: "add_members", Label: "member.add", Level: 1, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeAddMembers), Rate: Writes, Command: addMembers},
+	{
+		Name: "add_members", Label: "member.add", Level: 1, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeAddMembers), Rate: Writes,
+		Command: addMembers, Handle: runAddition,
+	},
 	{
 		Name: "remove_members", Label: "member.remove", Level: 1, FieldLevel: removalFields, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeRemoveMembers), Names: names("reason"), Rate: Writes,
 		Command: removeMembers,

@@ -70,13 +70,17 @@ func (c *Client) SubmitBackground(h kernel.Header, command kernel.Command, done 
 
 // Change implements [door.Log].
 func (c *Client) Change(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
-	change, err := c.encode(h, command)
+	screened, err := c.SkipBlockers(ctx, h.App, h.Actor, command)
+	if err != nil || screened.Command == nil {
+		return screened.Result(kernel.Result{}), err
+	}
+	change, err := c.encode(h, screened.Command)
 	if err != nil {
 		return kernel.Result{}, err
 	}
 	result, err := c.Propose(ctx, h.App, change)
-	chargeCommand(ctx, command, change.Encoded, result.Data)
-	return result, err
+	chargeCommand(ctx, screened.Command, change.Encoded, result.Data)
+	return screened.Result(result), err
 }
 
 func (c *Client) encode(h kernel.Header, command kernel.Command) (protocol.Change, error) {
