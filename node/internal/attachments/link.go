@@ -6,6 +6,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"time"
 
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -60,13 +61,21 @@ func parseLink(token string) (l link, ok bool) {
 	return l, err == nil && version == linkVersion && l.purpose <= forAnyone && len(l.User) <= wire.MaxIDBytes
 }
 
-// Links returns download links for the files that a reader may see.
-func (s *Service) Links(ctx context.Context, r state.Reader, ids []string) (*pb.FileLinks, error) {
+// operatorLinkTTL bounds how long a download link outlives the operator key that got it. The link
+// cannot name the key instead, because edge nodes serve links and know no operator keys.
+const operatorLinkTTL = 5 * time.Minute
+
+// Links returns download links for the files that a reader may see. Those for an operator key are short-lived.
+func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, operator bool) (*pb.FileLinks, error) {
 	found, err := s.find(ctx, r, ids, false)
 	if err != nil {
 		return nil, err
 	}
-	all, expires := &pb.FileLinks{}, s.Shards.Millis()+s.settings(r.App).LinkTTL.Milliseconds()
+	ttl := s.settings(r.App).LinkTTL
+	if operator {
+		ttl = min(ttl, operatorLinkTTL)
+	}
+	all, expires := &pb.FileLinks{}, s.Shards.Millis()+ttl.Milliseconds()
 	for i, file := range found {
 		if file == nil || !file.Finished {
 			e := errNoFile()

@@ -40,6 +40,9 @@ func Describe(actor audit.Actor, caller *protocol.Caller, req *pb.Request) audit
 	if q.Effect == audit.Reads || actor.Kind != audit.Operator && (req.GetSendMessage() != nil || req.GetAppendMessage() != nil) {
 		return q // a back end's sends share one entry, so that they do not wait
 	}
+	if actor.Kind != audit.Operator && req.GetVote() != nil {
+		return q // the voter and the time, beside the poll's counts, would reveal an anonymous vote
+	}
 	m := req.ProtoReflect()
 	q.Target = withFields(q.Target.With("as", string(caller.User)), m.Get(m.Descriptor().Fields().ByName(protoreflect.Name(op.Name))).Message())
 	return q

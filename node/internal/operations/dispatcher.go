@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/internal/attachments"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -68,6 +69,7 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 		App: s.Identity.App, User: s.Identity.User, Instance: s.Instance, Device: s.Identity.Device, Login: s.Identity.Login,
 		Origin: kernel.Origin{Node: string(d.Self), Session: s.ID, Request: req.GetId()},
 	}
+	caller.Operator = s.Audit != nil && s.Audit.Actor.Kind == audit.Operator
 	if face := s.Face.Load(); face != nil {
 		caller.Face = &face.Face
 	}
@@ -83,7 +85,7 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 
 // Dispatch checks a request against its row of the table, passes it through the app's
 // interceptors, and starts its handler. The response goes to the responder. It blocks only to
-// slow down a user who is at a rate limit.
+// slow down a user who is at a rate limit, and to look up the blocks of users who are to be added.
 func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Request) {
 	op := Of(req)
 	if op == nil {

@@ -59,7 +59,7 @@ func getFileLinks(ctx context.Context, c *call) (*pb.Response, error) {
 	if c.Err != nil {
 		return nil, c.Err
 	}
-	links, err := c.Files.Links(ctx, reader, ids)
+	links, err := c.Files.Links(ctx, reader, ids, c.caller.Operator)
 	return &pb.Response{Result: &pb.Response_FileLinks{FileLinks: links}}, err
 }
 

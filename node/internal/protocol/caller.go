@@ -21,6 +21,8 @@ type Caller struct {
 
 	Key  string      // the idempotency key of a caller without a session
 	Face *state.Face // the name and avatar of the user's profile; nil without a profile
+
+	Operator bool // an operator key has authenticated the request
 }
 
 // Asker is the released name of [Caller]. Structs that embed it keep that field name.

@@ -110,12 +110,19 @@ func Effect(op api.Operation) audit.Effect {
 }
 
 func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol.Caller, req *pb.Request) ([]byte, error) {
+	hideVotes := audit.ActorOf(ctx).ReadOnly && caller.User != ""
+	if hideVotes && req.GetReadLog().GetLog().GetConversation() != "" {
+		return nil, errLogAsUser
+	}
 	c := make(responder, 1)
 	s.Dispatcher.Dispatch(c, caller, req)
 	select {
 	case resp := <-c:
 		if e := resp.GetError(); e != nil {
 			return nil, &wire.Error{Code: wire.Code(e.GetCode()), Text: e.GetText(), RetryAfter: time.Duration(e.GetRetryAfterMillis()) * time.Millisecond}
+		}
+		if hideVotes {
+			clearAnonymousVotes(resp)
 		}
 		return op.Encode(resp)
 	case <-ctx.Done():
@@ -136,6 +143,7 @@ func (s *Server) caller(ctx context.Context, op api.Operation, r *http.Request, 
 		App: wire.AppID(r.Header.Get("X-Quorate-App")), User: user, // authenticated by the caller of Handler
 		Origin: kernel.Origin{Node: string(s.Dispatcher.Self)}, Key: fmt.Sprintf("%x %s", sha256.Sum256(encoded), cmp.Or(r.Header.Get("Idempotency-Key"), key)),
 	}
+	caller.Operator = audit.ActorOf(ctx).Kind == audit.Operator
 	if c := req.GetCreateConversation(); c != nil && c.GetId() == "" && !c.GetUnique() { // a retry gets the same id
 		sum := sha256.Sum256([]byte(string(caller.User) + "\x00" + caller.Key))
 		c.Id = string(wire.NewConversationID(int64(binary.BigEndian.Uint32(sum[8:])), binary.BigEndian.Uint64(sum[:])))
