@@ -54,6 +54,10 @@ type cluster struct {
 	maxInFlight uint32
 	// chatPage is the response to list_chats.
 	chatPage []*pb.Chat
+	// calls is the response to list_calls.
+	calls []*pb.Call
+	// serverMillis is told in the welcome.
+	serverMillis int64
 }
 
 // fate is what happens to a request.
@@ -354,6 +358,7 @@ func (s *nodeSession) signIn(h *pb.Hello) *pb.Error {
 	w := &pb.Welcome{
 		Session: fmt.Sprintf("s%d", len(c.mu.logins)), Node: s.n.name, User: user, MaxInFlight: c.maxInFlight,
 		SessionToken: "session of " + user, MaxFrameBytes: wire.MaxFrameBytes, HeartbeatMillis: 30_000, Cluster: "test", Chats: s.n.name != "old",
+		ServerMillis: c.serverMillis,
 	}
 	for name := range c.mu.nodes {
 		w.Nodes = append(w.Nodes, &pb.NodeInfo{Name: name, Http: "http://" + name + ":7400", Quic: name + ":7400"})

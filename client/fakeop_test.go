@@ -26,6 +26,8 @@ func (s *nodeSession) doLocked(r *pb.Request) *pb.Response {
 		return s.sendLocked(op.SendMessage)
 	case *pb.Request_ListChats:
 		return &pb.Response{Result: &pb.Response_Chats{Chats: &pb.ChatPage{Chats: c.chatPage}}}
+	case *pb.Request_ListCalls:
+		return &pb.Response{Result: &pb.Response_Calls{Calls: &pb.CallList{Calls: c.calls}}}
 	case *pb.Request_ReadLog:
 		return s.readLocked(op.ReadLog)
 	case *pb.Request_History:

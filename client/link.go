@@ -37,6 +37,7 @@ type link struct {
 	background  atomic.Bool  // see [Client.SetForeground]
 	clockOffset atomic.Int64 // nanoseconds by which the latest node's clock is ahead
 	lag         lag
+	clockSample atomic.Pointer[clockSample]
 
 	mu struct {
 		sync.Mutex

@@ -49,6 +49,7 @@ func newSession(l *link, conn transport.Conn, server Server, welcome *pb.Welcome
 	now := time.Now()
 	if at := welcome.GetServerMillis(); at != 0 {
 		l.clockOffset.Store(int64(timeOf(at).Sub(now)))
+		l.clockSample.Store(&clockSample{server: timeOf(at), local: now})
 	}
 	return &session{
 		link: l, conn: conn, server: server, welcome: welcome, began: now, wrote: now,

@@ -2,10 +2,31 @@ import type { Client } from "./client.js";
 import { hasCode } from "./errors.js";
 import { CallState, type Call } from "./gen/quorate_pb.js";
 import { Live } from "./live.js";
-import { backoff, sleep } from "./pause.js";
+import { backoff, monotonicMillis, sleep } from "./pause.js";
 
 /** How many calls a view keeps after they have stopped ringing. */
 const maxFinished = 100;
+
+/** How long after its deadline the cluster may take to end a call. Until then, an answer that was given in time may still be on its way. */
+const graceMillis = 1000;
+
+/** Timers stand still while a device sleeps, so deadlines are checked this often. */
+const checkMillis = 1000;
+
+/** When a ring is over, by `monotonicMillis()` and by `Date.now()`. */
+interface RingEnd {
+  monotonic: number;
+  wall: number;
+}
+
+function timedOut(call: Call): Call {
+  const invitees = call.invitees.map((one) =>
+    one.state === CallState.RINGING
+      ? { ...one, state: CallState.TIMED_OUT }
+      : one,
+  );
+  return { ...call, invitees };
+}
 
 /** Tells whether the user has yet to answer or, as the caller, still waits for an answer. */
 export function ringsFor(call: Call, user: string): boolean {
@@ -16,14 +37,20 @@ export function ringsFor(call: Call, user: string): boolean {
   );
 }
 
-/** The user's incoming and outgoing calls, including those that were ringing before the view was opened. */
+/**
+ * The user's incoming and outgoing calls, including those that were ringing before the view was opened.
+ * One that still rings a second after its deadline times out, also without a connection and whatever the device's clock says.
+ */
 export class Calls extends Live {
   /** In the order of their last change. */
   readonly #calls = new Map<string, Call>();
+  readonly #ends = new Map<string, RingEnd>();
+  #timer?: ReturnType<typeof setTimeout>;
   #failures = 0;
 
   constructor(client: Client) {
     super(client);
+    this.signal.addEventListener("abort", () => clearTimeout(this.#timer));
     void this.#run();
   }
 
@@ -84,6 +111,13 @@ export class Calls extends Live {
   }
 
   #set(id: string, call: Call | undefined): void {
+    if (call && ringsFor(call, this.client.user)) {
+      const end = this.#ends.get(id) ?? this.#endOf(call);
+      this.#ends.set(id, end);
+      if (this.#isOver(end)) call = timedOut(call);
+    }
+    if (!call || !ringsFor(call, this.client.user)) this.#ends.delete(id);
+    this.#schedule();
     this.#calls.delete(id);
     if (call) this.#calls.set(id, call);
     const finished = [...this.#calls.values()].filter(
@@ -92,5 +126,43 @@ export class Calls extends Live {
     for (const old of finished.slice(0, -maxFinished))
       this.#calls.delete(old.id);
     this.emit("change", undefined);
+  }
+
+  #endOf({ startedMillis, deadlineMillis }: Call): RingEnd {
+    // The call has started, even if the monotonic clock has fallen behind.
+    const now = Math.max(
+      this.client.monotonicServerMillis,
+      Number(startedMillis),
+    );
+    const left = Number(deadlineMillis) + graceMillis - now;
+    return { monotonic: monotonicMillis() + left, wall: Date.now() + left };
+  }
+
+  /** Only the wall clock counts a sleep, but it can also be set. So it decides only while no node can. */
+  #isOver({ monotonic, wall }: RingEnd): boolean {
+    return (
+      monotonicMillis() >= monotonic ||
+      (!this.client.node && Date.now() >= wall)
+    );
+  }
+
+  #schedule(): void {
+    clearTimeout(this.#timer);
+    if (this.#ends.size === 0 || this.signal.aborted) return;
+    const next = Math.min(
+      ...[...this.#ends.values()].map((end) => end.monotonic),
+    );
+    this.#timer = setTimeout(
+      () => this.#endOverdue(),
+      Math.min(Math.ceil(next - monotonicMillis()), checkMillis),
+    );
+  }
+
+  /** No ring outlives the client: nobody could answer it, and its timer would keep a process alive. */
+  #endOverdue(): void {
+    for (const [id, end] of [...this.#ends])
+      if (this.#isOver(end) || this.client.error)
+        this.#set(id, timedOut(this.#calls.get(id)!));
+    this.#schedule();
   }
 }

@@ -29,7 +29,13 @@ import { Link, type CallOptions } from "./link.js";
 import type { MessageStream } from "./message-stream.js";
 import { MessageWatch } from "./message-watch.js";
 import type { Options, Transport } from "./options.js";
-import { Deferred, abortable, backoff, sleep } from "./pause.js";
+import {
+  abortable,
+  backoff,
+  Deferred,
+  monotonicMillis,
+  sleep,
+} from "./pause.js";
 import type { Answer, Name, Operation, Params } from "./requests.js";
 import { httpBaseOf } from "./servers.js";
 import { Standing } from "./standing.js";
@@ -104,6 +110,7 @@ export class Client extends Emitter<ClientEvents> {
   #device = "";
   #httpBase = "";
   #clockOffset = 0;
+  #monotonicOffset = Date.now() - monotonicMillis();
   #closing?: Promise<void>;
 
   constructor(options: Options) {
@@ -145,6 +152,11 @@ export class Client extends Emitter<ClientEvents> {
   /** The time by the clock of the client's latest node; before the first sign-in, by the device's. */
   get serverMillis(): number {
     return Date.now() + this.#clockOffset;
+  }
+
+  /** Like `serverMillis`, but setting the device's clock does not move it. It may fall behind while the device sleeps. */
+  get monotonicServerMillis(): number {
+    return monotonicMillis() + this.#monotonicOffset;
   }
 
   /** What the paths of file links are appended to: the URL of the client's latest node. */
@@ -358,6 +370,7 @@ export class Client extends Emitter<ClientEvents> {
     this.#httpBase = httpBaseOf(stay.session.server);
     if (stay.welcome.serverMillis)
       this.#clockOffset = Number(stay.welcome.serverMillis) - stay.began;
+    this.#monotonicOffset = this.serverMillis - monotonicMillis();
     this.#user = stay.welcome.user;
     this.#device = stay.welcome.device;
     link.begin(stay.session);

@@ -58,3 +58,8 @@ export class Deferred<T> {
     this.promise.catch(() => {});
   }
 }
+
+/** Returns milliseconds that setting the device's clock does not move, if the runtime has such a clock. */
+export function monotonicMillis(): number {
+  return globalThis.performance?.now() ?? Date.now();
+}
