@@ -45,24 +45,33 @@ func (b bot) answer(ctx context.Context, question *client.Message) error {
 	if err != nil {
 		return err
 	}
-	var turns []turn
-	for _, m := range slices.Backward(page.Messages) {
-		t := turn{Role: "user", Content: publicText(&m)}
-		if m.From == b.user {
-			t.Role = "assistant"
-		}
-		if t.Content != "" {
-			turns = append(turns, t)
-		}
-	}
 	stream, err := b.in.Stream(ctx, client.Draft{ReplyTo: question.ID, Thread: question.Thread})
 	if err != nil {
 		return err
 	}
-	if err = b.relay(ctx, turns, stream); err == nil || wire.CodeOf(err) == wire.CodeGone { // gone: a reader has stopped it
+	if err = b.relay(ctx, b.turns(page.Messages), stream); err == nil || wire.CodeOf(err) == wire.CodeGone { // gone: a reader has stopped it
 		return nil
 	}
 	return errors.Join(err, b.in.Message(stream.ID).Stop(ctx))
+}
+
+// turns converts messages, newest first, into turns that begin with the user's and alternate. The chat
+// templates of some models refuse any other order.
+func (b bot) turns(messages []client.Message) (turns []turn) {
+	for _, m := range slices.Backward(messages) {
+		t := turn{Role: "user", Content: publicText(&m)}
+		if m.From == b.user {
+			t.Role = "assistant"
+		}
+		switch last := len(turns) - 1; {
+		case t.Content == "", last < 0 && m.From == b.user:
+		case last >= 0 && turns[last].Role == t.Role:
+			turns[last].Content += "\n\n" + t.Content
+		default:
+			turns = append(turns, t)
+		}
+	}
+	return turns
 }
 
 // relay copies the model's answer into a stream. Returning cancels the model's request.
