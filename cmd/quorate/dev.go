@@ -42,6 +42,8 @@ func (devCmd) Help() string {
 
 A demo chat is served at the first port + 4, on 127.0.0.1 only. Anyone who can open it can sign in as any user.
 
+The nodes read settings from the environment, such as QUORATE_LOG_LEVEL or QUORATE_CHAT_PAGE, except for their names, directories, addresses and certificates.
+
 A node that dies is not restarted automatically: run "quorate serve --config DIR/n2/quorate.toml". Nodes that joined with a join token also have to be started by hand.`
 }
 
@@ -87,7 +89,12 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	d := &devCluster{cmd: c, e: e, layout: layout}
+	environment, err := newDevEnvironment(os.Environ(), c.Web != "")
+	if err != nil {
+		return err
+	}
+	environment.report(e)
+	d := &devCluster{cmd: c, e: e, layout: layout, environment: environment.entries}
 	if err := d.checkPorts(ctx); err != nil {
 		return err
 	}
@@ -145,6 +152,8 @@ type devCluster struct {
 	layout *devLayout
 	keep   []*os.File // their end tells the nodes that this process has ended
 
+	environment []string // of the nodes
+
 	mu      sync.Mutex
 	stopped bool
 	nodes   []*devNode
@@ -187,7 +196,7 @@ func (d *devCluster) startNode(exe string, p devPlace, pipe *os.File) error {
 	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // it outlives the signal, to stop in order
 	n.cmd.ExtraFiles = []*os.File{pipe}
 	// With an arena for each thread, glibc keeps up to three times the stores' cache. The user's own setting wins.
-	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, os.Environ()...), parentFD+"=3")
+	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, d.environment...), parentFD+"=3")
 	n.cmd.Stderr = log
 	if d.cmd.Verbose {
 		d.e.say("node %s: %s serve --config %s", p.name, exe, p.config)

@@ -32,11 +32,10 @@ func variableOf(name string) string {
 	return variablePrefix + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
 }
 
-// getVariable returns a variable without surrounding space. The nodes of "quorate dev" have none:
-// they would all inherit the same directory and ports.
+// getVariable returns a variable without surrounding space.
 func getVariable(name string) string {
 	value := strings.TrimSpace(os.Getenv(name))
-	if os.Getenv(parentFD) != "" || serviceLink.MatchString(name+"="+value) {
+	if serviceLink.MatchString(name + "=" + value) {
 		return ""
 	}
 	return value

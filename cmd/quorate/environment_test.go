@@ -96,7 +96,7 @@ bootstrap.apps = [{id = "a", settings = {"x.y" = "on"}}]`, &want); err != nil {
 	}
 	t.Setenv(parentFD, "3")
 	var ofDev node.Config
-	if err := applyEnvironment(&ofDev); err != nil || !reflect.ValueOf(ofDev).IsZero() {
+	if err := applyEnvironment(&ofDev); err != nil || ofDev.Push["fcm"] != "https://p" {
 		t.Errorf("a node of dev gets %+v, %v", ofDev, err)
 	}
 }

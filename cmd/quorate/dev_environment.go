@@ -1,0 +1,79 @@
+package main
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/node"
+)
+
+// devEnvironment is the environment for the nodes of dev.
+type devEnvironment struct {
+	entries       []string
+	used, ignored []string // the variables that are settings of a node
+}
+
+// newDevEnvironment passes on all settings but those that dev chooses itself.
+func newDevEnvironment(entries []string, hasWeb bool) (d devEnvironment, _ error) {
+	settings := serveVariables()
+	for _, entry := range entries {
+		name, value, _ := strings.Cut(entry, "=")
+		setting := name
+		if !slices.Contains(settings, name) {
+			setting = strings.TrimSuffix(name, fileSuffix)
+		}
+		switch value = strings.TrimSpace(value); {
+		case !slices.Contains(settings, setting) || value == "" || serviceLink.MatchString(entry):
+		case !devNodesShare(setting) || hasWeb && setting == variableOf("web"):
+			d.ignored = append(d.ignored, name)
+			continue
+		case isPathVariable(name) && !strings.Contains(value, "://"): // each node would resolve it in its own directory
+			path, err := filepath.Abs(value)
+			if err != nil {
+				return d, err
+			}
+			entry, d.used = name+"="+path, append(d.used, name)
+		default:
+			d.used = append(d.used, name)
+		}
+		d.entries = append(d.entries, entry)
+	}
+	return d, nil
+}
+
+// serveVariables returns the variables for the flags of serve and the keys of the configuration.
+func serveVariables() (names []string) {
+	for _, key := range configKeys(new(node.Config)) {
+		names = append(names, key.variable)
+	}
+	for _, flag := range []string{
+		"config", "log-level", "log-json", "disk-lost", "accept-loss", "bootstrap", "upgrade-hold", "advertise-url", "seeds", "join", "name", "host", "port", "zone",
+	} {
+		names = append(names, variableOf(flag))
+	}
+	return names
+}
+
+// devNodesShare reports whether all nodes of dev can have the same value of a setting. The others are
+// identities, directories, addresses and certificates, or say how a cluster forms.
+func devNodesShare(variable string) bool {
+	return slices.ContainsFunc([]string{
+		"log", "web", "webhooks", "chat_page", "push", "shared_machine", "listen.per_address", "listen.no_webtransport", "proxy.trusted",
+		"tracing", "storage", "files", "backup",
+	}, func(key string) bool { return strings.HasPrefix(variable+"_", variableOf(key)+"_") })
+}
+
+func isPathVariable(name string) bool {
+	return name == variableOf("web") || name == variableOf("backup.to") || name == variableOf("backup.passphrase_file")
+}
+
+// report says which settings come from the environment, since they may have been meant for another cluster.
+func (d *devEnvironment) report(e *env) {
+	if len(d.used) > 0 {
+		e.say("the nodes use these settings from the environment: %s", strings.Join(d.used, ", "))
+	}
+	if len(d.ignored) > 0 {
+		e.say("quorate: warning: dev chooses these settings itself, and ignores the variables: %s", strings.Join(d.ignored, ", "))
+	}
+}
