@@ -68,6 +68,7 @@ func sampleCommands() []Command {
 			Name: "a.test", Version: 1, Certificate: DomainCertificate{Pair: "pair", Issuer: "CN=CA", Ends: 9000},
 			Order: DomainOrder{Next: 6000, Attempts: 1, Error: "no", RateLimited: true, Token: "token", Response: "response"},
 		}},
+		AddOperatorKey{OperatorKey{Name: "ann", Hash: "1e1f", ReadOnly: true, Created: 2000, CreatedBy: "ann", Expires: 3000, Link: true, Parent: "1a1b"}},
 	}
 }
 
@@ -81,6 +82,9 @@ func TestGoldenCommands(t *testing.T) {
 		}
 		if invite, _ := c.(Invite); invite.Ticket.Edge {
 			name += "_edge"
+		}
+		if add, _ := c.(AddOperatorKey); add.Key.Link {
+			name += "_link"
 		}
 		if seen[name] {
 			continue
@@ -105,7 +109,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

@@ -8,6 +8,12 @@ import (
 // MaxOperatorKeys bounds the operator keys that have not expired.
 const MaxOperatorKeys = 1000
 
+// maxLinksPerKey bounds the sign-in links of one operator key, so that a read-only one cannot use up MaxOperatorKeys.
+const maxLinksPerKey = 10
+
+// linksLevel is the format level with the keys of sign-in links.
+const linksLevel = 18
+
 // auditLevel is the format level with operator keys and the audit log.
 const auditLevel = 14
 
@@ -24,6 +30,11 @@ type OperatorKey struct {
 	Created   int64  `json:"created"` // Unix milliseconds
 	CreatedBy string `json:"created_by"`
 	Expires   int64  `json:"expires,omitempty"` // Unix milliseconds; 0: never
+
+	// Link marks the key of a sign-in link, which signing out revokes.
+	Link bool `json:"link,omitempty"`
+	// Parent is the hash of the operator key that made the link, if one did. The link has its name, and is revoked with it.
+	Parent string `json:"parent,omitempty"`
 }
 
 // ID tells apart keys that have had the same name.
@@ -50,7 +61,7 @@ type AddOperatorKey struct {
 	Key OperatorKey `json:"key"`
 }
 
-// RevokeOperatorKey removes the key with a hash, if there is one.
+// RevokeOperatorKey removes the key with a hash, if there is one, and its links.
 type RevokeOperatorKey struct {
 	Hash string `json:"hash"`
 }
@@ -58,18 +69,31 @@ type RevokeOperatorKey struct {
 func (AddOperatorKey) kind() string    { return "add_operator_key" }
 func (RevokeOperatorKey) kind() string { return "revoke_operator_key" }
 
-func (AddOperatorKey) level() uint32    { return auditLevel }
+func (c AddOperatorKey) level() uint32  { return c.Key.level() }
 func (RevokeOperatorKey) level() uint32 { return auditLevel }
+
+func (k OperatorKey) level() uint32 {
+	if k.Link || k.Parent != "" {
+		return linksLevel
+	}
+	return auditLevel
+}
 
 func (c AddOperatorKey) apply(t *Table) Result {
 	if _, ok := t.OperatorKey(c.Key.Hash); ok {
 		return Result{} // proposed again
 	}
 	keys := slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Expired(c.Key.Created) })
+	if c.Key.Parent != "" {
+		if !slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Hash == c.Key.Parent }) {
+			return refuse(RefusedConflict, "the operator key was revoked or has expired")
+		}
+		keys = makeRoomForLink(keys, c.Key.Parent)
+	}
 	switch {
 	case !operatorName.MatchString(c.Key.Name):
 		return refuse(RefusedInvalid, "a key's name has 1 to 64 ASCII letters, digits and the characters ._@-, and begins with a letter or digit")
-	case slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Name == c.Key.Name }):
+	case c.Key.Parent == "" && slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Name == c.Key.Name }):
 		return refuse(RefusedConflict, "an operator key named %q exists: revoke it, or choose another name", c.Key.Name)
 	case len(keys) >= MaxOperatorKeys:
 		return refuse(RefusedLimit, "there are %d operator keys already: revoke one", len(keys))
@@ -78,7 +102,23 @@ func (c AddOperatorKey) apply(t *Table) Result {
 	return Result{}
 }
 
+// makeRoomForLink drops the oldest link of a key that has maxLinksPerKey.
+func makeRoomForLink(keys []OperatorKey, parent string) []OperatorKey {
+	var links []int
+	for i := range keys {
+		if keys[i].Parent == parent {
+			links = append(links, i)
+		}
+	}
+	if len(links) < maxLinksPerKey {
+		return keys
+	}
+	return slices.Delete(keys, links[0], links[0]+1)
+}
+
 func (c RevokeOperatorKey) apply(t *Table) Result { //nolint:unparam // it implements Command
-	t.rec.OperatorKeys = slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Hash == c.Hash })
+	t.rec.OperatorKeys = slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool {
+		return k.Hash == c.Hash || k.Parent != "" && k.Parent == c.Hash
+	})
 	return Result{}
 }

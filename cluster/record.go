@@ -16,15 +16,16 @@ import (
 // in all of them. Who adds a field adds the version, and the case in form.
 const (
 	recordFirst   = 1
-	recordKeys    = 2 // apps have several keys, and say since when
-	recordStores  = 3 // nodes have stores with an identity
-	recordLife    = 4 // nodes join, replicas move, shards are split and merged
-	recordSigning = 5 // apps have signing keys
-	recordClosed  = 6 // apps are being deleted, or filled from a backup
-	recordEdges   = 7 // there are edge nodes, or join tokens for them
-	recordAccess  = 8 // there are operator keys
-	recordACME    = 9 // there is an ACME account
-	recordVersion = recordACME
+	recordKeys    = 2  // apps have several keys, and say since when
+	recordStores  = 3  // nodes have stores with an identity
+	recordLife    = 4  // nodes join, replicas move, shards are split and merged
+	recordSigning = 5  // apps have signing keys
+	recordClosed  = 6  // apps are being deleted, or filled from a backup
+	recordEdges   = 7  // there are edge nodes, or join tokens for them
+	recordAccess  = 8  // there are operator keys
+	recordACME    = 9  // there is an ACME account
+	recordLinks   = 10 // there are keys of sign-in links
+	recordVersion = recordLinks
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -104,6 +105,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if slices.ContainsFunc(r.OperatorKeys, func(k OperatorKey) bool { return k.Link }) {
+		return recordLinks
+	}
 	if r.ACME != (ACMEAccount{}) || len(r.Domains) > 0 {
 		return recordACME
 	}

@@ -20,7 +20,9 @@ func TestAuditCommand(t *testing.T) {
 		"/v1/whoami": "{}",
 	}
 	server := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if r.Header.Get("Authorization") == "Bearer "+key && r.Header.Values("X-Quorate-App") == nil {
+		if pages[r.RequestURI] == "" {
+			http.NotFound(rw, r)
+		} else if r.Header.Get("Authorization") == "Bearer "+key && r.Header.Values("X-Quorate-App") == nil {
 			_, _ = io.WriteString(rw, pages[r.RequestURI])
 		}
 	}))
@@ -34,7 +36,11 @@ func TestAuditCommand(t *testing.T) {
 	if code != exitDone || strings.Count(out, "\n") != 3 || strings.Contains(out, "\x1b") || !strings.Contains(errs, "disks are full") || !strings.Contains(errs, "older entries") {
 		t.Errorf("audit exits with %d, prints %q and says %q", code, out, errs)
 	}
-	if _, out, errs := try(t, "console"); out != server.URL+"/console/#key="+key+"\n" {
+	if _, out, errs := try(t, "console"); out != server.URL+"/console/#key="+key+"\n" || !strings.Contains(errs, "may not end this link") {
+		t.Errorf("with an older cluster, console prints %q and says %q", out, errs)
+	}
+	pages["/v1/operator/links"] = `{"key":"qop_link"}`
+	if _, out, errs := try(t, "console"); out != server.URL+"/console/#key=qop_link\n" || errs != "" {
 		t.Errorf("console prints %q and says %q", out, errs)
 	}
 	for _, line := range []string{"audit --since today", "audit --limit=-1", "operator key create ann --expires 1ms", "operator key revoke ann"} {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -19,12 +20,12 @@ const consoleLinkTTL = 24 * time.Hour
 type consoleCmd struct {
 	asking
 
-	ReadOnly bool `help:"Sign in with a new read-only key."`
+	ReadOnly bool `help:"Sign in with a read-only key."`
 }
 
 // Help is what --help adds.
 func (consoleCmd) Help() string {
-	return `Treat the link as a password. It contains your operator key if you use one. Otherwise it contains a new key that expires after 24 hours.`
+	return `Treat the link as a password. It contains a new key, which ends when you sign out of the console, or after 24 hours. If you use an operator key, the new one has its name and also ends with it.`
 }
 
 // Run prints the link.
@@ -35,9 +36,12 @@ func (c *consoleCmd) Run(ctx context.Context, e *env) error {
 	}
 	ctx, cancel := c.within(ctx, e)
 	defer cancel()
-	link, err := p.signInLink(ctx, "", c.ReadOnly)
+	link, lasting, err := p.signInLink(ctx, "", c.ReadOnly)
 	if err != nil {
 		return err
+	}
+	if lasting != nil {
+		e.say("quorate: warning: signing out may not end this link, because the cluster has made no key for it: %v", lasting)
 	}
 	_, err = fmt.Fprintln(e.stdout, link)
 	return err
@@ -47,19 +51,32 @@ func (c *consoleCmd) Run(ctx context.Context, e *env) error {
 func (p profile) consoleLink(ctx context.Context, base string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	return p.signInLink(ctx, base, false)
+	link, _, err := p.signInLink(ctx, base, false)
+	return link, err
 }
 
-func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (string, error) {
+// signInLink also returns the cluster's refusal if the link has an ordinary key, which signing out does not revoke.
+func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (link string, lasting *refusedError, err error) {
 	var server string
-	key := node.OperatorKey{Key: p.MasterKey}
+	var key node.OperatorKey
+	err = p.ask(ctx, question{method: http.MethodPost, path: "/v1/operator/links", body: map[string]bool{"read_only": readOnly}, answeredBy: &server}, &key)
+	if errors.As(err, &lasting) { // as a cluster below format level 18 does
+		key, server, err = p.ordinaryLinkKey(ctx, readOnly)
+	}
+	if err != nil {
+		return "", nil, err
+	}
+	return cmp.Or(base, p.PublicURL, server) + "/console/#key=" + key.Key, lasting, nil
+}
+
+// ordinaryLinkKey returns the operator's own key or a new one, and the server that has answered.
+func (p profile) ordinaryLinkKey(ctx context.Context, readOnly bool) (key node.OperatorKey, server string, err error) {
+	key.Key = p.MasterKey
 	q := question{method: http.MethodGet, path: "/v1/whoami", answeredBy: &server} // operators keep their name in the audit log
 	if readOnly || !operatorkey.Is(p.MasterKey) {
 		q.method, q.path, key.Key = http.MethodPost, operatorKeysPath, ""
 		q.body = node.NewOperatorKey{Name: "console-" + strings.ToLower(rand.Text()[:6]), ReadOnly: readOnly, Seconds: int64(consoleLinkTTL / time.Second)}
 	}
-	if err := p.ask(ctx, q, &key); err != nil {
-		return "", err
-	}
-	return cmp.Or(base, p.PublicURL, server) + "/console/#key=" + key.Key, nil
+	err = p.ask(ctx, q, &key)
+	return key, server, err
 }

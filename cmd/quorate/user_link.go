@@ -2,8 +2,10 @@ package main
 
 import (
 	"cmp"
+	"crypto/rand"
 	"fmt"
 	"net/url"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/client"
@@ -20,7 +22,7 @@ type userLinkCmd struct {
 
 // Help is what --help adds.
 func (userLinkCmd) Help() string {
-	return `Anyone with the link can act as that user, so treat it like a password. The page is served by the nodes of "quorate up", and by others with chat_page = true.
+	return `Anyone with the link can act as that user, so treat it like a password. Signing out on the page ends the link. The page is served by the nodes of "quorate up", and by others with chat_page = true.
 
 Example: quorate user link tom`
 }
@@ -51,7 +53,9 @@ func (c *userLinkCmd) Run(e *env) error {
 	if key == "" || p.App == "" {
 		return misused("a link is signed with a key of the app: set QUORATE_APP, and QUORATE_KEY or QUORATE_MASTER_KEY")
 	}
-	token, err := client.SignToken(wire.AppID(p.App), wire.UserID(c.User), key, time.Now(), c.TTL)
+	// All browsers that open the link are one device, so signing out in any of them revokes the token.
+	device := client.TokenDevice{Name: "link-" + strings.ToLower(rand.Text()[:10]), Platform: "web"}
+	token, err := client.SignDeviceToken(wire.AppID(p.App), wire.UserID(c.User), device, key, time.Now(), c.TTL)
 	if err != nil {
 		return err
 	}

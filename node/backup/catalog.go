@@ -3,6 +3,7 @@ package backup
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/cluster"
 )
@@ -19,9 +20,11 @@ type Admin struct {
 // CatalogOf returns what a backup saves of the meta group's table. The caller adds the shards and the time.
 // The level is the cluster's, so the previous version reads the backups of an upgrade that is held.
 func CatalogOf(t *cluster.Table) Catalog {
+	// A restore must not bring back a link after its sign-out.
+	keys := slices.DeleteFunc(slices.Clone(t.OperatorKeys()), func(k cluster.OperatorKey) bool { return k.Link })
 	c := Catalog{
 		Cluster: t.ClusterID(), Level: cluster.ReachedLevel(t), Apps: t.Apps(), Meta: cluster.AppStateOf(t),
-		Admin: &Admin{OperatorKeys: t.OperatorKeys(), Schedule: t.Setting(SettingSchedule)},
+		Admin: &Admin{OperatorKeys: keys, Schedule: t.Setting(SettingSchedule)},
 	}
 	for _, n := range t.Nodes() {
 		if store, _ := t.Store(n.ID); store.ID != "" {

@@ -192,7 +192,9 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
       const route = new URL(request.url()).pathname;
       if (
         request.method() !== "GET" &&
-        !/^\/v1\/(get_|list_|history|cluster\/doctor)/.test(route)
+        !/^\/v1\/(get_|list_|history|cluster\/doctor|operator\/links)/.test(
+          route,
+        )
       )
         changes.push([request.method(), route, request.postDataJSON()]);
     });

@@ -54,7 +54,7 @@ func (h *OperatorKeys) whoami(rw http.ResponseWriter, r *http.Request) {
 func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
 	keys := []adminapi.OperatorKey{}
 	for _, k := range h.meta.Table().OperatorKeys() {
-		if !k.Expired(h.wall.Millis()) {
+		if !k.Expired(h.wall.Millis()) && k.Parent == "" {
 			keys = append(keys, shownOperatorKey(k))
 		}
 	}
@@ -62,28 +62,41 @@ func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
 }
 
 func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
-	var body json.RawMessage
-	if !httpjson.Read(rw, r, &body) {
-		return
-	}
 	var request adminapi.NewOperatorKey
-	strict := json.NewDecoder(bytes.NewReader(body))
-	strict.DisallowUnknownFields() // a misspelled "read_only" must not create a full key
-	if err := strict.Decode(&request); err != nil {
-		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf(`the body must be an object with "name", and may have "read_only" and "seconds": %w`, err))
+	if !readKeyRequest(rw, r, &request, `with "name", and may have "read_only" and "seconds"`) {
 		return
 	}
 	if request.Seconds < 0 || request.Seconds > maxKeySeconds {
 		httpjson.Error(rw, http.StatusBadRequest, errors.New(`a key expires within ten years, or never ("seconds": 0)`))
 		return
 	}
-	secret := operatorkey.New()
-	key := cluster.OperatorKey{
-		Name: request.Name, Hash: operatorkey.Hash(secret), ReadOnly: request.ReadOnly, Created: h.wall.Millis(), CreatedBy: audit.ActorOf(r.Context()).Name,
-	}
+	key := cluster.OperatorKey{Name: request.Name, ReadOnly: request.ReadOnly, Created: h.wall.Millis()}
 	if request.Seconds > 0 {
 		key.Expires = key.Created + 1000*request.Seconds
 	}
+	h.add(rw, r, key)
+}
+
+// readKeyRequest refuses unknown fields, because a misspelled "read_only" must not create a full key.
+// If it fails, it has responded.
+func readKeyRequest(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
+	var body json.RawMessage
+	if !httpjson.Read(rw, r, &body) {
+		return false
+	}
+	strict := json.NewDecoder(bytes.NewReader(body))
+	strict.DisallowUnknownFields()
+	err := strict.Decode(into)
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("the body must be an object %s: %w", expected, err))
+	}
+	return err == nil
+}
+
+// add stores a key with a new secret, and responds with both.
+func (h *OperatorKeys) add(rw http.ResponseWriter, r *http.Request, key cluster.OperatorKey) {
+	secret := operatorkey.New()
+	key.Hash, key.CreatedBy = operatorkey.Hash(secret), audit.ActorOf(r.Context()).Name
 	if proposeMeta(rw, r, h.meta, cluster.AddOperatorKey{Key: key}) {
 		shown := shownOperatorKey(key)
 		shown.Key = secret
@@ -100,7 +113,7 @@ func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	keys := h.meta.Table().OperatorKeys()
-	i := slices.IndexFunc(keys, func(k cluster.OperatorKey) bool { return k.Name == r.PathValue("name") })
+	i := slices.IndexFunc(keys, func(k cluster.OperatorKey) bool { return k.Name == r.PathValue("name") && k.Parent == "" })
 	if i < 0 {
 		httpjson.Error(rw, http.StatusNotFound, errors.New(`no operator key has this name: "quorate operator key list" shows the names`))
 	} else if proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: keys[i].Hash}) {

@@ -114,6 +114,8 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /v1/operator/keys", Access: Operator, Effect: audit.Reads, Handle: h.Operators.list},
 		{Pattern: "POST /v1/operator/keys", Access: Operator, Describe: fields("name", "read_only", "seconds"), Handle: h.Operators.create},
 		{Pattern: "DELETE /v1/operator/keys/{name}", Access: Operator, Handle: h.Operators.revoke},
+		{Pattern: "POST /v1/operator/links", Access: Operator, Effect: audit.ChangesOwnKey, Describe: fields("read_only"), Handle: h.Operators.createLink},
+		{Pattern: "POST /v1/operator/sign-out", Access: Operator, Effect: audit.ChangesOwnKey, Handle: h.Operators.signOut},
 		{Pattern: "GET /v1/audit", Access: Operator, Effect: audit.Reads, Handle: h.Audit.list},
 
 		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.get},

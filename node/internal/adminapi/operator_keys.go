@@ -29,6 +29,16 @@ type NewOperatorKey struct {
 	Seconds  int64  `json:"seconds,omitempty"` // until it expires; 0: never
 }
 
+// NewLink requests the key for a sign-in link.
+type NewLink struct {
+	ReadOnly bool `json:"read_only,omitempty"`
+}
+
+// SignedOut is the response to a sign-out.
+type SignedOut struct {
+	Revoked bool `json:"revoked"` // false: the key is not that of a link, and stays valid
+}
+
 // Caller describes the key of a request.
 type Caller struct {
 	Kind     string     `json:"kind"` // "operator" or "master"

@@ -47,13 +47,16 @@ const (
 	ReadsSecrets                // refused to read-only keys; recorded
 	ReadsMessages               // recorded
 	Reads                       // recorded only if the key is refused
+	ChangesOwnKey               // allowed to read-only keys, because it gives no more than the key has; recorded
 )
 
 // ErrReadOnly is the response to a request that [Actor.May] refuses.
 var ErrReadOnly = wire.Errorf(wire.CodeForbidden, "", "this operator key is read-only: use a full key to change something or to see secrets")
 
 // May reports whether the actor may make a request with an effect.
-func (a Actor) May(e Effect) bool { return !a.ReadOnly || e == Reads || e == ReadsMessages }
+func (a Actor) May(e Effect) bool {
+	return !a.ReadOnly || e == Reads || e == ReadsMessages || e == ChangesOwnKey
+}
 
 type actorKey struct{}
 

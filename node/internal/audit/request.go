@@ -82,7 +82,7 @@ func (q *Request) stored(self wire.NodeID) state.AuditRequest {
 		host = q.Remote
 	}
 	return state.AuditRequest{
-		Actor: q.Actor.Name, ActorKind: q.Actor.Kind, KeyID: q.Actor.KeyID, App: q.App, Read: q.Effect != Changes,
+		Actor: q.Actor.Name, ActorKind: q.Actor.Kind, KeyID: q.Actor.KeyID, App: q.App, Read: q.Effect != Changes && q.Effect != ChangesOwnKey,
 		Action: q.Action, Target: string(q.Target), Remote: truncate.UTF8(host, maxValueBytes), Node: string(self),
 	}
 }

@@ -1,21 +1,51 @@
 import { useCallback, useEffect, useMemo, useState } from "react";
-import { Api } from "./api.js";
+import { Api, type ApiError } from "./api.js";
 import { useQuery } from "./query.js";
-import { ApiContext, IdentityContext, type Identity } from "./session.js";
+import {
+  ApiContext,
+  IdentityContext,
+  useApi,
+  type Identity,
+} from "./session.js";
 import { Shell } from "./shell.js";
 import { Field, Form } from "./ui/form.js";
 import { Loaded, Notice } from "./ui/notice.js";
 
 const storageName = "quorate.operator-key";
+/** Set while the key is from a link, which the browser's history may keep. */
+const linkedName = "quorate.linked";
+const signOutMillis = 5000;
 
 /** Returns this tab's key. One in a sign-in link is taken out of the address bar. */
 function currentKey(): string {
   const linked = /^#key=([\w-]+)/.exec(location.hash)?.[1];
   if (linked) {
     sessionStorage.setItem(storageName, linked);
+    sessionStorage.setItem(linkedName, "yes");
     history.replaceState(null, "", "#/overview");
   }
   return sessionStorage.getItem(storageName) ?? "";
+}
+
+/** Revokes the key if it was made for a link. Returns a warning if a link may still sign in, and otherwise "". */
+async function endLink(api: Api): Promise<string> {
+  const linked = sessionStorage.getItem(linkedName);
+  try {
+    const { revoked } = await api.call<{ revoked: boolean }>(
+      "POST",
+      "/v1/operator/sign-out",
+      undefined,
+      { signal: AbortSignal.timeout(signOutMillis) },
+    );
+    return linked && !revoked
+      ? "Your link still works, because it has an ordinary operator key. Revoke that key, or clear the browser's history."
+      : "";
+  } catch (error) {
+    const { status, message } = error as ApiError;
+    return linked && status !== 401
+      ? `Your link may still work: ${message}. Open it and sign out again.`
+      : "";
+  }
 }
 
 /** Shows the console to an operator with a valid key, and otherwise the sign-in form. */
@@ -25,6 +55,7 @@ export function SignInGate() {
   const api = useMemo(() => new Api(key), [key]);
   const signOut = useCallback((why: string) => {
     sessionStorage.removeItem(storageName);
+    sessionStorage.removeItem(linkedName);
     setKey("");
     setReason(why);
   }, []);
@@ -74,6 +105,7 @@ export function SignInGate() {
 }
 
 function SignedIn({ signOut }: { signOut: (reason: string) => void }) {
+  const api = useApi();
   const me = useQuery<Identity>("/v1/whoami", { every: 3000 });
   const refused = me.error?.status === 401;
   useEffect(() => {
@@ -87,7 +119,10 @@ function SignedIn({ signOut }: { signOut: (reason: string) => void }) {
     );
   return (
     <IdentityContext value={me.data}>
-      <Shell outage={me.error} signOut={() => signOut("")} />
+      <Shell
+        outage={me.error}
+        signOut={() => void endLink(api).then(signOut)}
+      />
     </IdentityContext>
   );
 }

@@ -1,5 +1,5 @@
 // Who is signed in. Each tab has its own sessionStorage, so each can be another user.
-import type { Options } from "@quorate/client";
+import type { Client, Options, Store } from "@quorate/client";
 
 /** A user, and how their client connects. */
 export interface Account {
@@ -38,6 +38,7 @@ export function isLink(): boolean {
 export async function restoreAccount(): Promise<Account | undefined> {
   if (isLink()) {
     sessionStorage.setItem("link", location.hash.slice(1));
+    sessionStorage.removeItem("link-still-works");
     history.replaceState(null, "", location.pathname);
   }
   if (!needsLink) {
@@ -50,14 +51,52 @@ export async function restoreAccount(): Promise<Account | undefined> {
   return app && user && token
     ? {
         user,
-        options: { app, token, servers: [location.origin], platform: "web" },
+        options: {
+          app,
+          token,
+          servers: [location.origin],
+          device: deviceOf(token),
+          platform: "web",
+        },
       }
     : undefined;
 }
 
-/** Forgets the account, and returns to the first page. */
-export function forgetAccount(): void {
-  sessionStorage.removeItem("user");
-  sessionStorage.removeItem("link");
-  location.replace(location.pathname);
+/** Names a device for a token that names none, as those of older links do. Only a device can sign out. */
+function deviceOf(token: string): string | undefined {
+  try {
+    const payload = token.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/");
+    const { dev, jti, iat } = JSON.parse(atob(payload)) as {
+      dev?: string;
+      jti?: string;
+      iat?: number;
+    };
+    return dev ? undefined : `link-${jti ?? iat}`.slice(0, 32);
+  } catch {
+    return undefined; // the node will say what is wrong with the token
+  }
+}
+
+/** How long a sign-out waits for a node. */
+const signOutMillis = 5000;
+
+/** Revokes the sign-in link, which stays in the browser's history, and deletes what the browser has stored. */
+export async function signOut(client: Client, store: Store): Promise<void> {
+  if (needsLink)
+    await client
+      .signOut({}, { signal: AbortSignal.timeout(signOutMillis) })
+      .catch(() => sessionStorage.setItem("link-still-works", "yes"));
+  try {
+    await client.close();
+    await store.clear();
+  } finally {
+    sessionStorage.removeItem("user");
+    sessionStorage.removeItem("link");
+    location.replace(location.pathname);
+  }
+}
+
+/** Reports whether this tab's last sign-out has reached no node. */
+export function linkStillWorks(): boolean {
+  return sessionStorage.getItem("link-still-works") !== null;
 }

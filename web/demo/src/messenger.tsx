@@ -1,4 +1,4 @@
-import { IndexedDBStore, type Store } from "@quorate/client";
+import { IndexedDBStore, QuorateError, type Store } from "@quorate/client";
 import {
   Avatar,
   Chat,
@@ -16,7 +16,7 @@ import {
   useEffect,
   type ReactNode,
 } from "react";
-import { forgetAccount, needsLink, type Account } from "./account.js";
+import { needsLink, signOut, type Account } from "./account.js";
 import type { Preferences } from "./preferences.js";
 import { SignIn } from "./sign-in.js";
 
@@ -58,6 +58,11 @@ function mediaUrl(url: string): string | undefined {
 function RoutedChat(props: Props): ReactNode {
   const hash = useSyncExternalStore(onHashChange, () => location.hash);
   const { status, error } = useConnection();
+  const signedOut = error instanceof QuorateError && !!error.ended;
+  useEffect(() => {
+    // The link was ended elsewhere, and must not open the stored chats either.
+    if (needsLink && signedOut) void props.store.clear();
+  }, [signedOut, props.store]);
   if (needsLink && status === "ended")
     return <SignIn preferences={props.preferences} error={error} />;
   return (
@@ -86,11 +91,6 @@ function AccountBar({
   useEffect(() => {
     document.title = `${unread ? `(${unread}) ` : ""}${name} · Quorate chat`;
   }, [unread, name]);
-  const signOut = () =>
-    void client
-      .close()
-      .then(() => store.clear())
-      .finally(forgetAccount);
   const button = (label: string, onClick: () => void, content: ReactNode) => (
     <button
       className="qr-icon-button"
@@ -127,7 +127,7 @@ function AccountBar({
       )}
       {button(
         texts.signOut,
-        signOut,
+        () => void signOut(client, store),
         icon("M10 4H5v16h5M10 12h10M16 8l4 4-4 4"),
       )}
     </div>

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react";
-import { needsLink, signIn, type Account } from "./account.js";
+import { linkStillWorks, needsLink, signIn, type Account } from "./account.js";
 import type { Preferences } from "./preferences.js";
 
 interface Props {
@@ -54,6 +54,11 @@ export function SignIn({
             </label>
             <button className="qr-button qr-primary">{texts.signIn}</button>
           </>
+        )}
+        {linkStillWorks() && (
+          <div className="qr-danger" role="alert">
+            {texts.linkStillWorks}
+          </div>
         )}
         {error && (
           <div className="qr-danger" role="alert">

@@ -7,6 +7,8 @@ const en = {
   signIn: "Sign in",
   signOut: "Sign out",
   askForLink: "Ask for a new link:",
+  linkStillWorks:
+    "The server did not confirm the sign-out, so your link may still work. When you are online, open it and sign out again.",
   onNode: "On node",
   theme: "Switch between light and dark",
   otherLanguage: "切换到中文",
@@ -23,6 +25,8 @@ const zh: typeof en = {
   signIn: "登录",
   signOut: "退出登录",
   askForLink: "请索取新的登录链接：",
+  linkStillWorks:
+    "服务器未确认退出，登录链接可能仍然有效。请联网后打开该链接，再退出一次。",
   onNode: "已连接节点",
   theme: "切换浅色或深色",
   otherLanguage: "Switch to English",

@@ -1,4 +1,4 @@
-import { url } from "../api.js";
+import { Api, url } from "../api.js";
 import { time } from "../format.js";
 import { useQuery } from "../query.js";
 import { link } from "../route.js";
@@ -15,6 +15,16 @@ interface Key {
   created: string;
   created_by: string;
   expires?: string;
+}
+
+/** Returns a link for a day. It has a key of its own, which signing out revokes. A failure must not lose the new key. */
+function signInLink(key: string): Promise<string> {
+  return new Api(key)
+    .call<{ key: string }>("POST", "/v1/operator/links", {})
+    .then(
+      (made) => new URL(`#key=${made.key}`, location.href).href,
+      (error: Error) => `None was created: ${error.message}`,
+    );
 }
 
 /** Lists, creates and revokes operator keys. */
@@ -42,10 +52,7 @@ export function Operators() {
             );
             return (
               <Secrets
-                of={{
-                  Key: key,
-                  "Sign-in link": new URL(`#key=${key}`, location.href).href,
-                }}
+                of={{ Key: key, "Sign-in link": await signInLink(key) }}
               />
             );
           }}

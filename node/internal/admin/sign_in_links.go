@@ -1,0 +1,61 @@
+package admin
+
+import (
+	"crypto/rand"
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/httpjson"
+)
+
+// linkTTL is how long a link signs in to the console.
+const linkTTL = 24 * time.Hour
+
+// createLink creates the key for a sign-in link. A browser's history keeps the link, so it must not
+// have an operator's own key, which signing out cannot revoke.
+func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
+	var request adminapi.NewLink
+	if !readKeyRequest(rw, r, &request, `that may have "read_only"`) {
+		return
+	}
+	now := h.wall.Millis()
+	link := cluster.OperatorKey{
+		Name: "console-" + strings.ToLower(rand.Text()[:6]), ReadOnly: request.ReadOnly, Created: now, Expires: now + linkTTL.Milliseconds(), Link: true,
+	}
+	if audit.ActorOf(r.Context()).Kind == audit.Operator {
+		parent, ok := h.callerKey(r)
+		if !ok || parent.Link {
+			httpjson.Error(rw, http.StatusConflict, errors.New("a link needs a master key or a named operator key, not the key of another link"))
+			return
+		}
+		link.Name, link.Parent, link.ReadOnly = parent.Name, parent.Hash, link.ReadOnly || parent.ReadOnly
+		if parent.Expires != 0 {
+			link.Expires = min(link.Expires, parent.Expires)
+		}
+	}
+	if !cluster.KnowsNotifications(h.meta.Table()) {
+		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+		return
+	}
+	h.add(rw, r, link)
+}
+
+// signOut revokes the caller's key if it is that of a link.
+func (h *OperatorKeys) signOut(rw http.ResponseWriter, r *http.Request) {
+	key, _ := h.callerKey(r)
+	if !key.Link || proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: key.Hash}) {
+		httpjson.Write(rw, http.StatusOK, adminapi.SignedOut{Revoked: key.Link})
+	}
+}
+
+// callerKey returns the operator key of an authenticated request, unless it has a master key.
+func (h *OperatorKeys) callerKey(r *http.Request) (cluster.OperatorKey, bool) {
+	secret, _ := bearerKey(r)
+	return h.meta.Table().OperatorKey(operatorkey.Hash(secret))
+}
