@@ -112,8 +112,8 @@ func TestBusyNodeSendsTheOriginal(t *testing.T) {
 func TestSlowInfoIsRefused(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		w.files = &watchedStore{bytesOf: bytesOf{}, delay: 20 * time.Millisecond}
-		f, began := w.storeContent(strings.Repeat("\x00\x00\x00\x08ftyp", 1000)), time.Now()
+		w.files = &watchedStore{bytesOf: bytesOf{}, delay: 100 * time.Millisecond}
+		f, began := w.storeContent(strings.Repeat("\x00\x00\x00\x08ftyp", 100_000)), time.Now()
 		w.plain(get, f.URL+"?avinfo", "").no(http.StatusServiceUnavailable, codeTimeout)
 		if took := time.Since(began); took >= 2*time.Second {
 			t.Errorf("it took %v", took)

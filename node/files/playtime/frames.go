@@ -1,0 +1,131 @@
+package playtime
+
+import (
+	"bytes"
+	"encoding/binary"
+	"time"
+)
+
+const (
+	// maxCounted is how many bytes of frames are read if they all have one size. The rest of such a
+	// file has the same bit rate.
+	maxCounted = 8 << 20
+	// frameHeader is how many bytes describe a frame, in any of the formats.
+	frameHeader = 7
+
+	amrMagic, amrWideMagic = "#!AMR\n", "#!AMR-WB\n"
+)
+
+// frame is a piece of an AMR, AAC or MP3 stream. It has size 0 if its header is invalid.
+type frame struct {
+	size    int64
+	seconds float64
+}
+
+// frameParser reads a header of frameHeader bytes.
+type frameParser func(head []byte) frame
+
+func (f *file) frameAt(offset int64, parse frameParser) frame {
+	var head [frameHeader]byte // the last frames of AMR may be shorter
+	if offset >= f.size || copy(head[:], f.at(offset, int(min(frameHeader, f.size-offset)))) == 0 {
+		return frame{}
+	}
+	return parse(head[:])
+}
+
+// countFrames adds up the frames from an offset on. It skips tags and other bytes between them.
+func countFrames(f *file, begin int64, parse frameParser) time.Duration {
+	var seconds float64
+	var counted, largest int64
+	smallest, inStep := f.size, true
+	for at := begin; at < f.size && !f.failed; {
+		next := f.frameAt(at, parse)
+		// After other bytes, a header could be a coincidence, unless another one follows.
+		if inStep = next.size > 0 && at+next.size <= f.size && (inStep || f.frameAt(at+next.size, parse).size > 0); !inStep {
+			at++
+			continue
+		}
+		at, counted, seconds = at+next.size, counted+next.size, seconds+next.seconds
+		smallest, largest = min(smallest, next.size), max(largest, next.size)
+		if at > maxCounted-windowSize && counted == at-begin && counted > maxCounted/2 && largest-smallest <= 1 { // MP3 pads some frames
+			return lasts(seconds*float64(f.size-begin), float64(counted))
+		}
+	}
+	if counted < (f.size-begin)/2 {
+		return 0
+	}
+	return lasts(seconds, 1)
+}
+
+//nolint:gochecknoglobals // tables that never change
+var (
+	amrSizes     = [16]int64{13, 14, 16, 18, 20, 21, 27, 32, 6, 15: 1}
+	amrWideSizes = [16]int64{18, 24, 33, 37, 41, 47, 51, 59, 61, 6, 14: 1, 15: 1}
+	aacRates     = [16]int64{96000, 88200, 64000, 48000, 44100, 32000, 24000, 22050, 16000, 12000, 11025, 8000, 7350}
+	mp3Rates     = [4][4]int64{3: {44100, 48000, 32000}, 2: {22050, 24000, 16000}, 0: {11025, 12000, 8000}} // by version: 1, 2 and 2.5
+	mp3Kilobits  = [2][16]int64{                                                                            // a second: of version 1, and of the others
+		{0, 32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320},
+		{0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 96, 112, 128, 144, 160},
+	}
+)
+
+func amrFrame(head []byte) frame { return frame{amrSizes[head[0]>>3&15], 0.02} }
+
+func amrWideFrame(head []byte) frame { return frame{amrWideSizes[head[0]>>3&15], 0.02} }
+
+// aacFrame reads an ADTS header. A frame has up to four blocks of 1024 samples.
+func aacFrame(head []byte) frame {
+	rate, size := aacRates[head[2]>>2&15], int64(head[3]&3)<<11|int64(head[4])<<3|int64(head[5]>>5)
+	if head[0] != 0xff || head[1]&0xf6 != 0xf0 || rate == 0 || size < frameHeader {
+		return frame{}
+	}
+	return frame{size, float64(1+head[6]&3) * 1024 / float64(rate)}
+}
+
+func mp3Frame(head []byte) frame {
+	version := head[1] >> 3 & 3
+	rate, samples, kilobits := mp3Rates[version][head[2]>>2&3], int64(1152), mp3Kilobits[0][head[2]>>4]
+	if version != 3 {
+		samples, kilobits = 576, mp3Kilobits[1][head[2]>>4]
+	}
+	if head[0] != 0xff || head[1]&0xe6 != 0xe2 || rate == 0 || kilobits == 0 {
+		return frame{}
+	}
+	return frame{samples/8*kilobits*1000/rate + int64(head[2]>>1&1), float64(samples) / float64(rate)}
+}
+
+// ofMPEG measures AAC or MP3, which may follow an ID3 tag and its padding.
+func ofMPEG(f *file) time.Duration {
+	begin := int64(0)
+	for tag := f.at(0, 10); bytes.HasPrefix(tag, []byte("ID3")); tag = f.at(begin, 10) { // its length has 7 bits in each byte
+		begin += 10 + (int64(tag[6]&127)<<21 | int64(tag[7]&127)<<14 | int64(tag[8]&127)<<7 | int64(tag[9]&127))
+	}
+	for limit := begin + windowSize; begin < limit && f.number(begin, 1) != 0xff; {
+		begin++
+	}
+	if f.frameAt(begin, aacFrame).size > 0 {
+		return countFrames(f, begin, aacFrame)
+	}
+	first := f.frameAt(begin, mp3Frame)
+	if first.size == 0 {
+		return 0
+	}
+	if frames := xingFrames(f.at(begin, 64), f.size-begin); frames > 0 {
+		return lasts(float64(frames)*first.seconds, 1)
+	}
+	return countFrames(f, begin, mp3Frame)
+}
+
+// xingFrames returns the number of frames that an MP3's first frame announces: | "Xing" or "Info" |
+// flags, 4 | frames, 4 | bytes, 4 |. It returns 0 if the stream has since been cut or joined with another.
+func xingFrames(first []byte, size int64) uint32 {
+	const hasFrames, hasBytes, lastTag = 1, 2, 128
+	i := max(bytes.Index(first, []byte("Xing")), bytes.Index(first, []byte("Info")))
+	if i < 0 || i+16 > len(first) || first[i+7]&hasFrames == 0 {
+		return 0
+	}
+	if announced := int64(binary.BigEndian.Uint32(first[i+12:])); first[i+7]&hasBytes != 0 && (size < announced || size > announced+announced/1000+lastTag) {
+		return 0
+	}
+	return binary.BigEndian.Uint32(first[i+8:])
+}
