@@ -34,15 +34,15 @@ func decodeCost(file []byte, p Picture) (cost, bool) {
 	case "gif": // only the first frame is decoded; an interlaced one is copied
 		return cost{}.plus(width*height, 2, 5+slowPixel).plus(min(int64(len(file)), 2*width*height), 0, 12), true
 	case "webp":
-		return webpCost(file, width, height)
-	default: // another package has registered a decoder
+		return webpCost(firstFrame(file, p))
+	default: // it can only be measured
 		return cost{}, false
 	}
 }
 
 // renderCost adds the scaler, the thumbnail and its encoding.
 func (c cost) renderCost(part image.Rectangle, size image.Point, w Wanted) cost {
-	const fixed = 2 << 20 // tables and buffers of the decoder and the compressor
+	const fixed = 3 << 20 // tables and buffers of the decoder, and of the compressors for the pixels and the profile
 	perPixel := int64(130)
 	if w.JPEG {
 		perPixel = 55
@@ -50,8 +50,8 @@ func (c cost) renderCost(part image.Rectangle, size image.Point, w Wanted) cost 
 	return c.plus(1, fixed, 0).
 		plus(int64(part.Dx())*int64(part.Dy()), 0, 11).
 		plus(int64(part.Dx()+part.Dy()+size.X+size.Y), 96, 0). // rows and weights
-		plus(int64(size.X)*int64(size.Y), 4, perPixel).
-		plus(encodedBound(size), 2, 0) // the buffer, and the copy of its used part
+		plus(int64(size.X)*int64(size.Y), 5, perPixel).        // RGBA, and a copy in gray or with a palette
+		plus(encodedBound(size), 2, 0)                         // the buffer, and the copy of its used part
 }
 
 // encodedBound is the most that an encoded thumbnail may take.
@@ -101,17 +101,15 @@ func pngHasTransparency(file []byte) bool {
 	return false
 }
 
-func webpCost(file []byte, width, height int64) (cost, bool) {
+func webpCost(frame webpFrame) (cost, bool) {
 	var c cost
-	// Chunks: | type, 4 | length, 4 | data, padded to an even length |
-	for at := int64(12); at+8 < int64(len(file)); {
-		length := int64(binary.LittleEndian.Uint32(file[at+4:]))
-		if at+8+length > int64(len(file)) { // the decoder would allocate the announced length
-			return c, false
-		}
-		switch string(file[at : at+4]) {
+	width, height := int64(frame.area.Dx()), int64(frame.area.Dy())
+	for chunks := frame.chunks; len(chunks) > 0; {
+		kind, data, rest := nextChunk(chunks)
+		length := int64(len(data))
+		switch chunks = rest; kind {
 		case "ALPH":
-			if c = c.plus(width*height, 1, 3+slowPixel); file[at+8]&3 != 0 {
+			if c = c.plus(width*height, 1, 3+slowPixel); length > 0 && data[0]&3 != 0 {
 				c = c.losslessCost(width, height, length)
 			}
 		case "VP8 ":
@@ -120,7 +118,6 @@ func webpCost(file []byte, width, height int64) (cost, bool) {
 		case "VP8L":
 			return c.losslessCost(width, height, length), true
 		}
-		at += 8 + length + length%2
 	}
 	return c, false
 }

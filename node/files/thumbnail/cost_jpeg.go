@@ -7,14 +7,18 @@ import (
 
 // JPEG markers.
 const (
-	markerBaseline    = 0xc0
-	markerExtended    = 0xc1
-	markerProgressive = 0xc2
-	markerTables      = 0xc4
-	markerRestart     = 0xd0 // to 0xd7
-	markerEnd         = 0xd9
-	markerScan        = 0xda
-	markerAdobe       = 0xee
+	markerBaseline        = 0xc0
+	markerExtended        = 0xc1
+	markerProgressive     = 0xc2
+	markerTables          = 0xc4
+	markerRestart         = 0xd0 // to 0xd7
+	markerEnd             = 0xd9
+	markerScan            = 0xda
+	markerQuantization    = 0xdb
+	markerRestartInterval = 0xdd
+	markerEXIF            = 0xe1
+	markerProfile         = 0xe2
+	markerAdobe           = 0xee
 )
 
 // jpegFrame is what the segments of a JPEG have said so far.

@@ -136,8 +136,9 @@ func TestExpensiveImagesAreRefused(t *testing.T) {
 		"png, a chunk before IHDR":    {slices.Concat(deep[:8], pngChunk("fake", []byte{0, 0, 16, 0, 0, 0, 16, 0, 8, 0, 0, 0, 0}), deep[8:]), "10"},
 		"png at its full size":        {announced(0, 8, 0), "4096"},
 		"png, too wide":               {blankPNG(image.Pt(maxImageSide+1, 1), 0, 1, 0), "10"},
-		"jpeg, all coefficients kept": {blankJPEG(large, full, 1, nil), "10"},
-		"jpeg, many scans":            {blankJPEG(image.Pt(1024, 1024), full, 2000, nil), "10"},
+		"jpeg, cmyk progressive":      {blankJPEG(large, append(full, 0x11), 1, adobe(0)), "10"},
+		"jpeg, many scans":            {blankJPEG(image.Pt(1024, 1024), full, 4000, nil), "400"},
+		"jpeg, all coefficients kept": {blankJPEG(large, full, 1, nil), "4000"},
 		"webp, longer than its file":  {long, "10"},
 	} {
 		var err error
@@ -157,6 +158,8 @@ func TestOrdinaryImagesAreAllowed(t *testing.T) {
 	}{
 		"12 megapixels":       {blankJPEG(photo, subsampled, 0, make([]byte, 5<<20)), "2048"},
 		"16 megapixels":       {blankJPEG(image.Pt(4608, 3456), subsampled, 0, make([]byte, 9<<20)), "1920"},
+		"50 megapixels":       {blankJPEG(image.Pt(8160, 6120), subsampled, 0, make([]byte, 25<<20)), "1920"},
+		"200 megapixels":      {blankJPEG(image.Pt(16320, 12240), subsampled, 0, make([]byte, 20<<20)), "960"},
 		"with a video":        {append(blankJPEG(photo, subsampled, 0, make([]byte, 5<<20)), make([]byte, 25<<20)...), "1920"},
 		"progressive, 4:4:4":  {blankJPEG(photo, []byte{0x11, 0x11, 0x11}, 12, make([]byte, 5<<20)), "800"},
 		"a long screenshot":   {blankPNG(image.Pt(1170, 10000), 2, 8, 0, pngChunk("fill", make([]byte, 8<<20))), "400"},

@@ -1,11 +1,12 @@
-// Package thumbnail makes thumbnails of JPEG, PNG, GIF and WebP images.
+// Package thumbnail makes thumbnails of JPEG, PNG, GIF and WebP images, and measures HEIC and AVIF too.
 //
 // The query of the image's URL describes the thumbnail, as LeanCloud's SDKs write it:
 //
 //	…/cat.jpg?imageView/2/w/200/h/100/q/80/format/png
 //	…/cat.jpg?imageMogr2/thumbnail/200.0x100.0!
 //
-// A thumbnail is never larger than its image, and is rotated as the EXIF orientation says.
+// A thumbnail never has more pixels than its image. It is rotated as the EXIF orientation says,
+// keeps the color profile and no other metadata, and shows the first frame of an animation.
 // Its memory and CPU time are estimated from the file's structure, and one that would cost too
 // much is refused before anything is decoded. A [Service] shares a fixed memory budget among
 // all requests of a node and caches the results.

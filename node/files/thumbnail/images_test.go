@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/zlib"
 	"encoding/binary"
-	"hash/crc32"
 	"image"
 	"image/color/palette"
 	"image/gif"
@@ -17,11 +16,6 @@ import (
 )
 
 // These functions write blank images in the variants that Go's encoders do not produce.
-
-func pngChunk(kind string, data []byte) []byte {
-	body := append([]byte(kind), data...)
-	return binary.BigEndian.AppendUint32(append(binary.BigEndian.AppendUint32(nil, uint32(len(data))), body...), crc32.ChecksumIEEE(body))
-}
 
 // blankPNG filters each row with Paeth, the slowest filter.
 func blankPNG(size image.Point, kind, depth, interlace byte, chunks ...[]byte) []byte {

@@ -10,15 +10,14 @@ import (
 
 // The limits of one thumbnail.
 const (
-	maxFile      = 32 << 20 // bytes; LeanCloud allows 20 MB
-	maxPixels    = 16 << 20
+	maxFile      = 32 << 20  // bytes; LeanCloud allows 20 MB
 	maxImageSide = 1<<16 - 1 // as in JPEG and GIF; the scaler's sums rely on it
 	maxMemory    = 192 << 20 // enough for a progressive JPEG of 12 megapixels without subsampling
 	maxTime      = 1250 * time.Millisecond
 	maxThumbnail = 16 << 20 // bytes, encoded
 
-	// quickPNG is the number of pixels above which a PNG is compressed for speed, not for size.
-	quickPNG = 1 << 16
+	// maxFullJPEG is the number of pixels above which a JPEG is decoded at a reduced size, if the thumbnail is small enough.
+	maxFullJPEG = 16 << 20
 )
 
 // errCost is the ErrPicture of an image of which a smaller thumbnail may be possible.
@@ -41,22 +40,40 @@ func sizeOf(from io.Seeker) (int64, error) {
 
 func newPlan(file []byte, w Wanted) (*plan, error) {
 	picture, err := Measure(bytes.NewReader(file))
-	if err != nil || min(picture.Width, picture.Height) <= 0 || max(picture.Width, picture.Height) > maxImageSide || picture.Width > maxPixels/picture.Height {
+	if err != nil || min(picture.Width, picture.Height) <= 0 || max(picture.Width, picture.Height) > maxImageSide {
 		return nil, ErrPicture
 	}
 	decoding, ok := decodeCost(file, picture)
-	if !ok || !decoding.allowed() {
+	if !ok || !decoding.allowed() && picture.Format != "jpeg" {
 		return nil, ErrPicture
 	}
-	p := &plan{file: file, wanted: w, orientation: orientation(file)}
-	if p.orientation >= 5 { // it lies on its side
+	p := &plan{file: file, picture: picture, wanted: w, metadata: readMetadata(bytes.NewReader(file))}
+	if w.Compact {
+		p.wanted.JPEG = picture.Format == "jpeg" || picture.Format == "webp" && firstFrame(file, picture).lossy()
+	}
+	if p.metadata.sideways() {
 		w.Width, w.Height = w.Height, w.Width
 	}
 	p.part, p.size.X, p.size.Y = w.fit(image.Rect(0, 0, picture.Width, picture.Height))
-	if p.cost = decoding.renderCost(p.part, p.size, w); !p.cost.allowed() {
+	p.cost = decoding.renderCost(p.part, p.size, p.wanted)
+	if p.reduceJPEG(); !p.cost.allowed() {
 		return nil, errCost
 	}
 	return p, nil
+}
+
+// reduceJPEG changes the plan for a large JPEG to the smallest decoding that has enough pixels for the thumbnail.
+func (p *plan) reduceJPEG() {
+	if p.picture.Format != "jpeg" || p.cost.allowed() && p.picture.Width*p.picture.Height <= maxFullJPEG {
+		return
+	}
+	needed := cover(p.size.Mul(8), p.part.Size())
+	eighths := max(needed.X, needed.Y)
+	decoding, ok := reducedJPEGCost(p.file, eighths)
+	part := reduce(p.part, eighths)
+	if c := decoding.renderCost(part, p.size, p.wanted); ok && c.allowed() {
+		p.eighths, p.part, p.cost = eighths, part, c
+	}
 }
 
 func (c cost) allowed() bool { return c.memory <= maxMemory && c.time <= maxTime }

@@ -3,49 +3,154 @@ package thumbnail
 import (
 	"bufio"
 	"bytes"
+	"compress/zlib"
 	"encoding/binary"
 	"io"
 )
 
-// maxHead is how far into a JPEG its orientation is looked for.
-const maxHead = 128 << 10
+const (
+	// maxHead is how far into a JPEG its orientation is looked for, and how much of one chunk is read.
+	maxHead = 128 << 10
+	// maxProfile is the size of the largest ICC profile that is kept. It fills one JPEG segment.
+	maxProfile = 1<<16 - 1 - 2 - len(profileSegment) - 2
+	// profileSegment begins a JPEG segment with a part of a profile. Its number and the count of parts follow.
+	profileSegment = "ICC_PROFILE\x00"
+	exifPrefix     = "Exif\x00\x00"
+)
 
-// MeasureUpright is [Measure] with the sides as a viewer shows them, after the EXIF orientation.
-func MeasureUpright(from io.Reader) (Picture, error) {
-	buffered := bufio.NewReaderSize(from, maxHead)
-	head, _ := buffered.Peek(maxHead) // the file may be shorter
-	sideways := orientation(head) >= 5
-	p, err := Measure(buffered)
-	if sideways {
-		p.Width, p.Height = p.Height, p.Width
-	}
-	return p, err
+// metadata is what a file says about how to show its pixels.
+type metadata struct {
+	orientation int    // 1 to 8, as in EXIF
+	profile     []byte // ICC
+	pngColor    []byte // whole chunks that describe the color space without a profile
 }
 
-// orientation returns how a camera has held the picture of a JPEG: 1 to 8, as EXIF
-// counts. What says nothing, or is no JPEG, is upright.
-func orientation(file []byte) int {
-	head := file[:min(len(file), maxHead)]
-	if !bytes.HasPrefix(head, []byte{0xff, 0xd8}) {
-		return 1
-	}
-	// Segments: | 0xff | kind | length with itself, 2 | … |
-	for b := head[2:]; len(b) >= 4 && b[0] == 0xff && b[1] != 0xda; {
-		length := int(binary.BigEndian.Uint16(b[2:]))
-		if length < 2 || len(b) < 2+length {
-			return 1
-		}
-		if exif, ok := bytes.CutPrefix(b[4:2+length], []byte("Exif\x00\x00")); ok && b[1] == 0xe1 {
-			return orientationOf(exif)
-		}
-		b = b[2+length:]
-	}
-	return 1
+// sideways reports whether a viewer swaps the width and the height.
+func (m *metadata) sideways() bool { return m.orientation >= 5 }
+
+// profileIs reports whether there is a whole profile for a color space, "RGB " or "GRAY".
+func (m *metadata) profileIs(space string) bool {
+	const header = 128
+	return len(m.profile) >= header && len(m.profile) <= maxProfile && string(m.profile[16:20]) == space &&
+		int64(binary.BigEndian.Uint32(m.profile)) <= int64(len(m.profile))
 }
 
-// orientationOf looks into the first directory of a TIFF.
-func orientationOf(tiff []byte) int {
+// readMetadata reads a JPEG up to its pixels. It reads all of a PNG or a WebP, whose EXIF data may
+// come last. Damaged metadata is ignored, as viewers ignore it.
+func readMetadata(from io.Reader) metadata {
+	m, r := metadata{orientation: 1}, bufio.NewReaderSize(from, maxHead)
+	switch head := peek(r, 12); {
+	case bytes.HasPrefix(head, []byte("\xff\xd8")):
+		m.readJPEG(r)
+	case bytes.HasPrefix(head, []byte("\x89PNG")):
+		m.readPNG(r)
+	case bytes.HasPrefix(head, []byte("RIFF")):
+		m.readWebP(r)
+	}
+	return m
+}
+
+// peek returns up to n of the next bytes. They are valid until the next read.
+func peek(r *bufio.Reader, n int64) []byte {
+	b, _ := r.Peek(int(min(n, int64(r.Size())))) // the callers check the length
+	return b
+}
+
+// skip discards n bytes, and reports whether there were as many.
+func skip(r *bufio.Reader, n int64) bool {
+	if n < 0 || n > maxFile {
+		return false
+	}
+	_, err := r.Discard(int(n))
+	return err == nil
+}
+
+// readJPEG reads segments: | 0xff | marker | length with itself, 2 | data |.
+func (m *metadata) readJPEG(r *bufio.Reader) {
+	for at, length := int64(0), int64(2); skip(r, length); {
+		at += length
+		head := peek(r, 4)
+		if len(head) < 4 || head[0] != 0xff || head[1] == markerScan {
+			return
+		}
+		marker := head[1]
+		if marker == 0xff { // padding
+			length = 1
+			continue
+		}
+		length = 2 + max(int64(binary.BigEndian.Uint16(head[2:])), 2)
+		data := peek(r, length)[4:]
+		switch {
+		case marker == markerEXIF && bytes.HasPrefix(data, []byte(exifPrefix)) && at+length <= maxHead && m.orientation == 1:
+			m.orientation = orientationOf(data)
+		case marker == markerProfile && bytes.HasPrefix(data, []byte(profileSegment)) && len(m.profile) <= maxProfile:
+			m.profile = append(m.profile, data[min(len(profileSegment)+2, len(data)):]...)
+		}
+	}
+}
+
+// readPNG reads chunks: | length, 4 | type, 4 | data | checksum, 4 |.
+func (m *metadata) readPNG(r *bufio.Reader) {
+	const maxColorChunks = 128 // bytes; one of each type takes 89
+	inflated := false
+	for length := int64(8); skip(r, length); {
+		head := peek(r, 8)
+		if len(head) < 8 {
+			return
+		}
+		length = 12 + int64(binary.BigEndian.Uint32(head))
+		switch string(head[4:]) {
+		case "eXIf":
+			m.orientation = orientationOf(peek(r, length)[8:])
+		case "iCCP":
+			if !inflated {
+				m.profile, inflated = inflateProfile(peek(r, length)[8:]), true
+			}
+		case "cICP", "sRGB", "gAMA", "cHRM":
+			if int64(len(m.pngColor))+length <= maxColorChunks {
+				m.pngColor = append(m.pngColor, peek(r, length)...)
+			}
+		case "IEND":
+			return
+		}
+	}
+}
+
+// inflateProfile reads | name | 0 | method | zlib stream |.
+func inflateProfile(chunk []byte) []byte {
+	_, stream, _ := bytes.Cut(chunk, []byte{0, 0})
+	z, err := zlib.NewReader(bytes.NewReader(stream))
+	if err != nil {
+		return nil
+	}
+	profile, err := io.ReadAll(io.LimitReader(z, int64(maxProfile)+1))
+	if err != nil {
+		return nil
+	}
+	return profile
+}
+
+// readWebP reads chunks: | type, 4 | length, 4 | data, padded to an even length |.
+func (m *metadata) readWebP(r *bufio.Reader) {
+	for length := int64(12); skip(r, length+length%2); {
+		head := peek(r, 8)
+		if len(head) < 8 {
+			return
+		}
+		length = 8 + int64(binary.LittleEndian.Uint32(head[4:]))
+		switch string(head[:4]) {
+		case "EXIF":
+			m.orientation = orientationOf(peek(r, length)[8:])
+		case "ICCP":
+			m.profile = append(m.profile[:0], peek(r, length)[8:]...)
+		}
+	}
+}
+
+// orientationOf looks into the first directory of EXIF data. It returns 1 if that has no orientation.
+func orientationOf(exif []byte) int {
 	const entry, tag, short = 12, 0x0112, 3
+	tiff := bytes.TrimPrefix(exif, []byte(exifPrefix))
 	var order binary.ByteOrder = binary.BigEndian
 	if len(tiff) < 8 {
 		return 1
@@ -57,7 +162,7 @@ func orientationOf(tiff []byte) int {
 	if at+2 > int64(len(tiff)) {
 		return 1
 	}
-	for entries := tiff[at+2:]; len(entries) >= entry; entries = entries[entry:] {
+	for left, entries := order.Uint16(tiff[at:]), tiff[at+2:]; left > 0 && len(entries) >= entry; left, entries = left-1, entries[entry:] {
 		if order.Uint16(entries) == tag && order.Uint16(entries[2:]) == short {
 			if turned := int(order.Uint16(entries[8:])); turned >= 1 && turned <= 8 {
 				return turned

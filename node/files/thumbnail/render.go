@@ -6,8 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"image"
-	"image/jpeg"
-	"image/png"
+	"image/color"
 	"io"
 )
 
@@ -47,12 +46,14 @@ func readFile(from io.Reader, size int64) ([]byte, error) {
 
 // plan is a thumbnail that is within the limits.
 type plan struct {
-	file        []byte
-	wanted      Wanted
-	orientation int
-	part        image.Rectangle // of the image as it is stored
-	size        image.Point     // of the thumbnail, before it is rotated
-	cost        cost
+	file     []byte
+	picture  Picture
+	metadata metadata
+	wanted   Wanted
+	eighths  int             // of its size at which a JPEG is decoded; 0: at full size, by image/jpeg
+	part     image.Rectangle // of the image as it is decoded
+	size     image.Point     // of the thumbnail, before it is rotated
+	cost     cost
 }
 
 // render decodes, scales and encodes. When ctx ends, the decoder stops at its next read.
@@ -62,52 +63,41 @@ func (p *plan) render(ctx context.Context) (encoded []byte, err error) {
 			encoded, err = nil, fmt.Errorf("%w: panic: %v", ErrPicture, r)
 		}
 	}()
-	file := bytes.NewReader(p.file)
-	large, _, err := image.Decode(readerFunc(func(b []byte) (int, error) {
-		if err := ctx.Err(); err != nil {
-			return 0, err
-		}
-		return file.Read(b)
-	}))
+	large, origin, err := p.decode(ctx)
 	if ctx.Err() != nil {
 		return nil, fmt.Errorf("decode an image: %w", ctx.Err())
 	}
 	if err != nil {
 		return nil, errors.Join(ErrPicture, err)
 	}
-	return encode(scale(large, p.part, p.size, p.orientation), p.wanted)
+	gray := large.ColorModel() == color.GrayModel || large.ColorModel() == color.Gray16Model
+	return p.encode(scale(large, p.part.Sub(origin), p.size, p.metadata.orientation), gray)
+}
+
+// decode returns the image, and where its origin is on the canvas.
+func (p *plan) decode(ctx context.Context) (large image.Image, origin image.Point, err error) {
+	if p.eighths > 0 {
+		large, err = decodeReducedJPEG(ctx, p.file, p.eighths)
+		return large, origin, err
+	}
+	var file io.Reader = bytes.NewReader(p.file)
+	if p.picture.Format == "webp" {
+		frame := firstFrame(p.file, p.picture)
+		file, origin = frame.reader(), frame.area.Min
+	}
+	large, format, err := image.Decode(readerFunc(func(b []byte) (int, error) {
+		if err := ctx.Err(); err != nil {
+			return 0, err
+		}
+		return file.Read(b)
+	}))
+	if format == "webp" {
+		expandRange(large)
+	}
+	return large, origin, err
 }
 
 type readerFunc func([]byte) (int, error)
 
 // Read implements io.Reader.
 func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
-
-func encode(small *image.RGBA, w Wanted) (_ []byte, err error) {
-	size := small.Rect.Size()
-	out := make(fixedBuffer, 0, encodedBound(size))
-	switch {
-	case w.JPEG:
-		err = jpeg.Encode(&out, small, &jpeg.Options{Quality: w.Quality})
-	case size.X*size.Y > quickPNG:
-		err = (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&out, small)
-	default:
-		err = png.Encode(&out, small)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("encode a thumbnail: %w", err)
-	}
-	return bytes.Clone(out), nil
-}
-
-// fixedBuffer refuses to grow beyond its capacity.
-type fixedBuffer []byte
-
-// Write implements io.Writer.
-func (b *fixedBuffer) Write(p []byte) (int, error) {
-	if len(*b)+len(p) > cap(*b) {
-		return 0, errCost
-	}
-	*b = append(*b, p...)
-	return len(p), nil
-}

@@ -3,13 +3,9 @@ package thumbnail
 import (
 	"errors"
 	"image"
-	_ "image/gif" // a format that is read
-	"io"
 	"math"
 	"strconv"
 	"strings"
-
-	_ "golang.org/x/image/webp" // a format that is read
 )
 
 const (
@@ -17,8 +13,6 @@ const (
 	maxSide = 4096
 	// maxQuery is the longest text that Parse reads.
 	maxQuery = 200
-	// maxHeader is how far Measure reads. Phones put depth maps of some megabytes before the size.
-	maxHeader = 16 << 20
 )
 
 // ErrPicture is returned for a file that is not an image, or whose thumbnail would cost too much.
@@ -32,6 +26,9 @@ type Wanted struct {
 	Stretch       bool    // have both sides whatever the picture has
 	Quality       int     // of a JPEG, 1 to 100
 	JPEG          bool    // else PNG
+	// Compact chooses the format in place of JPEG, and may lower the quality, so that the thumbnail
+	// has no more bytes than its image. If that is not possible, the result is [ErrPicture].
+	Compact bool
 }
 
 // Parse reads what stands behind a URL; false: nothing about a small picture.
@@ -89,7 +86,7 @@ func (w Wanted) sized(text string) (Wanted, bool) {
 
 // normalized clears what has no effect on the result, so that equal thumbnails have one cache key.
 func (w Wanted) normalized() Wanted {
-	if !w.JPEG {
+	if !w.JPEG && !w.Compact {
 		w.Quality = 0
 	}
 	w.Fill = w.Fill && w.Width > 0 && w.Height > 0
@@ -119,19 +116,4 @@ func (w Wanted) fit(all image.Rectangle) (part image.Rectangle, width, height in
 	dx, dy := max(int(x), width), max(int(y), height)
 	left, top := all.Min.X+(all.Dx()-dx)/2, all.Min.Y+(all.Dy()-dy)/2
 	return image.Rect(left, top, left+dx, top+dy), width, height
-}
-
-// Picture is what a picture is like.
-type Picture struct {
-	Format        string // "jpeg", "png", "gif" or "webp"
-	Width, Height int    // as it is stored
-}
-
-// Measure says what a picture is like, without decoding it.
-func Measure(from io.Reader) (Picture, error) {
-	size, format, err := image.DecodeConfig(io.LimitReader(from, maxHeader))
-	if err != nil {
-		return Picture{}, ErrPicture
-	}
-	return Picture{format, size.Width, size.Height}, nil
 }

@@ -123,7 +123,7 @@ func TestUpright(t *testing.T) {
 // TestLargePictures are refused before they take memory.
 func TestLargePictures(t *testing.T) {
 	var b bytes.Buffer
-	if err := png.Encode(&b, image.NewGray(image.Rect(0, 0, 5000, 4000))); err != nil {
+	if err := png.Encode(&b, image.NewGray(image.Rect(0, 0, 10000, 5000))); err != nil {
 		t.Fatal(err)
 	}
 	w, _ := Parse("imageView/2/w/10/h/10")
@@ -140,9 +140,8 @@ func FuzzMake(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add(exif(b.Bytes(), 6), "imageView/1/w/4/h/3/format/jpg")
+	f.Add(testImage(f, "animated-lossy.webp"), "imageView/2/w/9")
 	f.Fuzz(func(_ *testing.T, picture []byte, query string) {
-		orientation(picture)
-		orientationOf(picture)
 		size, _, err := image.DecodeConfig(bytes.NewReader(picture))
 		if w, ok := Parse(query); ok && err == nil && size.Width < 1000 && size.Height < 1000 { // else it is slow
 			_ = Make(&bytes.Buffer{}, bytes.NewReader(picture), w)

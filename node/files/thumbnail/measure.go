@@ -1,0 +1,59 @@
+package thumbnail
+
+import (
+	"bufio"
+	"bytes"
+	"image"
+	_ "image/gif" // a format that is read
+	"io"
+
+	_ "golang.org/x/image/webp" // a format that is read
+)
+
+// maxHeader is how far Measure reads. Phones put depth maps of some megabytes before the size.
+const maxHeader = 16 << 20
+
+// Picture is the format and size of an image.
+type Picture struct {
+	Format        string // "jpeg", "png", "gif" or "webp"; or "heic" or "avif", which have no thumbnails
+	Width, Height int    // as it is stored
+}
+
+func (p Picture) turned(sideways bool) Picture {
+	if sideways {
+		p.Width, p.Height = p.Height, p.Width
+	}
+	return p
+}
+
+// Measure returns the format and size of an image, without decoding it.
+func Measure(from io.Reader) (Picture, error) {
+	r := bufio.NewReader(io.LimitReader(from, maxHeader))
+	if format := heifFormat(peek(r, maxBrands)); format != "" {
+		p, _, err := measureHEIF(r, format)
+		return p, err
+	}
+	size, format, err := image.DecodeConfig(r)
+	if err != nil {
+		return Picture{}, ErrPicture
+	}
+	return Picture{format, size.Width, size.Height}, nil
+}
+
+// MeasureUpright is [Measure] with the sides as a viewer shows them, after the image's orientation.
+// It reads up to 32 MiB, in constant memory.
+func MeasureUpright(from io.Reader) (Picture, error) {
+	r := bufio.NewReaderSize(io.LimitReader(from, maxFile), maxHead)
+	head := peek(r, maxHead)
+	if format := heifFormat(head); format != "" {
+		p, sideways, err := measureHEIF(r, format)
+		return p.turned(sideways), err
+	}
+	if p, err := Measure(bytes.NewReader(head)); err == nil {
+		m := readMetadata(r)
+		return p.turned(m.sideways()), nil
+	}
+	m := readMetadata(bytes.NewReader(head)) // the size comes later than the orientation
+	p, err := Measure(r)
+	return p.turned(m.sideways()), err
+}

@@ -1,0 +1,33 @@
+#!/bin/sh
+# Writes the images in this folder. It needs Debian's ffmpeg, imagemagick, libjpeg-turbo-progs, webp, libheif-examples and libimage-exiftool-perl.
+set -eu
+cd "$(dirname "$0")"
+work=$(mktemp -d)
+trap 'rm -r "$work"' EXIT
+
+convert -seed 1 -size 75x53 plasma: -depth 8 "$work/plasma.ppm"
+cjpeg -quality 85 -sample 2x1 -restart 1 -outfile restarts.jpg "$work/plasma.ppm"
+jpegtran -progressive -restart 3B -outfile progressive-restarts.jpg restarts.jpg
+
+# The upper left quarter is red, and the rest is black.
+convert -size 64x32 xc:black -fill red -draw 'rectangle 0,0 31,15' -strip "PNG24:$work/flag.png"
+convert "$work/flag.png" -rotate 270 -strip "PNG24:$work/sideways.png"
+cp "$work/sideways.png" sideways.png
+convert "$work/sideways.png" sideways.jpg
+cwebp -quiet -q 90 "$work/sideways.png" -o sideways.webp
+exiftool -q -overwrite_original -n -Orientation=6 sideways.png sideways.jpg sideways.webp
+
+# The first frame is half transparent, and covers the lower right quarter.
+convert -size 32x16 'xc:rgba(255,0,0,0.5)' "PNG32:$work/part.png"
+cwebp -quiet -q 90 "$work/part.png" -o "$work/lossy.webp"
+cwebp -quiet -lossless "$work/part.png" -o "$work/lossless.webp"
+cwebp -quiet "$work/flag.png" -o "$work/flag.webp"
+for kind in lossy lossless; do
+	webpmux -frame "$work/$kind.webp" +100+32+16 -frame "$work/flag.webp" +100 -o "animated-$kind.webp"
+done
+
+convert -size 151x101 xc:red "$work/odd.png"
+heif-enc -q 10 -t 64 "$work/odd.png" -o 151x101.heic
+heif-enc -q 10 sideways.jpg -o sideways.heic
+perl -0777 -pi -e 's/pixi\0/irot\x03/g' sideways.heic # heif-enc cannot rotate, so another property makes room
+ffmpeg -v error -y -i "$work/odd.png" -bitexact 151x101.avif
