@@ -92,7 +92,7 @@ type FileLink struct {
 	Expires      time.Time
 	Original     FileVariant
 	// Thumbnail and Large are copies of an image without its metadata, whose shorter sides have at
-	// most 198 and 720 pixels. They are zero if the file has none.
+	// most 198 and 720 pixels. Each is zero if the file has none, or if it would have more bytes than the original.
 	Thumbnail, Large FileVariant
 }
 

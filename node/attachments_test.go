@@ -13,6 +13,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -172,6 +173,25 @@ func TestFileMedia(t *testing.T) {
 		s.says("2 mp4", ann.upload(id, "voice.wav", wav).Audio.Seconds, ann.upload(id, "clip.mp4", "?").Video.Format)
 		page := s.fetch(http.MethodGet, ann.fileLink(id, ann.upload(id, "a.html", "<script>")).Original.URL, "").Header()
 		s.says("application/octet-stream attachment; filename=a.html", page.Get("Content-Type"), page.Get("Content-Disposition"))
+	})
+}
+
+// TestFilePreviews checks that no copy has more bytes than its original, and that only what an app can show is an image.
+func TestFilePreviews(t *testing.T) {
+	play(t, func(s *stage) {
+		ann := s.fileUser("ann")
+		id := ann.group("tea", client.Work)
+		grain := &image.Gray{Pix: []byte(noise(400 * 400)), Stride: 400, Rect: image.Rect(0, 0, 400, 400)}
+		var coarse bytes.Buffer
+		s.ok(jpeg.Encode(&coarse, grain, &jpeg.Options{Quality: 20}))
+		link := ann.fileLink(id, ann.upload(id, "coarse.jpg", coarse.String()))
+		s.says("198 true", link.Thumbnail.Width, link.Thumbnail.Size <= link.Original.Size)
+		s.same(link.Large, client.FileVariant{})
+
+		photo := ann.upload(id, "IMG.HEIC", string(sure(os.ReadFile("files/thumbnail/testdata/sideways.heic"))))
+		s.says("heic 64 32", photo.Image.Format, photo.Image.Width, photo.Image.Height)
+		drawing := sure(ann.Conversation(id).Upload(s.ctx, client.Upload{Name: "plan.dwg", ContentType: "image/vnd.dwg", Content: strings.NewReader("AC1032"), Size: 6}))
+		s.says("true dwg", drawing.Image == nil, drawing.File.Format)
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/node/files/playtime"
 	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/mediatype"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -60,9 +61,19 @@ func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.El
 	return s.element(file), nil
 }
 
+// family returns the first part of a file's type, which says how to measure it.
 func family(file *state.File) string {
 	name, _, _ := strings.Cut(file.Type, "/")
 	return name
+}
+
+// elementKind returns "image", "audio" or "video" for a file that an app can show or play: one
+// that has such a type, or whose content could be measured.
+func elementKind(file *state.File) string {
+	if file.Width > 0 || file.Millis > 0 {
+		return family(file)
+	}
+	return mediatype.Family(file.Type)
 }
 
 // inspect measures a file. With an error, it returns the thumbnails that it has stored.
@@ -93,12 +104,12 @@ func (s *Service) inspectImage(ctx context.Context, file state.FileRow) (state.F
 	}
 	media := state.FileMedia{Format: picture.Format, Width: uint32(picture.Width), Height: uint32(picture.Height)}
 	for _, side := range []int{smallSide, largeSide} {
-		wanted := thumbnail.Wanted{Width: side, Height: longestSide, Quality: jpegQuality, JPEG: picture.Format == "jpeg"}
+		wanted := thumbnail.Wanted{Width: side, Height: longestSide, Quality: jpegQuality, Compact: true}
 		if picture.Width > picture.Height {
 			wanted.Width, wanted.Height = longestSide, side
 		}
 		t, err := s.storeThumbnail(ctx, file, wanted)
-		if errors.Is(err, thumbnail.ErrPicture) {
+		if errors.Is(err, thumbnail.ErrPicture) { // also if it would have more bytes than the original
 			break
 		}
 		if err != nil {
@@ -137,7 +148,7 @@ func (s *Service) element(file state.FileRow) *pb.Element {
 	if base := s.settings(file.App).PermanentURL; base != "" {
 		m.Url = base + Path + link{Reader: state.Reader{App: file.App, Conversation: file.Conversation}, id: file.ID, purpose: forAnyone}.token(file.Secret)
 	}
-	switch family(file.File) {
+	switch elementKind(file.File) {
 	case "image":
 		return &pb.Element{What: &pb.Element_Image{Image: m}}
 	case "audio":

@@ -98,10 +98,17 @@ func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, opera
 	return all, nil
 }
 
-// thumbnailFor returns the thumbnail that a link is for, or nil. A small image has one for both sizes.
+// thumbnailFor returns the thumbnail that a link is for, or nil. A small image has one for both
+// sizes. Any other image may lack the large one, and its original is then the better choice.
 func thumbnailFor(file *state.File, p purpose) *state.Thumbnail {
-	if p > forLarge || len(file.Thumbnails) == 0 {
+	switch {
+	case p > forLarge || len(file.Thumbnails) == 0:
+		return nil
+	case int(p) < len(file.Thumbnails):
+		return &file.Thumbnails[p]
+	case min(file.Width, file.Height) <= smallSide:
+		return &file.Thumbnails[forThumbnail]
+	default:
 		return nil
 	}
-	return &file.Thumbnails[min(int(p), len(file.Thumbnails)-1)]
 }

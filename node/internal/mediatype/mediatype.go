@@ -30,7 +30,7 @@ func OfName(name string) string {
 		return "audio/amr"
 	case ".mp3":
 		return "audio/mpeg"
-	case ".ogg", ".opus":
+	case ".ogg", ".oga", ".opus":
 		return "audio/ogg"
 	case ".wav":
 		return "audio/wav"
@@ -42,8 +42,8 @@ func OfName(name string) string {
 		return "video/3gpp"
 	case ".webm":
 		return "video/webm"
-	case ".heic":
-		return "image/heic"
+	case ".heic", ".heif":
+		return "image/" + ext[1:]
 	}
 	if kind, _, _ := strings.Cut(mime.TypeByExtension(ext), ";"); kind != "" { // apps compare it without a charset
 		return kind
@@ -59,21 +59,33 @@ func Harmless(kind string) (served string, shown bool) {
 	if err != nil {
 		return Binary, false
 	}
-	family, _, _ := strings.Cut(plain, "/")
 	switch {
 	case plain == "image/svg+xml": // an img shows it, and the sandbox is for who opens it
 		return plain, false
-	case slices.Contains([]string{"image", "audio", "video"}, family) && !strings.Contains(plain, "xml"), plain == "application/pdf":
+	case strings.HasSuffix(plain, "+xml"), strings.HasSuffix(plain, "/xml"): // a browser runs the scripts in any XML
+		return Binary, false
+	case Family(plain) != "", plain == "application/pdf":
 		return plain, true
 	case kind == "text/plain":
 		return kind + "; charset=utf-8", true
 	case plain == "text/plain":
 		return kind, true
-	case plain == "text/csv", plain == "application/json", plain == "application/zip", family == "font", strings.HasPrefix(plain, "application/vnd.") && !strings.Contains(plain, "xml"):
+	case isDocument(plain):
 		return plain, false
 	default:
 		return Binary, false
 	}
+}
+
+// isDocument reports whether a type other than XML is for a program outside the browser.
+func isDocument(plain string) bool {
+	family, _, _ := strings.Cut(plain, "/")
+	return slices.Contains([]string{"image", "audio", "video", "font", "model"}, family) || strings.HasPrefix(plain, "application/vnd.") ||
+		slices.Contains([]string{
+			"application/epub+zip", "application/gzip", "application/json", "application/msword", "application/ogg", "application/rtf",
+			"application/x-7z-compressed", "application/x-tar", "application/x-zip-compressed", "application/zip",
+			"text/calendar", "text/csv", "text/markdown", "text/vcard",
+		}, plain)
 }
 
 // SetHeaders sets the headers of a response with a file.

@@ -109,7 +109,8 @@ function MediaView({
         </div>
       );
     // A scaled copy of an animation stands still.
-    const preview = media.format === "gif" ? src : (link?.large?.url ?? src);
+    const mayMove = media.format === "gif" || media.format === "webp";
+    const preview = mayMove ? src : (link?.large?.url ?? src);
     return (
       <Picture
         name={name}
