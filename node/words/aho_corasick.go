@@ -104,6 +104,15 @@ func (a *automaton) next(s int32, r rune) int32 {
 // find calls found for each word in a text that may stand there, with its place: from a letter to
 // before another one.
 func (a *automaton) find(text []letter, found func(w *word, from, to int)) {
+	a.findAnywhere(text, func(w *word, from, to int) {
+		if w.mayStand(text, from, to) {
+			found(w, from, to)
+		}
+	})
+}
+
+// findAnywhere is find, also within longer words.
+func (a *automaton) findAnywhere(text []letter, found func(w *word, from, to int)) {
 	s := int32(0)
 	for i, l := range text {
 		s = a.next(s, l.r)
@@ -113,9 +122,7 @@ func (a *automaton) find(text []letter, found func(w *word, from, to int)) {
 			}
 			for k := a.states[at].word - 1; ; k++ {
 				w := &a.words[k]
-				if from := i + 1 - w.size(); w.mayStand(text, from, i+1) {
-					found(w, from, i+1)
-				}
+				found(w, i+1-w.size(), i+1)
 				if !a.repeats(k) {
 					break
 				}

@@ -20,19 +20,35 @@ type Checked struct {
 }
 
 // CheckBody says what becomes of a message. It checks what readers can see as text: the _lctext and file
-// names of a typed message, all strings but the keys of other JSON, and otherwise the whole body.
+// names of a message with elements, all strings of other JSON, and otherwise the whole body.
 func (l *List) CheckBody(contentType string, body []byte) Checked {
+	return l.checkBody(contentType, body, isMarkdown(contentType))
+}
+
+// CheckMarkdown is [List.CheckBody] for a message that may have been streamed. Clients render
+// that as Markdown if it has no content type.
+func (l *List) CheckMarkdown(contentType string, body []byte) Checked {
+	return l.checkBody(contentType, body, contentType == "" || isMarkdown(contentType))
+}
+
+// CheckAppend says what becomes of a stream's text, of which readers have some bytes already. Those stay.
+func (l *List) CheckAppend(contentType, text string, shown int) Verdict {
+	return l.check(text, shown, contentType == "" || isMarkdown(contentType))
+}
+
+func (l *List) checkBody(contentType string, body []byte, markdown bool) Checked {
 	c := Checked{Body: body}
+	text := isText(contentType)
 	switch {
-	case !isText(contentType, body):
-	case bytes.HasPrefix(bytes.TrimSpace(body), []byte("{")) && json.Valid(body) && utf8.Valid(body):
-		c.Body = c.checkJSON(l, body)
-	default:
-		v := l.Check(string(body))
-		c.add(&v)
-		if v.Action == Replace {
-			c.Body = []byte(v.Text)
+	case contentType == "application/octet-stream", !text && !utf8.Valid(body): // no client shows these
+	case isJSON(contentType, body):
+		if c.Body = c.checkJSON(l, textsOf(contentType, body), markdown); isMarkdown(contentType) {
+			c.checkText(l, true)
 		}
+	case text || !bytes.ContainsFunc(body, isUnprinted):
+		c.checkText(l, markdown)
+	default:
+		c.checkBinary(l)
 	}
 	if c.Action == Refuse {
 		c.Body = body
@@ -40,17 +56,47 @@ func (l *List) CheckBody(contentType string, body []byte) Checked {
 	return c
 }
 
-// isText reports whether a client may show a body as text. LeanCloud's SDKs show any UTF-8 that is
-// not marked as binary, so an unknown content type hides nothing, unless the body has control characters.
-func isText(contentType string, body []byte) bool {
+func mediaType(contentType string) string {
 	kind, _, _ := strings.Cut(strings.ToLower(contentType), ";")
-	switch kind = strings.TrimSpace(kind); {
-	case kind == "application/octet-stream":
-		return false
-	case kind == "", kind == "application/json", strings.HasPrefix(kind, "text/"):
-		return utf8.Valid(body)
-	default:
-		return utf8.Valid(body) && !bytes.ContainsFunc(body, func(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) })
+	return strings.TrimSpace(kind)
+}
+
+func isMarkdown(contentType string) bool {
+	return strings.HasPrefix(mediaType(contentType), "text/markdown")
+}
+
+// isText reports whether native clients may show a body of this type as it is, even if it is not UTF-8.
+func isText(contentType string) bool {
+	kind := mediaType(contentType)
+	return kind == "" || kind == "application/json" || strings.HasPrefix(kind, "text/")
+}
+
+// isJSON reports whether clients may decode a body: an object of any type, and other values if the type says so.
+func isJSON(contentType string, body []byte) bool {
+	return (bytes.HasPrefix(bytes.TrimSpace(body), []byte("{")) || strings.HasSuffix(mediaType(contentType), "json")) && json.Valid(body) && utf8.Valid(body)
+}
+
+func (c *Checked) checkText(l *List, markdown bool) {
+	v := l.check(string(c.Body), 0, markdown)
+	if c.add(&v); v.Action == Replace {
+		c.Body = []byte(v.Text)
+	}
+}
+
+// checkBinary checks UTF-8 with control characters, which LeanCloud's SDKs show as text whatever its type. It may
+// be an encoding with lengths in it, so each byte of a word becomes one star.
+func (c *Checked) checkBinary(l *List) {
+	v, hidden := l.search(string(c.Body), 0, false)
+	if c.add(&v); v.Action != Replace {
+		return
+	}
+	c.Body = bytes.Clone(c.Body)
+	for _, p := range hidden {
+		for at := p.from; at < p.to; at++ {
+			if c.Body[at] >= ' ' {
+				c.Body[at] = '*'
+			}
+		}
 	}
 }
 
@@ -63,13 +109,16 @@ func (c *Checked) add(v *Verdict) {
 	}
 }
 
-// checkJSON looks at an object, and returns what becomes of it.
-func (c *Checked) checkJSON(l *List, body []byte) []byte {
-	texts := textsOf(body)
+// checkJSON checks some strings of the body, and returns what becomes of it.
+func (c *Checked) checkJSON(l *List, texts []place, markdown bool) []byte {
+	body := c.Body
 	var out []byte
 	done := 0
 	for _, t := range texts {
-		v := l.Check(t.text(body))
+		v := l.check(t.text(body), 0, markdown)
+		if v.Action == Replace && isKey(body[t.to:]) {
+			v.Action = Refuse // another key would be other data
+		}
 		c.add(&v)
 		if v.Action == Replace {
 			out = append(append(out, body[done:t.from]...), quoted(v.Text)...)
@@ -96,10 +145,10 @@ func quoted(text string) []byte {
 	return bytes.TrimRight(b.Bytes(), "\n")
 }
 
-// textsOf finds the strings to check in a valid JSON object, with their quotes. Keys match in any
+// textsOf finds the strings to check in valid JSON, with their quotes. Keys match in any
 // case, as they do for the decoders that show the message.
-func textsOf(body []byte) (texts []place) {
-	_, typed := wire.ParseTyped(bytes.TrimSpace(body))
+func textsOf(contentType string, body []byte) (texts []place) {
+	typed := showsElements(contentType, body)
 	var key string
 	var path []string // the key of each enclosing object or array
 	for i := 0; i < len(body); i++ {
@@ -112,13 +161,49 @@ func textsOf(body []byte) (texts []place) {
 			t := place{i, i + jsontext.StringLength(body[i:])}
 			i = t.to - 1
 			if isKey(body[t.to:]) {
-				key = t.text(body)
+				if key = t.text(body); !typed && strings.ContainsFunc(key, isProse) {
+					texts = append(texts, t)
+				}
 			} else if !typed || isShown(path, key) {
 				texts = append(texts, t)
 			}
 		}
 	}
 	return texts
+}
+
+// isProse reports whether a key with this character is more than a name in a program.
+func isProse(r rune) bool { return r >= utf8.RuneSelf || unicode.IsSpace(r) }
+
+// attachment is what tells whether a part of a typed message is an element.
+type attachment struct {
+	Type     int64     `json:"_lctype"`
+	Location *struct{} `json:"_lcloc"`
+	Custom   *struct{} `json:"_custom"`
+	Merged   *struct{} `json:"_merged"`
+}
+
+func (a attachment) exists() bool {
+	return slices.Contains([]int64{wire.TypeImage, wire.TypeAudio, wire.TypeVideo, wire.TypeFile}, a.Type) ||
+		a.Type == wire.TypeLocation && a.Location != nil || a.Custom != nil || a.Merged != nil
+}
+
+// showsElements reports whether a body is a typed message of which no client shows the JSON itself.
+// Native clients do that with a text that has no elements.
+func showsElements(contentType string, body []byte) bool {
+	t, typed := wire.ParseTyped(body)
+	if !typed || !wire.IsPlain(contentType) {
+		return typed && !isText(contentType)
+	}
+	if !wire.MayBeTyped(body) || t.Text != "" {
+		return wire.MayBeTyped(body)
+	}
+	var parts struct {
+		attachment
+		More []attachment `json:"_more"`
+	}
+	_ = json.Unmarshal(body, &parts) // an app may use the fields for what it likes
+	return parts.exists() || slices.ContainsFunc(parts.More, attachment.exists)
 }
 
 // isShown reports whether a value of a typed message is its text, or the name of its file.

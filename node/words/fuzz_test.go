@@ -26,10 +26,10 @@ func FuzzCheckBody(f *testing.F) {
 		if !bytes.Equal(before, body) {
 			t.Fatalf("%q was changed in place", before)
 		}
-		if c.Action == 0 && !bytes.Equal(c.Body, body) || utf8.Valid(body) != utf8.Valid(c.Body) {
+		if c.Action == 0 && !bytes.Equal(c.Body, body) || utf8.Valid(body) && !utf8.Valid(c.Body) {
 			t.Fatalf("%q becomes %q: %v", body, c.Body, c.Action)
 		}
-		if json.Valid(body) && body[0] == '{' {
+		if json.Valid(body) && utf8.Valid(body) && body[0] == '{' {
 			if !json.Valid(c.Body) {
 				t.Fatalf("%q becomes %q", body, c.Body)
 			}

@@ -43,6 +43,8 @@ const (
 	MaxWordRunes = 50
 
 	maxNamed = 20 // words that a verdict names
+	// maxLookBack is how many bytes before an append are rendered with it. It bounds the cost of a long stream.
+	maxLookBack = 5 << 10
 )
 
 // Entry is a word or phrase of a list. It is found as whole words, where its alphabet has spaces
@@ -105,24 +107,45 @@ type Verdict struct {
 type place struct{ from, to int }
 
 // Check says what becomes of a text.
-func (l *List) Check(text string) Verdict {
-	v := Verdict{Text: text}
-	var room [256]letter // most texts are shorter
-	letters := appendLetters(room[:0], text)
-	var hidden []place
-	l.find(letters, func(w *word, from, to int) {
+func (l *List) Check(text string) Verdict { return l.check(text, 0, false) }
+
+// check leaves the text before an offset as it is. Of a word that markup joins across that offset, it replaces the rest.
+func (l *List) check(text string, from int, markdown bool) Verdict {
+	v, hidden := l.search(text, from, markdown)
+	if v.Action != Replace {
+		return v
+	}
+	if v.Text = hide(text, hidden); markdown { // where the stars are emphasis, they can join another word
+		if again, _ := l.search(v.Text, from, true); again.Action >= Replace {
+			v.Action, v.Text = Refuse, text
+		}
+	}
+	return v
+}
+
+// search returns the verdict on a text from an offset on, and the places to hide.
+func (l *List) search(text string, from int, markdown bool) (v Verdict, hidden []place) {
+	v.Text = text
+	found := func(w *word, p place, offset int) {
+		if offset+p.to <= from {
+			return
+		}
 		v.Action = max(v.Action, w.action)
 		if len(v.Words) < maxNamed && !slices.Contains(v.Words, w.text) {
 			v.Words = append(v.Words, w.text)
 		}
 		if w.action == Replace {
-			hidden = append(hidden, placeOf(letters, from, to, len(text)))
+			hidden = append(hidden, place{max(offset+p.from, from), offset + p.to})
 		}
-	})
-	if v.Action == Replace {
-		v.Text = hide(text, hidden)
 	}
-	return v
+	var room [256]letter // most texts are shorter
+	letters := appendLetters(room[:0], text[from:])
+	l.find(letters, func(w *word, first, end int) { found(w, placeOf(letters, first, end, len(text)-from), from) })
+	start := max(0, from-maxLookBack)
+	for _, glyphs := range renderings(text[start:], markdown) {
+		l.findRendered(glyphs, func(w *word, p place) { found(w, p, start) })
+	}
+	return v, hidden
 }
 
 // placeOf is where a text of some bytes has the letters from one to before another.

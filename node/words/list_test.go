@@ -106,7 +106,17 @@ func TestCheckBody(t *testing.T) {
 	for _, c := range []struct{ contentType, body, want string }{
 		{"", "a bad one", "a *** one"},
 		{"text/markdown", "*bad*", "*****"},
-		{"image/png", "\x00PNG bad", "\x00PNG bad"},
+		{"image/png", "\x89PNG bad", "\x89PNG bad"},
+		{"application/x-protobuf", "\x0a\x04text\x10\x01", "\x0a\x04****\x10\x01"}, // LeanCloud's SDKs show it as text
+		{"application/octet-stream; x", "bad", "***"},
+		{"", "b\x00ad", "***"},
+		{"", "so \u202edab\u202c!", "so \u202e***!"},
+		{"application/json", `["\u0062ad"]`, `["***"]`},
+		{"", `{"_lctype":7,"x":"bad"}`, `{"_lctype":7,"x":"***"}`}, // without elements, native clients show the JSON
+		{"", ` {"_lctype":-1,"_lctext":"a","x":"bad"}`, ` {"_lctype":-1,"_lctext":"a","x":"***"}`},
+		{"TEXT/plain", `{"_lctype":-1,"_lctext":"a","x":"bad"}`, `{"_lctype":-1,"_lctext":"a","x":"***"}`},
+		{"text/markdown", `{"_lctype":-1,"bad":1}`, `{"_lctype":-1,"***":1}`},
+		{"", `{"_lctype":-1,"_more":[{"_custom":{"data":"bad"}}]}`, `{"_lctype":-1,"_more":[{"_custom":{"data":"bad"}}]}`},
 		{"application/octet-stream", "bad", "bad"},
 		{"image/png", "bad", "***"}, // LeanCloud's SDKs show it as text
 		{" Text/Plain; charset=utf-8", "bad\x01", "***\x01"},
@@ -114,11 +124,13 @@ func TestCheckBody(t *testing.T) {
 		{"", ` {"_lctype":-1,"_lctext":"\u0062ad"}`, ` {"_lctype":-1,"_lctext":"***"}`},
 		{"", `{"_lctype":null,"x":"bad"}`, `{"_lctype":null,"x":"***"}`},
 		{"", `{"_lctype":-6,"_lcfile":{"url":"/bad","metaData":{"name":"bad.pdf"}},"name":"bad"}`, `{"_lctype":-6,"_lcfile":{"url":"/bad","metaData":{"name":"***.pdf"}},"name":"bad"}`},
-		{"", "bad \xff", "bad \xff"},
+		{"", "bad \xff", "*** \xff"},
+		{"text/plain", "\xe4\xb8bad", "\xe4\xb8***"},
 		{"", `{"_lctype":-1,"_lctext":"a \"bad\" <one>","_lcattrs":{"bad":"bad"}}`, `{"_lctype":-1,"_lctext":"a \"***\" <one>","_lcattrs":{"bad":"bad"}}`},
 		{"", `{"_lctext" : "\u0062ad", "_lctype" : -2}`, `{"_lctext" : "***", "_lctype" : -2}`},
 		{"", `{"_lctype":-1,"_lctext":"bad","\u005flctext":"bad"}`, `{"_lctype":-1,"_lctext":"***","\u005flctext":"***"}`},
-		{"", `{"_lctype":-1,"_lctext":7,"x":["_lctext","bad"]}`, `{"_lctype":-1,"_lctext":7,"x":["_lctext","bad"]}`},
+		{"", `{"_lctype":-1,"_lctext":7,"x":["_lctext","bad"]}`, `{"_lctype":-1,"_lctext":7,"x":["***","***"]}`},
+		{"", `{"_lctype":-2,"_lctext":7,"x":["_lctext","bad"]}`, `{"_lctype":-2,"_lctext":7,"x":["_lctext","bad"]}`},
 		{"", `{"bad": ["bad", {"text":"a bad one"}, 1]}`, `{"bad": ["***", {"text":"a *** one"}, 1]}`},
 		{"", `{"bad": `, `{"***": `},
 		{"", `{"a":"b\\"}`, `{"a":"b\\"}`},
@@ -126,5 +138,11 @@ func TestCheckBody(t *testing.T) {
 		if got := string(l.CheckBody(c.contentType, []byte(c.body)).Body); got != c.want {
 			t.Errorf("%s\nbecomes\n%s, want\n%s", c.body, got, c.want)
 		}
+	}
+}
+
+func TestSentenceAsKeyIsRefused(t *testing.T) {
+	if c := hiding(t, "bad").CheckBody("", []byte(`{"you are bad":1}`)); c.Action != Refuse {
+		t.Errorf("%v: %s", c.Action, c.Body)
 	}
 }

@@ -1,0 +1,130 @@
+package words
+
+import (
+	"html"
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Markdown is not parsed: renderers differ, and a stream is checked before its markup is closed.
+// Whatever may be markup is left out, in linear time.
+
+const escapable = "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"
+
+var entityPattern = regexp.MustCompile(`^&(#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|[A-Za-z][A-Za-z0-9]{1,31});`)
+
+// markdown renders one text.
+type markdown struct {
+	rendering
+	text string
+	// ends has the end of each pair of parentheses, by its start. It is nil unless spans are left out.
+	ends map[int]int
+}
+
+// renderMarkdown decodes entities and escapes, and leaves out delimiters. With spans it also leaves
+// out the targets of links, HTML tags, and the spaces around code.
+func renderMarkdown(text string, spans bool) []glyph {
+	m := markdown{text: text, rendering: rendering{glyphs: make([]glyph, 0, len(text))}}
+	if spans {
+		m.ends = parentheses(text)
+	}
+	for at := 0; at < len(text); {
+		if end := m.markupEnd(at); end > at {
+			m.edge, at = true, end
+			continue
+		}
+		shown, size := m.literal(text[at:])
+		for _, r := range shown {
+			if n := len(m.glyphs); r != ' ' || n == 0 || m.glyphs[n-1].r != ' ' {
+				m.add(r, place{at, at + size})
+			}
+		}
+		at += size
+	}
+	return m.glyphs
+}
+
+// literal returns what the start of a text shows, and how many bytes that takes.
+func (*markdown) literal(text string) (shown string, size int) {
+	switch text[0] {
+	case '\\':
+		if len(text) > 1 && strings.IndexByte(escapable, text[1]) >= 0 {
+			return text[1:2], 2
+		}
+	case '&':
+		if entity := entityPattern.FindString(text); entity != "" {
+			return html.UnescapeString(entity), len(entity)
+		}
+	case '_':
+		size = len(text) - len(strings.TrimLeft(text, "_"))
+		return text[:size], size
+	case '\t':
+		return " ", 1
+	}
+	_, size = utf8.DecodeRuneInString(text)
+	return text[:size], size
+}
+
+// markupEnd returns the end of the markup that starts at an offset, or that offset if there is none.
+func (m *markdown) markupEnd(at int) int {
+	if m.ends != nil {
+		if end := m.spanEnd(at); end > at {
+			return end
+		}
+	}
+	switch rest := m.text[at:]; {
+	case strings.IndexByte("*~`[]", rest[0]) >= 0, strings.HasPrefix(rest, "!["):
+		return at + 1
+	case rest[0] == '_':
+		after := strings.TrimLeft(rest, "_")
+		last, _ := utf8.DecodeLastRuneInString(m.text[:at])
+		if next, _ := utf8.DecodeRuneInString(after); !isAlphanumeric(last) || !isAlphanumeric(next) { // snake_case has no emphasis
+			return len(m.text) - len(after)
+		}
+	}
+	return at
+}
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// spanEnd is markupEnd for what [renderMarkdown] leaves out only with spans.
+func (m *markdown) spanEnd(at int) int {
+	switch rest := m.text[at:]; {
+	case strings.HasPrefix(rest, "]("):
+		return max(at, m.ends[at+1])
+	case strings.HasPrefix(rest, "]["):
+		return max(at, m.closed(at+1, "[]"))
+	case rest[0] == '<':
+		return max(at, m.closed(at, "<>"))
+	case rest[0] == ' ' && (strings.HasPrefix(rest, " `") || strings.HasSuffix(m.text[:at], "`")):
+		return at + 1
+	default:
+		return at
+	}
+}
+
+// closed returns the end of the brackets that open at an offset. It is 0 if others open first.
+func (m *markdown) closed(at int, brackets string) int {
+	if n := strings.IndexAny(m.text[at+1:], brackets); n >= 0 && m.text[at+1+n] == brackets[1] {
+		return at + n + 2
+	}
+	return 0
+}
+
+func parentheses(text string) map[int]int {
+	ends := map[int]int{}
+	var open []int
+	for at := 0; at < len(text); at++ {
+		switch c := text[at]; {
+		case c == '\\':
+			at++
+		case c == '(':
+			open = append(open, at)
+		case c == ')' && len(open) > 0:
+			ends[open[len(open)-1]], open = at+1, open[:len(open)-1]
+		}
+	}
+	return ends
+}
