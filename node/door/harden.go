@@ -47,6 +47,10 @@ func Harden(texts map[string]string) (changes []Hardening) {
 		queries.Open = "find other users' conversations with LeanCloud's SDKs"
 	}
 	change(!s.Allow.PrivateQueries, queries)
+	change(!s.Push.VerifiedSender, Hardening{
+		Setting: pushVerifiedSender, To: "on", Effect: "push notifications that users write have their name as the title",
+		Open: "send push notifications and calls under another's name",
+	})
 	for _, l := range []struct {
 		class ratelimit.Class
 		limit int64

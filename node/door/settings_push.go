@@ -18,10 +18,13 @@ type PushSettings struct {
 
 	PerUser      bool   // a session in the foreground silences all of its user's devices
 	Placeholders string // a JSON object of texts, by the kind of element
+
+	VerifiedSender bool // the title of a notification whose content a user has set is their name
 }
 
 const (
-	pushNotice = "push.notice"
+	pushNotice         = "push.notice"
+	pushVerifiedSender = "push.verified_sender"
 
 	// pushServices says for which services an app has credentials, and of which version they
 	// are. It is set with them, and by nobody else.
@@ -38,11 +41,13 @@ func (s *Settings) push() []setting {
 	clients.Name = "push.clients"
 	perUser := toggle("", &s.Push.PerUser, "A session in the foreground silences all of its user's devices. When off, it silences only its own device.")
 	perUser.Name = "push.per_user"
+	verified := toggle("", &s.Push.VerifiedSender, "If a user sets the content of a message's or a call's push notification, its title is the name in their profile, and the keys of push.notice win over theirs. When off, they can choose any title.")
+	verified.Name = pushVerifiedSender
 	placeholders := checked(Setting{
 		Name: "push.placeholders", Default: "none", Values: `a JSON object, such as {"image":"[Photo]","custom":"[Sticker]"}`,
 		Help: "What ${text} and ${preview} show for an image, audio, video, file, location or custom element. The default is the kind in brackets, and nothing for custom elements.",
 	}, &s.Push.Placeholders, checkPlaceholders)
-	return []setting{withdraw, clients, perUser, placeholders, checked(Setting{
+	return []setting{withdraw, clients, perUser, verified, placeholders, checked(Setting{
 		Name: pushNotice, Default: "none", Values: `a JSON object, such as {"alert":"You have a new message","badge":"Increment"}`,
 		Help: "The default push notification for offline members, used when a message has no push data of its own. ${convId}, ${fromClientId}, ${timestamp}, ${senderName}, ${groupName}, ${text} and ${preview} are replaced with the message's values, which the push services then see.",
 	}, &s.Push.Notice, checkNotice)}

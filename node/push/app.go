@@ -28,6 +28,9 @@ type Settings struct {
 
 	PerUser      bool              // a session in the foreground silences all of its user's devices
 	Placeholders map[string]string // what templates show for an element, by its kind, in place of "[image]" and the like
+
+	// VerifiedSender gives a notification whose content a user has set that user's name as its title.
+	VerifiedSender bool
 }
 
 // route returns a device as it is reached: what no service of the app serves goes to the app's

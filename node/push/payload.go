@@ -28,6 +28,8 @@ type content struct {
 	words     object
 	overrides Overrides // of the sender; they win over the words
 	channel   string    // of notifications on Android; empty: that of the credentials
+
+	sender *senderData // nil: the words are the app's
 }
 
 // route is what push data say about how Apple's devices are reached.
@@ -146,6 +148,9 @@ func (c *route) steer(d *device) *device {
 // it is counted.
 func (c *content) notice(kind string) *service.Notice {
 	words := c.of(kind)
+	if c.sender != nil {
+		words = c.sender.restrict(kind, words)
+	}
 	n := &service.Notice{Title: words.text("title"), Text: words.text("alert"), Sound: words.text("sound"), Data: object{}}
 	var alert object
 	if json.Unmarshal(words["alert"], &alert) == nil && alert != nil {
@@ -167,8 +172,8 @@ func (c *content) notice(kind string) *service.Notice {
 	case kind == "apns":
 		n.Own = appleWords(words, alert, n.Data)
 		c.overrides.applyToApple(n.Own)
-	case kind == "fcm" && n.Data["payload"] == nil: // where LeanCloud's SDK looks for the app's keys
-		n.Data["payload"], _ = json.Marshal(n.Data) // never fails
+	case kind == "fcm" && n.Data[keyPayload] == nil:
+		n.Data[keyPayload], _ = json.Marshal(n.Data) // never fails
 	default:
 		n.Own = makerWords(kind, n.Data)
 	}
@@ -264,7 +269,12 @@ func (a *App) content(ctx context.Context, m subject, ofHook []byte) (*content, 
 	case !allowed:
 		o.Title, o.Description = "", ""
 	case !overrides:
-		return c, nil
+		return a.fromSender(ctx, m, c)
+	}
+	if o.Title+o.Description != "" && m.From != "" && a.settings.Load().VerifiedSender {
+		if o.Title, err = a.verifiedName(ctx, m.From); err != nil {
+			return nil, err
+		}
 	}
 	return a.render(ctx, m, o)
 }

@@ -143,6 +143,9 @@ func (r *ring) prepare(ctx context.Context, call *state.Call) error {
 			o.Title, o.Description = "", ""
 		}
 	}
+	if r.app.settings.Load().VerifiedSender {
+		o.Title = ""
+	}
 	o.Title = service.Shorten(cmp.Or(o.Title, name, string(call.Caller)), maxNameBytes)
 	o.Description = service.Shorten(cmp.Or(o.Description, "Incoming call"), maxTextBytes)
 	summary, _ := json.Marshal(map[string]any{ // never fails

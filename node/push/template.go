@@ -62,8 +62,8 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 	}
 	sender, group := service.Shorten(sender, maxNameBytes), service.Shorten(m.name, maxNameBytes)
 	c, _ := parse([]byte(fill(template, strings.NewReplacer( // it was checked when it was set
-		"${convId}", m.conversation, "${fromClientId}", string(m.From), "${timestamp}", strconv.FormatInt(m.Timestamp/1000, 10),
-		varSender, cmp.Or(sender, string(m.From)), "${groupName}", group, varText, text, varPreview, previewOf(sender, group, text),
+		"${convId}", m.conversation, "${fromClientId}", string(authorOf(m.Message)), "${timestamp}", strconv.FormatInt(m.Timestamp/1000, 10),
+		varSender, cmp.Or(sender, string(authorOf(m.Message))), "${groupName}", group, varText, text, varPreview, previewOf(sender, group, text),
 	))))
 	if c != nil {
 		c.overrides = shown
@@ -71,8 +71,20 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 	return c, nil
 }
 
+// authorOf returns who wrote a message's present text. Another user may edit it while its notification waits.
+func authorOf(m *state.Message) wire.UserID {
+	if m.More == nil {
+		return m.From
+	}
+	return cmp.Or(m.More.Editor, m.From)
+}
+
 // senderName returns the sender's nickname in the conversation, else the name in their profile.
+// After another user's edit it is that user's name.
 func (a *App) senderName(ctx context.Context, m *state.Message) (string, error) {
+	if author := authorOf(m); author != m.From {
+		return a.verifiedName(ctx, author)
+	}
 	if m.More != nil && m.More.Nickname+m.More.Face.Name != "" {
 		return cmp.Or(m.More.Nickname, m.More.Face.Name), nil
 	}
