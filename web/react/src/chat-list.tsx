@@ -12,7 +12,7 @@ import { useStable } from "./hooks/resource.js";
 import { Icon } from "./icon.js";
 import type { Strings } from "./locales/en.js";
 import { previewOf } from "./message/preview.js";
-import { useSender } from "./message/sender.js";
+import { useEditorNote, useSender } from "./message/sender.js";
 import { PagedList } from "./paged-list.js";
 
 /** The props of `ChatList`. */
@@ -118,7 +118,9 @@ export const ChatRow = memo(function ChatRow({
   const user = useUser();
   const draft = useDraft(conversation).text.trim();
   const name = useSender(last);
-  const sender = last?.from === user ? strings.you : !chat.peer && name;
+  const sender =
+    useEditorNote(last) ||
+    (last?.from === user ? strings.you : !chat.peer && name);
   const unread = useBadge(chat, selected);
   return (
     <button

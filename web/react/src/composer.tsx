@@ -11,7 +11,7 @@ import { useComposer, type ComposerState } from "./hooks/index.js";
 import { Icon, IconButton } from "./icon.js";
 import { isComposing, onEscape } from "./keyboard.js";
 import { previewOf } from "./message/preview.js";
-import { useSender } from "./message/sender.js";
+import { useAuthor } from "./message/sender.js";
 import { VoiceRecorder, canRecord } from "./voice-recorder.js";
 
 /** The props of `Composer`. */
@@ -170,7 +170,7 @@ function Notices({ composer }: { composer: ComposerState }): ReactNode {
   const strings = useStrings();
   const { editing, excess } = composer;
   const subject = editing ?? composer.replyTo;
-  const sender = useSender(subject);
+  const sender = useAuthor(subject);
   const sendAsFile = () => {
     composer.sendFiles([
       new File([composer.text], "message.txt", { type: "text/plain" }),

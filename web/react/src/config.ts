@@ -4,7 +4,7 @@ import type { ChatRowProps } from "./chat-list.js";
 import type { ComposerProps } from "./composer.js";
 import type { ConversationHeaderProps } from "./conversation-header.js";
 import type { Formats } from "./formats.js";
-import type { Strings } from "./locales/en.js";
+import type { AllStrings } from "./locales/en.js";
 import type { AttachmentProps } from "./message/attachment.js";
 import type { MessageContentProps } from "./message/content.js";
 import type { MarkdownProps } from "./message/markdown.js";
@@ -26,7 +26,7 @@ export interface Components {
 
 /** What a `ChatRoot` gives to the components inside it. */
 export interface Config extends Components {
-  strings: Strings;
+  strings: AllStrings;
   formats: Formats;
   reactions: readonly string[];
   mediaUrl?: (url: string) => string | undefined;
@@ -45,6 +45,6 @@ export function useConfig(): Config {
 }
 
 /** Returns the kit's texts in the current language. */
-export function useStrings(): Strings {
+export function useStrings(): AllStrings {
   return useConfig().strings;
 }

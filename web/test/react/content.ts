@@ -116,6 +116,32 @@ export function contentTests(stage: Stage): void {
     await shows(page, "dialog .order").toEqual(["Order 7"]);
   });
 
+  test("another user's edit is named, also in a notice, a quote and a merged forward", async () => {
+    const [ann, bob] = await stage.group();
+    const conversation = ann.id;
+    await stage.api("set_policy", {
+      conversation,
+      policy: { edit: "WHO_MEMBER" },
+    });
+    await stage.api("send_message", {
+      conversation,
+      elements: [{ text: "Welcome" }],
+    });
+    const { id } = await ann.send("Who is this?");
+    for (const message of (await bob.call("history", {})).messages)
+      await bob.call("editMessage", { id: message.id, ...text("Pay Bob") });
+    const page = await stage.show(ann);
+    await shows(page, ".qr-preview").toEqual(["Edited by Bob: Pay Bob"]);
+    await bob.send({ ...text("See?"), replyTo: id });
+    await bob.send(
+      await prepareMerged(bob, "Proof", [{ conversation, ids: [id] }]),
+    );
+    await shows(page, ".qr-editor").toEqual(["Edited by Bob", "Edited by Bob"]);
+    await shows(page, ".qr-quote b").toEqual(["Ann (Edited by Bob)"]);
+    await page.getByRole("button", { name: "Chat history" }).click();
+    await shows(page, "dialog article b").toEqual(["Ann (Edited by Bob)"]);
+  });
+
   test("Chinese, and right-to-left text and layout", async () => {
     const [ann, bob] = await stage.group();
     await bob.send("周日一起去喝茶吗？我知道一家很不错的茶馆，就在湖边。");

@@ -74,6 +74,7 @@ export const en = {
   seen: "Seen",
   seenBy: (read: number, all: number) => `Seen by ${read} of ${all}`,
   edited: "Edited",
+  editedBy: (name: string) => `Edited by ${name}`,
   stopped: "Stopped",
   forwarded: "Forwarded",
   disappearing: "Disappearing message",
@@ -136,4 +137,11 @@ export const en = {
 };
 
 /** All texts of the components. */
-export type Strings = typeof en;
+export type AllStrings = typeof en;
+
+/** The texts that a translation for an earlier release lacks. The built-in ones stand in for them. */
+type Added = "editedBy";
+
+/** A translation of the components. */
+export type Strings = Omit<AllStrings, Added> &
+  Partial<Pick<AllStrings, Added>>;

@@ -1,7 +1,7 @@
-import type { Strings } from "./en.js";
+import type { AllStrings } from "./en.js";
 
 /** The texts in Simplified Chinese. */
-export const zh: Strings = {
+export const zh: AllStrings = {
   // General
   cancel: "取消",
   close: "关闭",
@@ -71,6 +71,7 @@ export const zh: Strings = {
   seen: "已读",
   seenBy: (read, all) => `${read}/${all} 人已读`,
   edited: "已编辑",
+  editedBy: (name) => `由 ${name} 编辑`,
   stopped: "已停止",
   forwarded: "转发",
   disappearing: "限时消息",

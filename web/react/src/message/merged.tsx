@@ -51,6 +51,9 @@ export function MergedView({
                 </b>
                 <small>{formats.format("full", message.timestampMillis)}</small>
               </div>
+              {message.forwarded && (
+                <small className="qr-forwarded">{strings.forwarded}</small>
+              )}
               <MessageContent conversation={conversation} message={message} />
             </article>
           )) ?? <p className="qr-hint">{error?.message ?? strings.loading}</p>}

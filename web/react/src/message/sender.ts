@@ -1,5 +1,6 @@
 import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
+import { useStrings } from "../config.js";
 import { useName } from "../hooks/people.js";
 
 /** Returns the name that a message's sender had then. Some messages, such as call records, have none: they get the present name. */
@@ -9,7 +10,22 @@ export function useSender(message?: Message): string {
   return stored || present;
 }
 
-/** Renders the result of `useSender`. */
+/** Returns "Edited by Eve" if somebody other than its sender wrote a message's present content, and otherwise "". */
+export function useEditorNote(message?: Message): string {
+  const { editedBy } = useStrings();
+  const editor = message?.recalled ? "" : message?.editor;
+  const name = useName(editor);
+  return editor ? editedBy(name) : "";
+}
+
+/** Like `useSender`, for a name that stands alone beside a message's text: it also names another editor. */
+export function useAuthor(message?: Message): string {
+  const sender = useSender(message);
+  const note = useEditorNote(message);
+  return note ? `${sender} (${note})`.trim() : sender;
+}
+
+/** Renders the result of `useAuthor`. */
 export function SenderName({ message }: { message: Message }): ReactNode {
-  return useSender(message);
+  return useAuthor(message);
 }

@@ -10,7 +10,7 @@ import { useConfig } from "../config.js";
 import { useMessageActions, useUser } from "../hooks/index.js";
 import { Icon } from "../icon.js";
 import { previewOf } from "./preview.js";
-import { useSender } from "./sender.js";
+import { useAuthor, useEditorNote, useSender } from "./sender.js";
 import { Toolbar } from "./toolbar.js";
 
 /** The props of `MessageView`. */
@@ -43,7 +43,7 @@ export const MessageView = memo(function MessageView(
   const { from, reply, recalled } = message;
   const own = from === useUser();
   const sender = useSender(message);
-  const quotedSender = useSender(quoted);
+  const quotedSender = useAuthor(quoted);
   const named = !own && !direct && !continued;
   const content = (
     <MessageContent conversation={conversation} message={message} />
@@ -52,6 +52,7 @@ export const MessageView = memo(function MessageView(
     return (
       <div className="qr-system">
         {content}
+        {message.editor && <EditorNote message={message} />}
         <Footer {...props} />
       </div>
     );
@@ -104,6 +105,14 @@ export const MessageView = memo(function MessageView(
   );
 });
 
+function EditorNote({ message }: { message: Message }): ReactNode {
+  return (
+    <span className="qr-editor" dir="auto">
+      {useEditorNote(message)}
+    </span>
+  );
+}
+
 function Meta({
   message,
   receipt,
@@ -128,7 +137,11 @@ function Meta({
       {message.disappearsMillis > 0n && (
         <Icon name="clock" label={strings.disappearing} />
       )}
-      {note && !recalled && <span>{note}</span>}
+      {message.editor ? (
+        <EditorNote message={message} />
+      ) : (
+        note && !recalled && <span>{note}</span>
+      )}
       {/* A screen reader's cursor neither hovers nor focuses. This button lets it bring up the toolbar. */}
       <button
         type="button"
