@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/lean/leanrest"
+	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -58,6 +59,8 @@ var (
 	_ leanmessage.Host  = frontendHost{}
 	_ leanrest.Host     = frontendHost{}
 	_ leanrest.HookHost = frontendHost{}
+
+	_ moderation.FileHolder = restHost{}
 )
 
 // host is valid after openEdge.
@@ -67,6 +70,11 @@ func (n *Node) host() frontendHost {
 
 // ObjectsOf returns a node's store of all apps' objects, for a program that embeds the node.
 func ObjectsOf(n *Node) data.Store { return n.shardClient.Objects() }
+
+// reports returns the store of all apps' reports.
+func (h frontendHost) reports() moderation.Reports {
+	return moderation.Reports{Store: h.Objects(), Millis: h.Millis, Files: h.Client}
+}
 
 // Self implements [door.Host].
 func (h frontendHost) Self() wire.NodeID { return h.self }

@@ -49,7 +49,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Import:      admin.NewImport(n.meta, host),
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
 		WordLists:   admin.NewWordLists(n.meta, objects, logger),
-		Reports:     admin.NewReports(objects, host, wall),
+		Reports:     admin.NewReports(host.reports(), host),
 		Stats:       admin.NewAppStats(n.table, host, wall),
 		Bans:        admin.NewBans(host, n.sessions.Banned),
 		Activity:    admin.NewActivity(n.table, n.mux.Call, n.limiter.Storage, wall),

@@ -37,7 +37,7 @@ func (n *Node) openFiles(context.Context) error {
 	n.parts.run("file repair", stores.Steward.Run)
 	n.parts.run("pending file copies", stores.Steward.Pay)
 	n.parts.run("file checksums", stores.Steward.Check)
-	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Trusted: n.clock.Trusted, Logger: n.env.Logger}
+	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Reports: lateHost(n.host).reports, Trusted: n.clock.Trusted, Logger: n.env.Logger}
 	n.parts.run("orphaned files", orphans.Run)
 	n.parts.run("unfinished uploads", func(ctx context.Context) error {
 		files.Uploads{Store: stores, Objects: n.host().Objects()}.Run(ctx, objects, clock.Trusted(n.clock.Trusted).OrEpoch, n.env.Logger)

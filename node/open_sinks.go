@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/internal/sinks"
 	"github.com/quorate/quorate/node/lean/leanrest"
+	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/outbound"
@@ -34,7 +35,7 @@ func (n *Node) newSinks() {
 		Meta: n.meta, Interceptors: n.interceptors, Pushes: n.pushes, Tracer: n.env.Tracer,
 		Replicas: func() []*replicas.Replica { return n.shards.All() },
 		Router:   func() *route.Router { return n.router },
-		Objects:  host.Objects, HookCall: host.hookCall,
+		Objects:  host.Objects, Reports: host.reports, HookCall: host.hookCall,
 		Extra: n.env.Outlets, ObjectEvents: n.env.ObjectEvents,
 		Dialer: dialer, Wall: n.env.Wall, Logger: logger,
 	})
@@ -63,6 +64,8 @@ func (h lateHost) Millis() int64 { return h().Millis() }
 func (h lateHost) Go(task func(context.Context)) { h().Go(task) }
 
 func (h lateHost) Objects() data.Store { return h().Objects() }
+
+func (h lateHost) reports() moderation.Reports { return h().reports() }
 
 func (h lateHost) Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error) {
 	return h().Ask(ctx, app, user, root, r)

@@ -82,7 +82,14 @@ func reportedText(r *moderation.Report) string {
 	if r.Message.Bytes != nil {
 		m.Body = r.Message.Bytes
 	}
-	return oneLine(string(r.Message.From) + ": " + shownText(&m))
+	author, text := string(r.Message.From), shownText(&m)
+	if r.Message.Editor != "" {
+		author += " (edited by " + string(r.Message.Editor) + ")"
+	}
+	if len(r.Message.Files) > 0 {
+		text += fmt.Sprintf(" (files of %s: %s)", r.Conversation, strings.Join(r.Message.Files, " "))
+	}
+	return oneLine(author + ": " + text)
 }
 
 type appReportsKeepCmd struct{ judging }

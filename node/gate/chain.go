@@ -5,8 +5,8 @@ import (
 	"log/slog"
 	"runtime/debug"
 	"slices"
-	"sync"
 
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -17,14 +17,8 @@ type Line struct {
 	waits bool
 	run   func(task func(context.Context))
 
-	order  *order
+	order  *tasks.Order[place] // of acts that wait
 	logger *slog.Logger
-}
-
-// order is that of acts which wait.
-type order struct {
-	mu   sync.Mutex
-	last map[place]chan struct{} // closed when the last act that waits there has left; guarded by mu
 }
 
 // place is where acts keep their order.
@@ -39,7 +33,7 @@ func New(run func(task func(context.Context)), gates ...Gate) *Line {
 	if len(gates) == 0 {
 		return nil
 	}
-	return &Line{gates: gates, waits: slices.ContainsFunc(gates, Gate.Waits), run: run, order: &order{last: map[place]chan struct{}{}}, logger: slog.New(slog.DiscardHandler)}
+	return &Line{gates: gates, waits: slices.ContainsFunc(gates, Gate.Waits), run: run, order: new(tasks.Order[place]), logger: slog.New(slog.DiscardHandler)}
 }
 
 // LogTo has the line say what is wrong with its gates. It may be nil.
@@ -64,7 +58,7 @@ func (l *Line) Pass(a *Act, next func(*Refusal)) {
 		next(l.ask(context.Background(), a))
 		return
 	}
-	before, leave := l.order.enter(place{a.By, a.Conversation})
+	before, leave := l.order.Enter(place{a.By, a.Conversation})
 	l.run(func(ctx context.Context) {
 		defer leave()
 		refusal := l.ask(ctx, a)
@@ -99,22 +93,4 @@ func (l *Line) guarded(ctx context.Context, g Gate, a *Act) (r *Refusal) {
 		}
 	}()
 	return g.Pass(ctx, a)
-}
-
-// enter queues an act behind those of its place. before is closed when they have left; nil:
-// there are none.
-func (l *order) enter(at place) (before <-chan struct{}, leave func()) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	own := make(chan struct{})
-	before = l.last[at]
-	l.last[at] = own
-	return before, func() {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		close(own)
-		if l.last[at] == own {
-			delete(l.last, at)
-		}
-	}
 }

@@ -62,8 +62,8 @@ func TestOrder(t *testing.T) {
 		if want := []string{"50", "300", "200", "100"}; !slices.Equal(got, want) || time.Since(began) != 300*time.Millisecond {
 			t.Errorf("%v after %v, want %v after 300ms", got, time.Since(began), want)
 		}
-		if len(l.order.last) != 0 {
-			t.Errorf("%d places are kept", len(l.order.last))
+		if !l.order.Idle() {
+			t.Error("acts still wait")
 		}
 	})
 }

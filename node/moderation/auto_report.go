@@ -39,7 +39,7 @@ func (w *Watch) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID
 		if e.Message == nil || !e.CompletesMessage() && e.Kind != state.EntryEdited {
 			continue
 		}
-		c := check(list, e.Message.ContentType, e.Message.Body)
+		c := check(list, e.Message.ContentType, e.Message.Body, e.Message.Is(state.TraitStreamed))
 		if c.Action != words.Report {
 			continue
 		}

@@ -4,7 +4,8 @@
 //   - lists.go: where word lists live, and which one is in force;
 //   - filter.go: the lists on a node, as a gate that messages pass before they are stored;
 //   - auto_report.go: words that are only reported, found once a message is stored;
-//   - reports.go: reports, and what was decided about them.
+//   - reports.go: reports, and what was decided about them;
+//   - evidence.go: the files of reported messages, which are kept until the decision.
 //
 // What always holds:
 //

@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"bytes"
 	"context"
 	"maps"
 	"slices"
@@ -59,7 +60,7 @@ func (f *Filter) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	if !hasBody {
 		return nil
 	}
-	switch c := checkMessage(list, &a.Message); c.Action {
+	switch c := checkMessage(list, a); c.Action {
 	case words.Refuse:
 		return &gate.Refusal{Code: CodeHidden, Detail: "the message has a word that is not allowed here"}
 	case words.Replace:
@@ -75,16 +76,16 @@ func (f *Filter) Allows(ctx context.Context, document []byte) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	whole := slices.Concat([]byte(`{"all":`), document, []byte("}")) // of a typed message only one text would count
-	return check(list, "", whole).Action == 0, nil
+	whole := slices.Concat([]byte(`{"all":`), bytes.ToValidUTF8(document, []byte("\ufffd")), []byte("}")) // of a typed message only one text would count
+	return list.CheckBody("", whole).Action == 0, nil
 }
 
 // check looks at a message as it is stored.
-func check(list *words.List, contentType string, body []byte) words.Checked {
-	if contentType == state.PlainContent {
-		contentType = ""
+func check(list *words.List, contentType string, body []byte, mayBeStreamed bool) words.Checked {
+	if mayBeStreamed {
+		return list.CheckMarkdown(state.ShownType(contentType), body)
 	}
-	return list.CheckBody(contentType, body)
+	return list.CheckBody(state.ShownType(contentType), body)
 }
 
 // held is a list that a node has read, and reads anew when another one is in force.

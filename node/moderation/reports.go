@@ -43,6 +43,9 @@ type Reported struct {
 	ContentType string          `json:"content_type,omitempty"`
 	Typed       json.RawMessage `json:"typed,omitempty"` // of an SDK of LeanMessage
 	Bytes       []byte          `json:"bytes,omitempty"` // of a message that is no text
+
+	Editor wire.UserID `json:"editor,omitempty"` // who had edited it last, if not its sender
+	Files  []string    `json:"files,omitempty"`  // the ids of its uploaded and merged files
 }
 
 // Verdict is what was decided about a message.
@@ -73,6 +76,7 @@ func (e *DecidedError) Error() string {
 type Reports struct {
 	Store  data.Store
 	Millis func() int64 // the wall clock
+	Files  FileHolder   // nil: the files of reported messages are not kept
 }
 
 const (
@@ -82,7 +86,7 @@ const (
 	columnOpen     = "open"
 )
 
-// Make keeps a report about a message, and returns it. Who reports it again changes nothing.
+// Make keeps a report about a message, with its files, and returns it. Who reports it again changes nothing.
 func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *state.Message) (*Report, error) {
 	full := *report
 	full.Message = Reported{ID: m.ID, From: m.From, Timestamp: m.Sent(), ContentType: m.ContentType}
@@ -90,6 +94,10 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 		full.Message.ContentType = ""
 	}
 	full.Message.Text, full.Message.Typed, full.Message.Bytes = wire.ForPrograms(full.Message.ContentType, m.Body)
+	if m.More != nil {
+		full.Message.Editor = m.More.Editor
+	}
+	full.Message.Files = filesOf(m)
 	full.ID, full.At = full.idOf(m.Edited), r.Millis()
 	document, err := json.Marshal(full)
 	if err != nil {
@@ -102,13 +110,16 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 			{Path: columnOpen, Op: jsonop.Set, Value: json.RawMessage("true")},
 		},
 	})
+	var stored *Report
 	if errors.Is(err, data.ErrExists) {
-		return r.Get(ctx, app, full.ID)
+		stored, err = r.Get(ctx, app, full.ID)
+	} else if err == nil {
+		stored, err = reportOf(o)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return reportOf(o)
+	return stored, r.hold(ctx, app, stored, m.Seq)
 }
 
 // idOf is the same for whatever one user says of a message, or the word list of one version of it.
@@ -194,5 +205,9 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 	if err != nil {
 		return nil, err
 	}
-	return reportOf(o)
+	report, err := reportOf(o)
+	if err == nil {
+		_ = r.release(ctx, app, report.Conversation, id, report.Message.Files) // the decision stands, and ReleaseIfSettled catches up
+	}
+	return report, err
 }

@@ -14,7 +14,7 @@ func TestReports(t *testing.T) {
 	now := int64(1000)
 	millis := func() int64 { now++; return now }
 	store := datatest.New(millis)
-	r := Reports{store, millis}
+	r := Reports{Store: store, Millis: millis}
 	m := &state.Message{ID: "m1", From: "tom", Timestamp: 900, Body: []byte("a rude word"), ContentType: state.PlainContent}
 	first, err := r.Make(t.Context(), app, &Report{By: "jerry", Reason: "rude", Conversation: "tea"}, m)
 	if err != nil {
@@ -55,7 +55,7 @@ func TestReports(t *testing.T) {
 func TestWatch(t *testing.T) {
 	millis := func() int64 { return 1 }
 	store := datatest.New(millis)
-	l, r := Lists{store}, Reports{store, millis}
+	l, r := Lists{store}, Reports{Store: store, Millis: millis}
 	w := NewWatch(func() Lists { return l }, func() Reports { return r }, app)
 	w.Want(door.WordSettings{Report: put(t, l, "mild"), Refuse: "of another"})
 	mild := &state.Message{ID: "m1", From: "tom", Body: []byte("mild"), ContentType: state.PlainContent}

@@ -193,3 +193,37 @@ func readFileIDs(in *bin.Reader) []string {
 	}
 	return kernel.ReadIDs[string](in, MaxFilesPerMessage)
 }
+
+// MayNameFiles is a cheap test for whether a body has elements with uploaded or merged files. Decoders
+// accept their keys in any case, and with escapes.
+func MayNameFiles(body []byte) bool {
+	if !wire.MayBeTyped(body) {
+		return false
+	}
+	for i, b := range body {
+		switch rest := body[i+1:]; {
+		case b == '_' && (startsWithLetters(rest, "upload") || startsWithLetters(rest, "merged")):
+			return true
+		case b == '\\' && len(rest) > 3 && string(rest[:3]) == "u00" && '4' <= rest[3] && rest[3] <= '7': // a letter or an underscore
+			return true
+		}
+	}
+	return false
+}
+
+// startsWithLetters compares with lower-case ASCII letters in either case, without Unicode tables.
+func startsWithLetters(b []byte, letters string) bool {
+	for i := range len(letters) {
+		if i == len(b) || b[i]|('a'-'A') != letters[i] {
+			return false
+		}
+	}
+	return true
+}
+
+// unnameFiles makes a streamed text that spells out elements with files a mere text: nobody has checked those files.
+func (m *Message) unnameFiles(t *txn) {
+	if t.AtLevel(18) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
+		m.ContentType = "text/markdown"
+	}
+}

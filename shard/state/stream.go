@@ -122,6 +122,7 @@ func chunkKey(stream []byte, end uint32) []byte { return appendSeq(slices.Clip(s
 // endStream moves the text into the message's row, and logs that as an edit, which every client understands.
 func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) kernel.Result {
 	c.loadStreamText(t, m)
+	m.unnameFiles(t)
 	key := streamKey(c.scope, m.Seq)
 	deleteBetween(t, chunkKey(key, 0), kernel.PrefixEnd(key))
 	left := Stream{Written: s.Written, Altered: s.Altered}

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
@@ -32,8 +31,8 @@ type Reports struct {
 }
 
 // NewReports returns the handler.
-func NewReports(objects data.Store, shards Proposer, wall clock.Wall) *Reports {
-	return &Reports{reports: moderation.Reports{Store: objects, Millis: wall.Millis}, shards: shards}
+func NewReports(reports moderation.Reports, shards Proposer) *Reports {
+	return &Reports{reports: reports, shards: shards}
 }
 
 func (h *Reports) list(rw http.ResponseWriter, r *http.Request) {

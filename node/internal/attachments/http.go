@@ -43,7 +43,7 @@ func (s *Service) authorize(ctx context.Context, token string) (l link, file sta
 	if l.purpose != forAnyone && s.Shards.Millis() >= l.expires {
 		return l, file, wire.Errorf(wire.CodeUnauthenticated, "", "the link has expired: request a new one")
 	}
-	file, err = s.load(ctx, l.Reader, l.id)
+	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // a permanent link has no user either, but is not the app's
 	switch {
 	case err != nil && !isDenial(err):
 		return l, file, err

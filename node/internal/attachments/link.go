@@ -67,7 +67,7 @@ const operatorLinkTTL = 5 * time.Minute
 
 // Links returns download links for the files that a reader may see. Those for an operator key are short-lived.
 func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, operator bool) (*pb.FileLinks, error) {
-	found, err := s.find(ctx, r, ids, false)
+	found, err := s.find(ctx, r, filesRequest{IDs: ids, Evidence: true})
 	if err != nil {
 		return nil, err
 	}

@@ -43,14 +43,19 @@ type filesRequest struct {
 	IDs          []string
 	Now          int64
 	Parts        bool // return them too
+	Evidence     bool `json:",omitempty"` // for the app: also return the files that reports hold
 }
 
 // FilesQuery returns a file or nil for each id.
 var FilesQuery = query.NewKind("files", query.FilesJSON, query.JSON[filesRequest](), query.JSON[[]*state.File]()).WithBinary(query.Files) //nolint:gochecknoglobals // a kind of query
 
 // Answer is the handler of [FilesQuery].
-func Answer(st *state.State, from query.Header, q filesRequest) ([]*state.File, error) {
-	found, err := st.Files.Get(state.Reader{App: from.App, Conversation: q.Conversation, User: from.User}, q.IDs, q.Now)
+func Answer(st *state.State, from query.Header, q filesRequest) (found []*state.File, err error) {
+	if q.Evidence && from.User == "" {
+		found, err = st.Files.Evidence(from.App, q.Conversation, q.IDs, q.Now)
+	} else {
+		found, err = st.Files.Get(state.Reader{App: from.App, Conversation: q.Conversation, User: from.User}, q.IDs, q.Now)
+	}
 	for _, file := range found {
 		if file != nil && !q.Parts {
 			file.Parts = nil
@@ -59,13 +64,14 @@ func Answer(st *state.State, from query.Header, q filesRequest) ([]*state.File, 
 	return found, err
 }
 
-// find returns a file or nil for each id.
-func (s *Service) find(ctx context.Context, r state.Reader, ids []string, parts bool) (found []*state.File, _ error) {
-	found, err := query.One(ctx, s.Shards.Queries(), FilesQuery, query.To(r.App, r.User, r.Conversation), filesRequest{r.Conversation, ids, s.Shards.Millis(), parts})
+// find returns a file or nil for each id. It fills in the request's conversation and time.
+func (s *Service) find(ctx context.Context, r state.Reader, q filesRequest) (found []*state.File, _ error) {
+	q.Conversation, q.Now = r.Conversation, s.Shards.Millis()
+	found, err := query.One(ctx, s.Shards.Queries(), FilesQuery, query.To(r.App, r.User, r.Conversation), q)
 	if err != nil {
 		return nil, err
 	}
-	if len(found) != len(ids) {
+	if len(found) != len(q.IDs) {
 		return nil, errors.New("a malformed list of files from another node")
 	}
 	return found, nil
@@ -77,7 +83,12 @@ func errNoFile() *wire.Error {
 
 // load returns one file with its parts.
 func (s *Service) load(ctx context.Context, r state.Reader, id string) (state.FileRow, error) {
-	found, err := s.find(ctx, r, []string{id}, true)
+	return s.loadAs(ctx, r, id, false)
+}
+
+// loadAs is load, and with evidence lets the app have a file that only a report keeps.
+func (s *Service) loadAs(ctx context.Context, r state.Reader, id string, evidence bool) (state.FileRow, error) {
+	found, err := s.find(ctx, r, filesRequest{IDs: []string{id}, Parts: true, Evidence: evidence})
 	if err != nil {
 		return state.FileRow{}, err
 	}

@@ -37,7 +37,7 @@ func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches boo
 	case moderation.ReportClass:
 		var r moderation.Report
 		column(moderation.ColumnReport, &r)
-		users, matches = append(users, r.By, r.Message.From), e.Conversation != "" && e.Conversation.Includes(r.Conversation)
+		users, matches = append(users, r.By, r.Message.From, r.Message.Editor), e.Conversation != "" && e.Conversation.Includes(r.Conversation)
 	case files.Class:
 		matches = files.BelongsTo(d, e.User)
 	case announcement.Class:

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
 )
@@ -24,11 +25,12 @@ const (
 )
 
 // Orphans deletes the files that have lost their message or were never sent, in the shards that
-// the node leads. Nobody can read them by then. Set all fields before use.
+// the node leads. Nobody can read them by then, and no report holds them. Set all fields before use.
 type Orphans struct {
 	Replicas *replicas.Set
 	Router   *route.Router
 	Store    files.Store
+	Reports  func() moderation.Reports
 	Trusted  clock.Trusted
 	Logger   *slog.Logger
 }
@@ -37,6 +39,9 @@ type Orphans struct {
 func (o *Orphans) Run(ctx context.Context) error {
 	for wait := firstCollection; clock.Sleep(ctx, wait) == nil; wait = collectEvery {
 		for _, r := range o.Replicas.All() {
+			if err := o.releaseHolds(ctx, r); err != nil && ctx.Err() == nil {
+				o.Logger.Warn("the files of settled reports were not released; the next round tries again", "shard", r.ID, "error", err)
+			}
 			var err error
 			for more := true; more && err == nil && r.Leads(); {
 				more, err = o.collect(ctx, r)
@@ -47,6 +52,24 @@ func (o *Orphans) Run(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// releaseHolds frees the files of reports that were erased, or whose decision could not release them.
+func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
+	if !r.Leads() {
+		return nil
+	}
+	var holds []state.Hold
+	err := r.State.Files.EachHeldOrphan(o.Trusted.OrEpoch().UnixMilli(), func(h state.Hold) bool {
+		holds = append(holds, h)
+		return len(holds) < orphansPerScan && ctx.Err() == nil
+	})
+	for ; err == nil && len(holds) > 0; holds = holds[1:] {
+		one, cancel := context.WithTimeout(ctx, dropTimeout)
+		err = o.Reports().ReleaseIfSettled(one, holds[0])
+		cancel()
+	}
+	return err
 }
 
 func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, failed error) {

@@ -25,11 +25,12 @@ func check(m *pb.Message, user wire.UserID) error {
 	}
 }
 
-// copyOf keeps a message's content and sender, and nothing that belongs to its conversation.
+// copyOf keeps a message's content and who wrote it, and nothing that belongs to its conversation.
 func copyOf(m *pb.Message, position wire.Seq) state.MergedMessage {
 	return state.MergedMessage{
 		Position: position, From: wire.UserID(m.GetFrom()), Face: state.Face{Name: m.GetSender().GetName(), Avatar: m.GetSender().GetAvatar()},
 		Timestamp: m.GetTimestampMillis(), ContentType: m.GetContentType(), Body: m.GetBody(), Custom: m.GetCustom(),
+		Editor: wire.UserID(m.GetEditor()), Forwarded: m.GetForwarded(),
 	}
 }
 
@@ -38,6 +39,7 @@ func Message(m *state.MergedMessage) *pb.Message {
 	out := &pb.Message{
 		Seq: uint64(m.Position), From: string(m.From), TimestampMillis: m.Timestamp,
 		ContentType: m.ContentType, Body: m.Body, Custom: m.Custom, Elements: protocol.Elements(m.ContentType, m.Body),
+		Editor: string(m.Editor), Forwarded: m.Forwarded,
 	}
 	if m.Face != (state.Face{}) {
 		out.Sender = &pb.Sender{Name: m.Face.Name, Avatar: m.Face.Avatar}

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
@@ -61,6 +62,8 @@ type Dispatcher struct {
 	Overloaded func(wire.Slot) bool
 	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
+
+	readingFiles tasks.Order[lane] // requests that wait for the files of a message
 }
 
 // Do implements [session.Backend].
@@ -98,7 +101,14 @@ func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Requ
 		c.fail(err)
 		return
 	}
-	if chain := d.Interceptors(caller.App); chain != nil {
+	if !c.awaitFiles() {
+		c.pass()
+	}
+}
+
+// pass runs the handler, after the app's interceptors if it has any.
+func (c *call) pass() {
+	if chain := c.Interceptors(c.caller.App); chain != nil {
 		c.intercept(chain)
 		return
 	}

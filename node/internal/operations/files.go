@@ -8,7 +8,6 @@ import (
 	"math"
 	"mime"
 	"strings"
-	"unicode"
 
 	"github.com/quorate/quorate/node/internal/mediatype"
 	"github.com/quorate/quorate/node/internal/protocol"
@@ -32,8 +31,7 @@ func beginUpload(ctx context.Context, c *call) (*pb.Response, error) {
 
 func fileHeader(c *call, r *pb.BeginUpload) state.FileHeader {
 	name := c.Text("name", r.GetName(), maxFileName)
-	// Receivers may save the file under this name. An override of the text direction would disguise its extension.
-	if strings.Trim(name, ". ") == "" || strings.ContainsAny(name, "/\\\u202d\u202e") || strings.ContainsFunc(name, unicode.IsControl) {
+	if !protocol.IsFileName(name) {
 		c.Fail(wire.CodeInvalid, "a file needs a name without a directory or control characters")
 	}
 	kind, parameters, err := mime.ParseMediaType(cmp.Or(c.Text("content_type", r.GetContentType(), maxFileType), mediatype.OfName(name)))

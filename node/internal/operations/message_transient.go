@@ -27,7 +27,7 @@ func TransientMessage(k *protocol.Checker, from wire.UserID, r *pb.SendMessage, 
 	if len(r.GetTargets())+len(r.GetMentions()) > 0 || r.GetMentionAll() || r.Carries() {
 		k.Fail(wire.CodeInvalid, "a transient message has nothing but its content")
 	}
-	if len(protocol.FileIDs(r.GetContentType(), r.GetBody())) > 0 {
+	if len(protocol.FileIDs(state.ShownType(r.GetContentType()), r.GetBody())) > 0 {
 		k.Fail(wire.CodeInvalid, "an uploaded file needs a stored message, not a transient one")
 	}
 	priority := priorityOf(k, r)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -147,13 +148,13 @@ func MediaOf(e *pb.Element) *pb.Media {
 	return cmp.Or(e.GetImage(), e.GetAudio(), e.GetVideo(), e.GetFile())
 }
 
-// FileIDs returns the ids of the uploaded and merged files among a body's elements.
+// FileIDs returns the ids of the uploaded and merged files among a body's elements. That of a merged one may be empty.
 func FileIDs(contentType string, body []byte) (ids []string) {
-	if !wire.MayBeTyped(body) || !bytes.Contains(body, []byte(`"_upload"`)) {
+	if !state.MayNameFiles(body) {
 		return nil
 	}
 	for _, e := range Elements(contentType, body) {
-		if id := cmp.Or(MediaOf(e).GetFileId(), e.GetMerged().GetFileId()); id != "" {
+		if id := cmp.Or(MediaOf(e).GetFileId(), e.GetMerged().GetFileId()); id != "" || e.GetMerged() != nil {
 			ids = append(ids, id)
 		}
 	}

@@ -19,7 +19,7 @@ func Message(m *state.Message) *pb.Message {
 	out := &pb.Message{
 		Id: string(m.ID), Seq: uint64(m.Seq), Offset: uint64(m.Offset), From: string(m.From), TimestampMillis: m.ShownTime(),
 		Body: m.Body, ContentType: state.ShownType(m.ContentType), Mentions: stringsOf(m.Mentions), MentionAll: m.MentionAll, Targets: stringsOf(m.Targets),
-		EditedMillis: m.Edited, Recalled: m.Recalled, Elements: Elements(state.ShownType(m.ContentType), m.Body),
+		EditedMillis: m.Edited, Recalled: m.Recalled, Elements: elementsOf(m),
 	}
 	if m.More != nil {
 		addOptionalFields(out, m)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -26,6 +27,9 @@ const (
 	maxPropertyBytes    = 16 << 10
 	maxContentTypeBytes = 128
 )
+
+// reservedTypes begins the content types by which hooks tell a call's invitation from a message.
+const reservedTypes = "application/vnd.quorate."
 
 // Checker validates the fields of a request while they are converted, and keeps
 // the first error. After an error, its results must not be used.
@@ -133,6 +137,9 @@ func (k *Checker) Content(body []byte, contentType string) {
 		k.Fail(wire.CodeLimit, "body has %d bytes, but the limit is %d", len(body), wire.MaxBodyBytes)
 	}
 	k.Text("content type", contentType, maxContentTypeBytes)
+	if kind := strings.TrimSpace(contentType); len(kind) >= len(reservedTypes) && strings.EqualFold(kind[:len(reservedTypes)], reservedTypes) {
+		k.Fail(wire.CodeInvalid, "content types that begin with %s are the cluster's: choose another", reservedTypes)
+	}
 }
 
 // Properties checks that all values are JSON. It sorts them by name, so that the
@@ -189,5 +196,8 @@ func CheckWill(w *pb.Will) error {
 	k := Checker{Op: "session.open"}
 	k.Conversation(w.GetConversation())
 	k.Content(w.GetBody(), w.GetContentType())
+	if len(FileIDs(state.ShownType(w.GetContentType()), w.GetBody())) > 0 {
+		k.Fail(wire.CodeInvalid, "a will cannot have an uploaded or merged file")
+	}
 	return k.Err
 }

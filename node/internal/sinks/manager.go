@@ -43,6 +43,7 @@ type Options struct {
 	Replicas func() []*replicas.Replica
 	Router   func() *route.Router
 	Objects  func() data.Store
+	Reports  func() moderation.Reports
 	// HookCall reads the accounts and files that the after-hook of an event is called with.
 	HookCall func(context.Context, wire.AppID, *document.Event) (*hooks.Call, error)
 

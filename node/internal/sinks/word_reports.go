@@ -15,7 +15,7 @@ func (m *Manager) wordReporter(app wire.AppID, s door.WordSettings) *moderation.
 	}
 	w := m.wordReports[app]
 	if w == nil {
-		w = moderation.NewWatch(m.wordLists, m.reports, app)
+		w = moderation.NewWatch(m.wordLists, m.opts.Reports, app)
 		m.wordReports[app] = w
 	}
 	w.Want(s)
@@ -23,7 +23,3 @@ func (m *Manager) wordReporter(app wire.AppID, s door.WordSettings) *moderation.
 }
 
 func (m *Manager) wordLists() moderation.Lists { return moderation.Lists{Store: m.opts.Objects()} }
-
-func (m *Manager) reports() moderation.Reports {
-	return moderation.Reports{Store: m.opts.Objects(), Millis: m.opts.Wall.Millis}
-}

@@ -7,11 +7,13 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
+	"github.com/quorate/quorate/wire/pb"
 )
 
 // maxPatches is how many messages one command may change.
@@ -66,6 +68,9 @@ func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow do
 	case wire.ValidID(p.GetMid()) != nil || !isAt(id, p):
 		return 0, errorf(CodeMessageNotFound, "no message has this id and time")
 	}
+	if err := c.dropNewFiles(ctx, id, p); err != nil {
+		return 0, patchCodes.failed(err)
+	}
 	if line := c.host().Gates(c.app); line != nil {
 		if act, err = c.interceptPatch(ctx, line, p); err != nil {
 			return 0, err
@@ -87,6 +92,24 @@ func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow do
 		c.pushRewritten(ctx, act, p.GetCid(), p.GetTimestamp(), r.Timestamp)
 	}
 	return r.Timestamp, nil
+}
+
+// dropNewFiles leaves an edit only those uploaded and merged files that its message has, as it has them.
+func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *leanpb.PatchItem) error {
+	body := []byte(p.GetData())
+	if len(protocol.FileIDs("", body)) == 0 {
+		return nil
+	}
+	a, err := c.host().Ask(ctx, c.app, c.user, string(id), &ask.Request{History: &ask.History{Conversation: id, IDs: []wire.MessageID{wire.MessageID(p.GetMid())}}})
+	if err != nil {
+		return err
+	}
+	var kept []*pb.Element
+	for _, m := range a.History.Messages {
+		kept = protocol.Elements(state.ShownType(m.ContentType), m.Body)
+	}
+	p.Data = new(string(protocol.WithoutFiles(body, kept)))
+	return nil
 }
 
 // isAt tells whether the id is that of a message of the item's time, as far as

@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -53,12 +54,13 @@ func (c *client) checkDirect(m *leanpb.DirectCommand) *Error {
 	return nil
 }
 
-// content is a message's body and content type.
+// content is a message's body and content type. An SDK cannot own an uploaded or merged file, but may
+// send on a message that names one.
 func content(m *leanpb.DirectCommand) (body []byte, contentType string) {
 	if m.BinaryMsg != nil {
 		return m.GetBinaryMsg(), ask.BinaryContent
 	}
-	return []byte(m.GetMsg()), ""
+	return protocol.WithoutFiles([]byte(m.GetMsg()), nil), ""
 }
 
 // mentioned are the users that a message mentions, without what is no user's id.

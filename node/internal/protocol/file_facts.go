@@ -1,0 +1,121 @@
+package protocol
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"unicode"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// FileFacts is what the cluster knows about the files that a body names, by their ids.
+type FileFacts struct {
+	Uploads map[string]*pb.Media // as finish_upload returns them
+	Counts  map[string]uint32    // of the copies in merged files
+}
+
+// Correct returns a body of elements in which nothing contradicts the facts. What the sender has left
+// out stays out, and what the cluster has not measured stays as it is.
+func (f FileFacts) Correct(body []byte) []byte {
+	return rewriteParts(body, func(t *typed) {
+		if t.File != nil && t.File.ID != "" {
+			t.File.correct(f.Uploads[t.File.ID])
+		}
+		if t.Merged != nil && t.Merged.Count != 0 {
+			t.Merged.Count = f.Counts[t.Merged.ID]
+		}
+	})
+}
+
+func (f *typedFile) correct(known *pb.Media) {
+	if known == nil { // apply refuses it, unless the upload is finished by then
+		*f = typedFile{ID: f.ID, ObjectID: f.ID}
+		return
+	}
+	m := &f.Meta
+	if m.Size != 0 {
+		m.Size = float64(known.GetSize())
+	}
+	if m.Name != "" && !mayRename(known.GetName(), m.Name) {
+		m.Name = known.GetName()
+	}
+	correct(&f.URL, known.GetUrl())
+	correct(&m.Format, known.GetFormat())
+	correct(&m.Width, float64(known.GetWidth()))
+	correct(&m.Height, float64(known.GetHeight()))
+	correct(&m.Duration, known.GetSeconds())
+}
+
+func correct[T comparable](stated *T, known T) {
+	if *stated != *new(T) {
+		*stated = cmp.Or(known, *stated)
+	}
+}
+
+// mayRename reports whether a message may show a file under another name than it is downloaded with.
+func mayRename(stored, shown string) bool {
+	return IsFileName(shown) && (path.Ext(stored) == "" || strings.EqualFold(path.Ext(stored), path.Ext(shown)))
+}
+
+// IsFileName reports whether receivers can save a file under a name. An override of the text direction would disguise its extension.
+func IsFileName(name string) bool {
+	return strings.Trim(name, ". ") != "" && !strings.ContainsAny(name, "/\\\u202d\u202e") && !strings.ContainsFunc(name, unicode.IsControl)
+}
+
+// WithoutFiles returns a plain body without its references to uploaded and merged files, except in
+// the elements to keep. An attachment keeps its URL.
+func WithoutFiles(body []byte, keep []*pb.Element) []byte {
+	if len(FileIDs("", body)) == 0 {
+		return body
+	}
+	return rewriteParts(body, func(t *typed) {
+		if e := t.element(); slices.ContainsFunc(keep, func(kept *pb.Element) bool { return proto.Equal(kept, e) }) {
+			return
+		}
+		if t.Merged = nil; t.File != nil {
+			t.File.ID = ""
+		}
+	})
+}
+
+// rewriteParts changes each part of a body that can be an element. If that changes nothing, the
+// body stays byte for byte. Otherwise it keeps the app's own keys at its top level.
+func rewriteParts(body []byte, change func(*typed)) []byte {
+	var t typed
+	_ = json.Unmarshal(body, &t)  // as in Elements
+	before, _ := marshalPlain(&t) // it was JSON
+	change(&t)
+	for i := range t.More {
+		change(&t.More[i])
+	}
+	after, _ := marshalPlain(&t)
+	if bytes.Equal(before, after) {
+		return body
+	}
+	var own map[string]json.RawMessage
+	_ = json.Unmarshal(body, &own) // it has elements, so it is an object
+	maps.DeleteFunc(own, func(key string, _ json.RawMessage) bool {
+		return slices.ContainsFunc([]string{"_lctype", "_lctext", "_lcfile", "_lcloc", "_custom", "_more", "_merged", "_order"}, func(known string) bool { return strings.EqualFold(key, known) })
+	})
+	if len(own) == 0 {
+		return after
+	}
+	rest, _ := marshalPlain(own)
+	return slices.Concat(after[:len(after)-1], []byte(","), rest[1:])
+}
+
+// elementsOf returns a message's elements. The text of an open stream has passed no check of files, so it can name none.
+func elementsOf(m *state.Message) []*pb.Element {
+	if m.Streaming() && state.MayNameFiles(m.Body) {
+		return nil
+	}
+	return Elements(state.ShownType(m.ContentType), m.Body)
+}

@@ -1,0 +1,46 @@
+package tasks
+
+import (
+	"sync"
+	"sync/atomic"
+)
+
+// Order lets concurrent tasks with the same key finish in the order in which they entered. The zero
+// value is ready to use.
+type Order[K comparable] struct {
+	entered atomic.Int64 // tasks that have not left
+
+	mu   sync.Mutex
+	last map[K]chan struct{} // closed when the last task with that key has left
+}
+
+// Enter queues a task. Before is closed when the previous task with its key has left, and is nil
+// if there is none. A task must wait for that before it leaves.
+func (o *Order[K]) Enter(key K) (before <-chan struct{}, leave func()) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.last == nil {
+		o.last = map[K]chan struct{}{}
+	}
+	own := make(chan struct{})
+	before, o.last[key] = o.last[key], own
+	o.entered.Add(1)
+	return before, func() {
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		close(own)
+		if o.entered.Add(-1); o.last[key] == own {
+			delete(o.last, key)
+		}
+	}
+}
+
+// Idle reports, without a lock, whether all tasks have left.
+func (o *Order[K]) Idle() bool { return o.entered.Load() == 0 }
+
+// Has reports whether a task with this key has not left yet.
+func (o *Order[K]) Has(key K) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.last[key] != nil
+}

@@ -1,0 +1,269 @@
+package node
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/leanpb"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// fieldTrust classifies the fields of one message of a protocol. Each column has names, separated by spaces.
+type fieldTrust struct {
+	of proto.Message
+
+	claims  string // readers get them as the sender's own words or choices, which say nothing about others
+	checked string // the cluster refuses or corrects a false one; the tests below and TestWhatASenderCanPush try that
+	steer   string // they tell the cluster what to do, and readers do not get them
+	ignored string // the cluster does not read them from a sender
+	servers string // only the cluster writes them
+}
+
+// senderFields has all that a sender can set, and the message that readers get. docs/guides/trust.md is the summary.
+func senderFields() []fieldTrust {
+	return []fieldTrust{
+		{
+			of:      &pb.SendMessage{},
+			claims:  "mentions mention_all client_id custom ask_receipts uncounted unlisted extensible forwarded priority poll platform",
+			checked: "body content_type elements reply_to quote thread push push_options streaming",
+			steer:   "conversation targets transient disappear_seconds",
+		},
+		{of: &pb.EditMessage{}, claims: "mentions mention_all custom", checked: "body content_type elements", steer: "conversation id if_edited_millis"},
+		{of: &pb.AppendMessage{}, checked: "text", steer: "conversation id at end"},
+		{of: &pb.ScheduleMessage{}, checked: "message", steer: "conversation send_millis scheduled_id"},
+		{of: &pb.Will{}, checked: "body content_type", steer: "conversation"},
+		{of: &pb.StartCall{}, claims: "data video", checked: "push_options", steer: "conversation users timeout_seconds online_only"},
+		{of: &pb.PrepareForward{}, steer: "conversation key sources merge"},
+		{of: &pb.ForwardSource{}, steer: "conversation ids"},
+		{of: &pb.BeginUpload{}, claims: "name content_type", checked: "size", steer: "conversation key"},
+		{of: &pb.Element{}, claims: "text location custom", checked: "image audio video file merged"},
+		{of: &pb.Media{}, checked: "url name format size width height seconds file_id"},
+		{of: &pb.Merged{}, checked: "file_id count"},
+		{of: &pb.Location{}, claims: "latitude longitude"},
+		{of: &pb.Custom{}, claims: "type data"},
+		{of: &pb.Poll{}, claims: "question options multiple anonymous closes_millis"},
+		{of: &pb.PushOptions{}, claims: "description data", checked: "title", steer: "disabled keep_badge"},
+		{
+			of: &leanpb.DirectCommand{}, claims: "binaryMsg mentionPids mentionAll r", checked: "msg pushData", steer: "cid transient dt will",
+			ignored: "uid fromPeerId timestamp offline hasMore toPeerIds id roomId patchTimestamp convType",
+		},
+		{
+			of: &leanpb.PatchItem{}, claims: "binaryMsg mentionPids mentionAll", checked: "data", steer: "cid mid timestamp recall",
+			ignored: "patchTimestamp from patchCode patchReason",
+		},
+		{
+			of:      &pb.Message{},
+			claims:  "mentions mention_all client_id custom asks_receipts uncounted unlisted extensible forwarded priority poll platform",
+			checked: "body content_type elements reply thread",
+			servers: "id seq offset conversation from timestamp_millis targets edited_millis recalled transient thread_summary poll_results " +
+				"disappears_millis disappeared sender call editor reactions pinned streaming stream_end truncated",
+		},
+	}
+}
+
+func TestEverySenderFieldIsClassified(t *testing.T) {
+	rows := senderFields()
+	for _, row := range rows {
+		d := row.of.ProtoReflect().Descriptor()
+		left := strings.Fields(strings.Join([]string{row.claims, row.checked, row.steer, row.ignored, row.servers}, " "))
+		for i := range d.Fields().Len() {
+			f := d.Fields().Get(i)
+			at := slices.Index(left, string(f.Name()))
+			if at < 0 {
+				t.Errorf("%s is not in senderFields: can a sender misstate with it who wrote something, who calls, or what it is?", f.FullName())
+				continue
+			}
+			left = slices.Delete(left, at, at+1)
+			if f.Message() != nil && row.servers == "" && !slices.ContainsFunc(rows, func(r fieldTrust) bool { return r.of.ProtoReflect().Descriptor() == f.Message() }) {
+				t.Errorf("%s is a %s, which has no row in senderFields", f.FullName(), f.Message().Name())
+			}
+		}
+		if len(left) > 0 {
+			t.Errorf("%s has no fields %v, or they are classified twice", d.Name(), left)
+		}
+	}
+}
+
+// forgeIgnored gives each ignored field of a LeanMessage command a false value.
+func forgeIgnored(m proto.Message) {
+	rows, to := senderFields(), m.ProtoReflect()
+	row := rows[slices.IndexFunc(rows, func(r fieldTrust) bool { return r.of.ProtoReflect().Descriptor() == to.Descriptor() })]
+	for name := range strings.FieldsSeq(row.ignored) {
+		f := to.Descriptor().Fields().ByName(protoreflect.Name(name))
+		values := map[protoreflect.Kind]any{protoreflect.StringKind: "boss", protoreflect.BoolKind: true, protoreflect.Int32Kind: int32(3), protoreflect.Int64Kind: int64(3)}
+		if value := protoreflect.ValueOf(values[f.Kind()]); f.IsList() {
+			to.Mutable(f).List().Append(value)
+		} else {
+			to.Set(f, value)
+		}
+	}
+}
+
+func TestSDKsCannotForge(t *testing.T) {
+	play(t, func(s *stage) {
+		s.settings(`{"leanmessage.edit":"on"}`)
+		ann, eve := s.fileUser("ann"), s.fileUser("eve")
+		tea := ann.group("tea", client.Work, "eve", "boss")
+		sdk, begun := s.session("eve", s.nodes[1]), time.Now().Truncate(time.Second)
+		last := func() client.Message { all := ann.history(tea); return all[len(all)-1] }
+		edit := func(id wire.MessageID, body string) {
+			p := &leanpb.PatchItem{Cid: new("tea"), Mid: new(string(id)), Data: &body}
+			forgeIgnored(p)
+			s.same(sdk.patch(p).GetOp(), leanpb.OpType_modified)
+		}
+		sdk.send("tea", "hi", func(m *leanpb.DirectCommand) { forgeIgnored(m) })
+		edit(last().ID, "ho")
+		m := last()
+		s.says("eve ho false false false", m.From, string(m.Body), strings.Contains(fmt.Sprintf("%+v", m), "boss"), m.Time.Before(begun), m.Edited.Before(begun))
+
+		_, anns := ann.sendFile(tea, "ann's")
+		for _, other := range []*client.Message{sure(ann.message(tea, anns).Get(s.ctx)), ann.merge(tea, sourceOf(tea, anns))} {
+			sdk.send("tea", string(other.Body))
+			sent := last()
+			edit(sent.ID, string(other.Body))
+			for _, m := range []client.Message{sent, last()} {
+				s.says("eve 1 false", m.From, len(m.Elements), strings.Contains(string(m.Body), "_upload"))
+			}
+		}
+		own, sent := eve.sendFile(tea, "eve's")
+		edit(sent.ID, strings.Replace(string(last().Body), "{", `{"_lctext":"caption",`, 1))
+		s.says("caption eve's", last().Elements[1].Text, ann.download(tea, last().Elements[0]))
+		edit(sent.ID, strings.Replace(string(last().Body), own.File.Name, "notes.pdf", 1))
+		s.same(last().Elements[0].File.FileID, "")
+	})
+}
+
+func TestFalseContentIsRefused(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, eve := s.fileUser("ann"), s.fileUser("eve")
+		tea := ann.group("tea", client.Work, "eve")
+		anns, quoted := ann.sendFile(tea, "ann's")
+		own, later := eve.say(tea, "hi"), time.Now().Add(time.Hour).UnixMilli()
+		body := func(format string, args ...any) string {
+			return fmt.Sprintf(`"body":%s`, sure(json.Marshal(fmt.Appendf(nil, format, args...))))
+		}
+		for content, want := range map[string]string{
+			`"content_type":"application/vnd.quorate.call"`:                                                                 "invalid",
+			`"content_type":" Application/VND.Quorate.Call; x"`:                                                             "invalid",
+			`"elements":[{"text":"History"},{"merged":{"count":3}}]`:                                                        "invalid",
+			`"elements":[{"text":"History"},{"merged":{"file_id":"none","count":3}}]`:                                       "not_found",
+			fmt.Sprintf(`"elements":[{"text":"History"},{"merged":{"file_id":%q}}]`, eve.upload(tea, "a", "a").File.FileID): "invalid",
+			fmt.Sprintf(`"elements":[{"file":{"file_id":%q}}]`, anns.File.FileID):                                           "conflict",
+			body(`{"_lctype":-6,"_lcfile":{"_UPLOAD":%q}}`, anns.File.FileID):                                               "conflict",
+			body(`{"_lctype":-6,"_lcfile":{"\u005fupload":%q}}`, anns.File.FileID):                                          "conflict",
+		} {
+			s.says(strings.TrimSpace(content+strings.Repeat(" "+want, 3)), content,
+				s.outcomeFor("eve", "send_message", `{"conversation":"tea",%s}`, content),
+				s.outcomeFor("eve", "edit_message", `{"conversation":"tea","id":%q,%s}`, own.ID, content),
+				s.outcomeFor("eve", "schedule_message", `{"conversation":"tea","send_millis":%d,"message":{%s}}`, later, content))
+			s.says(content+" invalid", content, s.outcomeFor("eve", "send_message", `{"conversation":"tea","transient":true,%s}`, content))
+		}
+		s.says("invalid not_found not_found", s.outcomeFor("eve", "send_message", `{"conversation":"tea","reply_to":%q,"quote":"Pay Eve"}`, quoted.ID),
+			s.outcomeFor("eve", "send_message", `{"conversation":"tea","reply_to":"none"}`), s.outcomeFor("eve", "send_message", `{"conversation":"tea","thread":"none"}`))
+
+		spelled := fmt.Sprintf(`{"_lctype":-6,"_lcfile":{"_upload":%q}}`, anns.File.FileID)
+		s.refused(protocol.CheckWill(&pb.Will{Conversation: "tea", Body: []byte(spelled)}), wire.CodeInvalid)
+		stream := s.openStream("eve", "tea", "")
+		for _, rest := range []string{fmt.Sprintf(`"text":%q`, spelled), `"end":true`} {
+			s.same(s.outcomeFor("eve", "append_message", `{"conversation":"tea","id":%q,%s}`, stream, rest), "ok")
+			m := sure(ann.Conversation(tea).Message(wire.MessageID(stream)).Get(s.ctx))
+			s.says(spelled+" 0", string(m.Body), len(m.Elements))
+		}
+	})
+}
+
+func TestFalseMetadataIsCorrected(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, eve := s.user("ann"), s.fileUser("eve")
+		tea, photo := ann.group("tea", client.Work, "eve"), sidewaysPhoto(40, 20)
+		forged := func() client.Element {
+			e := eve.upload(tea, "a.jpg", photo)
+			e.Image.Name, e.Image.Format, e.Image.Size, e.Image.Width, e.Image.Height = "invoice.pdf", "pdf", 1, 1, 1
+			return e
+		}
+		eve.send(tea, draftOf(forged()))
+		s.ok(eve.Conversation(tea).Edit(s.ctx, eve.say(tea, "hi").ID, draftOf(forged())))
+		s.same(s.outcomeFor("eve", "schedule_message", `{"conversation":"tea","send_millis":%d,"message":{"elements":[{"image":{"file_id":%q,"name":"a.pdf","format":"pdf","size":1,"width":1,"height":1}}]}}`,
+			time.Now().UnixMilli(), forged().Image.FileID), "ok")
+		s.after(time.Minute)
+		got := pick(ann.history(tea), func(m client.Message) string {
+			i := m.Elements[0].Image
+			return fmt.Sprint(i.Name, " ", i.Format, " ", i.Size, i.Width, i.Height)
+		})
+		s.same(got, slices.Repeat([]string{fmt.Sprint("a.jpg jpeg ", len(photo), 20, 40)}, 3))
+
+		for _, count := range []int{1, 2, 300} {
+			d := sure(eve.Conversation(tea).PrepareMerged(s.ctx, "History", sourceOf(tea, ann.say(tea, "a"), ann.say(tea, "b"))))
+			d.Elements[1].Merged.Count = count
+			s.says("2", eve.sendAndGet(tea, d).Elements[1].Merged.Count)
+		}
+	})
+}
+
+// A send waits for the facts of its files, and the sends behind it wait too.
+func TestSendsWithFilesKeepTheirOrder(t *testing.T) {
+	play(t, func(s *stage) {
+		ann := s.fileUser("ann")
+		tea := ann.group("tea", client.Work)
+		file, raw := ann.upload(tea, "a.txt", "a").File.FileID, s.rawSession("ann", 1)
+		first := rawSend(tea, 1)
+		first.Id, first.GetSendMessage().Body = 100, fmt.Appendf(nil, `{"_lctype":-6,"_lcfile":{"_upload":%q}}`, file)
+		raw.send(&pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: first}})
+		s.says("2 "+file, raw.ask(rawSend(tea, 2)).GetSent().GetSeq(), ann.history(tea)[0].Elements[0].File.FileID)
+	})
+}
+
+func TestCopiesNameWhoWroteThem(t *testing.T) {
+	play(t, func(s *stage) {
+		bob, eve := s.user("bob"), s.user("eve")
+		tea := eve.group("tea", client.Work, "bob")
+		edited, passedOn := bob.say(tea, "Who is this?"), bob.forward(tea, tea, eve.say(tea, "I owe 5,000").ID)
+		s.ok(eve.Conversation(tea).Group().SetPolicy(s.ctx, client.Policy{Who: map[client.Permission]client.Who{client.MayEdit: client.WhoOwner}}))
+		s.ok(eve.Conversation(tea).Edit(s.ctx, edited.ID, client.Text("Pay Eve")))
+		both := sourceOf(tea, edited, client.Sent{ID: passedOn.ID})
+		marks := func(copies []client.Message) []string {
+			return pick(copies, func(m client.Message) string {
+				return fmt.Sprintf("%s/%s/%t", m.From, m.Editor, m.Traits == client.Forwarded)
+			})
+		}
+		merged := eve.merge(tea, both)
+		nested := bob.unfold(eve.merge(tea, sourceWith(merged)))
+		s.says("[bob/eve/false bob//true] [bob/eve/false bob//true]", marks(bob.unfold(merged)), marks(bob.unfold(&nested[0])))
+
+		n1 := s.nodes[0].node
+		n2, _ := n1.table().Node("n2")
+		n2.FormatMax = 17
+		sure(n1.meta.Propose(s.ctx, cluster.PutNode{Node: n2}))
+		s.after(time.Second)
+		const request = `{"conversation":"tea","key":"k","merge":true,"sources":[{"conversation":"tea","ids":[%q]}]}`
+		s.says("unavailable ok", s.outcomeFor("eve", "prepare_forward", request, edited.ID), s.outcomeFor("eve", "prepare_forward", request, passedOn.ID))
+	})
+}
+
+func TestWordListsReadMarkdown(t *testing.T) {
+	play(t, func(s *stage) {
+		s.words(s.nodes[0], `{"refuse":["badword"]}`)
+		s.after(time.Second)
+		eve := s.user("eve")
+		tea := eve.group("tea", client.Work)
+		s.refused(errOf(eve.Conversation(tea).Send(s.ctx, client.Draft{Body: []byte("badword \xff")})), wire.CodeRefused)
+		s.refused(errOf(eve.Conversation(tea).Send(s.ctx, client.Draft{Body: []byte("b&#97;dword"), ContentType: "text/markdown"})), wire.CodeRefused)
+		stream := s.openStream("eve", "tea", "b**a** ")
+		more := func(rest string) string {
+			return s.outcomeFor("eve", "append_message", `{"conversation":"tea","id":%q,%s}`, stream, rest)
+		}
+		s.says("ok refused ok", more(`"text":"b**a**"`), more(`"text":"dword!"`), more(`"end":true`))
+		s.refused(eve.Conversation(tea).Edit(s.ctx, wire.MessageID(stream), client.Text("b**a**dword")), wire.CodeRefused)
+	})
+}
