@@ -42,7 +42,7 @@ func (devCmd) Help() string {
 
 A demo chat is served at the first port + 4, on 127.0.0.1 only. Anyone who can open it can sign in as any user.
 
-The nodes read settings from the environment, such as QUORATE_LOG_LEVEL or QUORATE_CHAT_PAGE, except for their names, directories, addresses and certificates.
+The nodes read settings from the environment, such as QUORATE_LOG_LEVEL or QUORATE_CHAT_PAGE, except for their names, directories, addresses, certificates, bucket and backups.
 
 A node that dies is not restarted automatically: run "quorate serve --config DIR/n2/quorate.toml". Nodes that joined with a join token also have to be started by hand.`
 }

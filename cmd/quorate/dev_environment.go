@@ -28,7 +28,7 @@ func newDevEnvironment(entries []string, hasWeb bool) (d devEnvironment, _ error
 		case !devNodesShare(setting) || hasWeb && setting == variableOf("web"):
 			d.ignored = append(d.ignored, name)
 			continue
-		case isPathVariable(name) && !strings.Contains(value, "://"): // each node would resolve it in its own directory
+		case name == variableOf("web"): // each node would resolve it in its own directory
 			path, err := filepath.Abs(value)
 			if err != nil {
 				return d, err
@@ -56,16 +56,13 @@ func serveVariables() (names []string) {
 }
 
 // devNodesShare reports whether all nodes of dev can have the same value of a setting. The others are
-// identities, directories, addresses and certificates, or say how a cluster forms.
+// identities, directories, addresses and certificates, or say how a cluster forms. The bucket and the
+// backup location are left out too: a shell may have those of a production cluster.
 func devNodesShare(variable string) bool {
 	return slices.ContainsFunc([]string{
 		"log", "web", "webhooks", "chat_page", "push", "shared_machine", "listen.per_address", "listen.no_webtransport", "proxy.trusted",
-		"tracing", "storage", "files", "backup",
+		"tracing", "storage",
 	}, func(key string) bool { return strings.HasPrefix(variable+"_", variableOf(key)+"_") })
-}
-
-func isPathVariable(name string) bool {
-	return name == variableOf("web") || name == variableOf("backup.to") || name == variableOf("backup.passphrase_file")
 }
 
 // report says which settings come from the environment, since they may have been meant for another cluster.

@@ -14,7 +14,7 @@ func TestDevEnvironment(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	others := []string{"HOME=/root", "QUORATE_APP=a", "QUORATE_ZONE=", "QUORATE_PORT=tcp://10.0.0.1:7400"}
-	shared := []string{"QUORATE_CHAT_PAGE=true", "QUORATE_LOG_LEVEL=debug", "QUORATE_WEBHOOKS=a", "QUORATE_FILES_SECRET_KEY_FILE=s", "QUORATE_BACKUP_TO=s3://b"}
+	shared := []string{"QUORATE_CHAT_PAGE=true", "QUORATE_LOG_LEVEL=debug", "QUORATE_WEBHOOKS=a", "QUORATE_TRACING_ENDPOINT_FILE=s"}
 	own := []string{"QUORATE_DIR=d", "QUORATE_LISTEN_CLIENT=:1", "QUORATE_PROXY_LISTEN=:2", "QUORATE_JOIN_FILE=j", "QUORATE_TLS_CA=c", "QUORATE_NODE=n9"}
 	got, err := newDevEnvironment(slices.Concat(others, own, shared, []string{"QUORATE_WEB=pages"}), false)
 	if diff := cmp.Diff(slices.Concat(others, shared, []string{"QUORATE_WEB=" + filepath.Join(dir, "pages")}), got.entries); err != nil || diff != "" {
@@ -25,6 +25,16 @@ func TestDevEnvironment(t *testing.T) {
 	}
 	if got, err = newDevEnvironment([]string{"QUORATE_WEB=pages"}, true); err != nil || got.entries != nil {
 		t.Errorf("the variable overrides --web: %v, %v", got.entries, err)
+	}
+}
+
+func TestDevIgnoresBucketAndBackups(t *testing.T) {
+	production := []string{
+		"QUORATE_FILES_S3=https://s3.example.org", "QUORATE_FILES_BUCKET=b", "QUORATE_FILES_SECRET_KEY_FILE=s",
+		"QUORATE_BACKUP_TO=/backups", "QUORATE_BACKUP_KEEP=1", "QUORATE_BACKUP_PASSPHRASE_FILE=p",
+	}
+	if got, err := newDevEnvironment(production, false); err != nil || got.entries != nil || len(got.ignored) != len(production) {
+		t.Errorf("the nodes get %v, and dev warns of %v: %v", got.entries, got.ignored, err)
 	}
 }
 
