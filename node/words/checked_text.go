@@ -46,7 +46,10 @@ func (l *List) checkBody(contentType string, body []byte, markdown bool) Checked
 			c.checkText(l, true)
 		}
 	case text || !bytes.ContainsFunc(body, isUnprinted):
-		c.checkText(l, markdown)
+		// Stars can replace what kept the body from being JSON. Clients would then decode escapes and elements that nobody has checked.
+		if c.checkText(l, markdown); c.Action == Replace && isJSON(contentType, c.Body) {
+			c.Action = Refuse
+		}
 	default:
 		c.checkBinary(l)
 	}

@@ -141,6 +141,15 @@ func TestCheckBody(t *testing.T) {
 	}
 }
 
+func TestReplacementDoesNotMakeJSON(t *testing.T) {
+	for _, flaw := range []string{"b\x01ad", `b[a](")d`} {
+		body := `{"_lctype":-1,"_lctext":"\u0062ad","x":"` + flaw + `"}`
+		if c := hiding(t, "bad").CheckMarkdown("", []byte(body)); c.Action != Refuse || string(c.Body) != body {
+			t.Errorf("%q becomes %s: %v", body, c.Body, c.Action)
+		}
+	}
+}
+
 func TestSentenceAsKeyIsRefused(t *testing.T) {
 	if c := hiding(t, "bad").CheckBody("", []byte(`{"you are bad":1}`)); c.Action != Refuse {
 		t.Errorf("%v: %s", c.Action, c.Body)
