@@ -106,7 +106,9 @@ func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *le
 	}
 	var kept []*pb.Element
 	for _, m := range a.History.Messages {
-		kept = protocol.Elements(state.ShownType(m.ContentType), m.Body)
+		if !m.Streaming() { // nobody has checked the files in a stream's text, and it may end before the edit
+			kept = protocol.Elements(state.ShownType(m.ContentType), m.Body)
+		}
 	}
 	p.Data = new(string(protocol.WithoutFiles(body, kept)))
 	return nil
