@@ -26,32 +26,36 @@ func replyTo(root client.Sent, text string, mentions ...wire.UserID) client.Draf
 // The counts reach the list of a community that pushes its updates, and of one that turns warm and cold.
 func TestChatListCountsThreadsAndTopics(t *testing.T) {
 	for _, others := range []int{0, 40} {
-		play(t, func(s *stage) {
-			ann, tom, members := s.user("ann"), s.user("tom").watching(), []wire.UserID{"tom"}
-			for i := range others {
-				members = append(members, wire.UserID(fmt.Sprint("other", i)))
-			}
-			town := ann.group("town", client.Community, members...)
-			news := sure(ann.Conversation(town).Topics().Create(s.ctx, client.NewTopic{Name: "news"}))
-			own, inNews := tom.say(town, "root"), tom.say(news, "root")
-			s.cool()
-			ann.send(town, replyTo(own, "1"))
-			s.says("threads 1@0, topics 0@0, {1 0}", tom.nested(town))
-			s.cool()
-			ann.send(news, replyTo(inNews, "2", "tom"))
-			s.says("threads 2@1, topics 0@0, {2 0}", tom.nested(town))
-			ann.send(news, client.Draft{Body: []byte("3"), Mentions: []wire.UserID{"tom"}})
-			s.says("threads 2@1, topics 1@1, {2 1} {0 0}", tom.nested(town), tom.totals())
-			s.ok(tom.Conversation(news).Threads().MarkRead(s.ctx, inNews.ID, 0))
-			s.says("threads 1@0, topics 1@1, {1 1}", tom.nested(town))
-			s.cool()
-			s.ok(tom.Chats().MarkAllRead(s.ctx, client.AllChats))
-			s.says("threads 1@0, topics 1@1, {1 1}", tom.nested(town))
-			s.ok(tom.Chats().MarkRead(s.ctx, client.AllChats, client.UnreadParts{Topics: true}))
-			s.says("threads 1@0, topics 0@0, {1 0}", tom.nested(town))
-			s.ok(tom.Chats().MarkRead(s.ctx, client.AllChats, client.UnreadParts{Threads: true}))
-			s.says("threads 0@0, topics 0@0, {0 0}", tom.nested(town))
-		})
+		t.Run(fmt.Sprint(others), func(t *testing.T) { play(t, nestedCounts(others)) })
+	}
+}
+
+func nestedCounts(others int) func(*stage) {
+	return func(s *stage) {
+		ann, tom, members := s.user("ann"), s.user("tom").watching(), []wire.UserID{"tom"}
+		for i := range others {
+			members = append(members, wire.UserID(fmt.Sprint("other", i)))
+		}
+		town := ann.group("town", client.Community, members...)
+		news := sure(ann.Conversation(town).Topics().Create(s.ctx, client.NewTopic{Name: "news"}))
+		own, inNews := tom.say(town, "root"), tom.say(news, "root")
+		s.cool()
+		ann.send(town, replyTo(own, "1"))
+		s.says("threads 1@0, topics 0@0, {1 0}", tom.nested(town))
+		s.cool()
+		ann.send(news, replyTo(inNews, "2", "tom"))
+		s.says("threads 2@1, topics 0@0, {2 0}", tom.nested(town))
+		ann.send(news, client.Draft{Body: []byte("3"), Mentions: []wire.UserID{"tom"}})
+		s.says("threads 2@1, topics 1@1, {2 1} {0 0}", tom.nested(town), tom.totals())
+		s.ok(tom.Conversation(news).Threads().MarkRead(s.ctx, inNews.ID, 0))
+		s.says("threads 1@0, topics 1@1, {1 1}", tom.nested(town))
+		s.cool()
+		s.ok(tom.Chats().MarkAllRead(s.ctx, client.AllChats))
+		s.says("threads 1@0, topics 1@1, {1 1}", tom.nested(town))
+		s.ok(tom.Chats().MarkRead(s.ctx, client.AllChats, client.UnreadParts{Topics: true}))
+		s.says("threads 1@0, topics 0@0, {1 0}", tom.nested(town))
+		s.ok(tom.Chats().MarkRead(s.ctx, client.AllChats, client.UnreadParts{Threads: true}))
+		s.says("threads 0@0, topics 0@0, {0 0}", tom.nested(town))
 	}
 }
 

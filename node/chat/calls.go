@@ -1,10 +1,10 @@
 package chat
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/shard/state"
@@ -54,6 +54,10 @@ func (c Client) MayJoinCall(ctx context.Context, call state.CallRef) (speaks boo
 	return speaks, err
 }
 
+// blockersTimeout is how long a new call waits for its invitees' shards. One that does not answer cannot
+// ring its users either, and checks their blocks itself when it learns of the call.
+const blockersTimeout = 2 * time.Second
+
 // CallBlockers returns those invitees of a new call who block the user. Without invitees, it considers all
 // members. A direct chat has the block in its own slot, so it needs no query.
 func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invitees []wire.UserID) ([]wire.UserID, error) {
@@ -70,14 +74,16 @@ func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invite
 			invitees = append(invitees, wire.UserID(m.GetUser()))
 		}
 	}
+	ctx, cancel := context.WithTimeout(ctx, blockersTimeout)
+	defer cancel()
 	blockers := make([]wire.UserID, len(invitees))
-	err := cmp.Or(together(invitees, func(i int, user wire.UserID) error {
+	together(invitees, func(i int, user wire.UserID) error {
 		invitee := Client{Host: c.Host, Asker: protocol.Caller{App: c.App, User: user}}
 		theirs, err := contacts(ctx, invitee, &state.ContactQuery{Named: []wire.UserID{c.User}})
 		if err == nil && theirs.Named[0].Blocks {
 			blockers[i] = user
 		}
 		return err
-	})...)
-	return slices.DeleteFunc(blockers, func(user wire.UserID) bool { return user == "" }), err
+	})
+	return slices.DeleteFunc(blockers, func(user wire.UserID) bool { return user == "" }), nil
 }

@@ -34,30 +34,42 @@ func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 
 // unreadEnds returns the conversations in which a request has something to mark.
 func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.UnreadEnd, _ error) {
-	scope := filterOf(r.GetScope())
-	scope.Nested = r.GetThreads() || r.GetTopics()
-	chats, err := unreadChats(ctx, c, scope)
-	if err != nil {
-		return nil, err
-	}
-	var nested []wire.ConversationID
-	for _, one := range chats {
-		g := &one.preview
-		if g.Seq > g.Read && (r.GetChats() || !scope.Nested) {
-			ends = append(ends, state.UnreadEnd{Conversation: g.Conversation, Seq: g.Seq, Sent: g.Sent, Messages: true})
+	nested := r.GetThreads() || r.GetTopics()
+	if r.GetChats() || !nested {
+		chats, err := unreadChats(ctx, c, filterOf(r.GetScope()))
+		if err != nil {
+			return nil, err
 		}
-		if r.GetThreads() && g.Nested.Threads > 0 || r.GetTopics() && g.Nested.Topics > 0 {
-			nested = append(nested, g.Conversation)
+		for _, one := range chats {
+			if g := &one.preview; g.Seq > g.Read {
+				ends = append(ends, state.UnreadEnd{Conversation: g.Conversation, Seq: g.Seq, Sent: g.Sent, Messages: true})
+			}
 		}
 	}
-	more, err := nestedEnds(ctx, c, r, nested)
+	if !nested {
+		return ends, nil
+	}
+	more, err := nestedEnds(ctx, c, r)
 	return append(ends, more...), err
 }
 
-// nestedEnds is unreadEnds for the threads and topics of some chats.
-func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead, chats []wire.ConversationID) ([]state.UnreadEnd, error) {
+// nestedEnds is unreadEnds for threads and topics. It asks every chat that has some, because the stored
+// counts may be late, and leave out what is only pushed.
+func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead) ([]state.UnreadEnd, error) {
+	scope := filterOf(r.GetScope())
+	scope.Absent = true
+	rows, err := readRows(ctx, c, &state.ChatListQuery{Filter: scope, Limit: math.MaxInt})
+	if err != nil {
+		return nil, err
+	}
+	all := slices.DeleteFunc(chatsOf(slices.Concat(rows.Settled, rows.Warm, rows.Pending)), func(one *chat) bool { return !scope.Wants(&one.row, &rows.Labels) })
+	threaded, err := withThreads(ctx, c, all)
+	if err != nil {
+		return nil, err
+	}
+	chats := slices.Sorted(maps.Keys(threaded))
 	found := make([][]state.UnreadEnd, len(chats))
-	_, err := each(chats, func(i int, id wire.ConversationID) (err error) { // it skips conversations that the user has left
+	_, err = each(chats, func(i int, id wire.ConversationID) (err error) { // it skips conversations that the user has left
 		found[i], err = ask[[]state.UnreadEnd](ctx, c, id, &question{Nested: &nestedQuery{Conversation: id}})
 		return err
 	})

@@ -44,6 +44,7 @@ type errand struct {
 	keepBadge bool // the notification leaves the badge as it is
 	call      bool // it announces an incoming call
 	inThread  bool // its message is a reply in a thread
+	streamed  bool // its message was streamed
 }
 
 // plan is the errand of a message.
@@ -86,7 +87,7 @@ func (p *plans) of(ctx context.Context, at place, m subject) (*plan, error) {
 	if first {
 		one = &plan{message: m.Message, begun: time.Now(), made: make(chan struct{})}
 		one.errand = errand{at: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
-		one.inThread = m.Is(state.TraitThreadReply)
+		one.inThread, one.streamed = m.Is(state.TraitThreadReply), m.Is(state.TraitStreamed)
 		p.known[at], p.order = one, append(p.order, at)
 	}
 	p.mu.Unlock()

@@ -25,7 +25,15 @@ const (
 
 // Read says that a user has read a conversation up to a message. It never waits.
 func (a *App) Read(id wire.ConversationID, user wire.UserID, upto wire.Seq) {
-	a.screens.expire(reader{id, user}, func(n shown) bool { return n.seq <= upto && !n.inThread })
+	streamed := false
+	a.screens.expire(reader{id, user}, func(n shown) bool {
+		read := n.seq <= upto && !n.inThread
+		streamed = streamed || read && n.streamed
+		return read && !n.streamed
+	})
+	if streamed { // only the state knows whether they have seen its end
+		a.screens.doubt(id)
+	}
 }
 
 // MessagesChanged says that messages of a conversation may be gone, for all members or for some.

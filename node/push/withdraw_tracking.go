@@ -45,6 +45,7 @@ type shown struct {
 	route   route
 
 	inThread bool // the conversation's read cursor does not cover it
+	streamed bool // the cursor may have passed it before it was complete
 }
 
 func newScreens() *screens {
@@ -56,7 +57,7 @@ func newScreens() *screens {
 
 // show notes that a device was sent the notification of a message.
 func (s *screens) show(e *errand, d *device) {
-	one := shown{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.total(d.kind), route: e.content.route, inThread: e.inThread}
+	one := shown{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.total(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id, users := range s.shown {

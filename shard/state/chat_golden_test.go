@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -92,7 +92,7 @@ func chatRows() []formed {
 		full(&Scheduled{}), &Carried{Traits: TraitPoll | TraitDisappearing, Poll: full(&Poll{}), Lifetime: 7},
 		full(&importRecord{}), full(&blockMarker{}), full(&replacedRow{}),
 		full(&dirtyRow{}), full(&LogRange{}), &chatNote{Revision: 1, Offset: 2}, &ChatRow{Revision: 1, Offset: 2, Noted: 3, Edited: 4}, &chatList{Epoch: 1, Tracked: 2, Inbox: 3},
-		full(&unreadThreadRow{}), full(&callStop{}), &ThreadCursor{ReadAt: 1}, &Stream{Ended: 1}, &Call{Face: Face{"n", "a"}, Invitees: []Invitee{{User: "bob", State: CallRinging, Blocked: true}}},
+		full(&unreadThreadRow{}), full(&callStop{}), &ThreadCursor{ReadAt: 1}, &Stream{Ended: 1, Barred: true}, &Call{Face: Face{"n", "a"}, Invitees: []Invitee{{User: "bob", State: CallRinging, Blocked: true}}},
 		&MessageMore{Carried: Carried{Traits: TraitMissed}, Missed: []wire.UserID{"bob"}}, &chatList{Totals: Totals{Threads: 1, Topics: 2}},
 		&chatNote{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}}, &ChatRow{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}},
 	}

@@ -10,9 +10,9 @@ import (
 const (
 	// topicActivityMillis is how often a community that pushes no updates reports changes of its topics.
 	topicActivityMillis = 1000
-	// maxColdTopicReads bounds the members times the topics of a community that can become cold, which
-	// takes reading each topic for each member.
-	maxColdTopicReads = 2000
+	// maxColdReads bounds the work of a conversation that can become cold: its members times its topics,
+	// and its members' listed threads.
+	maxColdReads = 2000
 )
 
 // updateCommunity follows a change of a topic for some members, or with none for all. It does nothing in
@@ -60,6 +60,15 @@ func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 
 // staysWarm reports whether updating all members' rows would take too long.
 func (c listing) staysWarm() bool {
-	members := int(c.head.members)
-	return members > maxColdMembers || c.head.nested&headHasTopics != 0 && members*countRows(c.t, c.topicKey(""), maxTopics) > maxColdTopicReads
+	if c.head.members > maxColdMembers || c.head.nested == 0 {
+		return c.head.members > maxColdMembers
+	}
+	topics := c.topics(c.t)
+	reads := int(c.head.members) * len(topics)
+	for _, one := range append(topics, c.conversation) {
+		if reads <= maxColdReads {
+			reads += countRows(c.t, one.scope.Key(nil, tableUnreadThread), maxColdReads+1)
+		}
+	}
+	return reads > maxColdReads
 }

@@ -46,7 +46,7 @@ type situation struct {
 	hidden  bool         // they have deleted it for themselves
 	lowered bool         // a recall has taken it out of unread counts
 	ended   int64        // of a stream: when it ended
-	barred  bool         // of a stream or a call: a block or ban has come between them and its sender
+	barred  bool         // a block or ban came between them and its sender while the stream was open, or the call rang
 }
 
 // decide says what a message or a call means for a member.

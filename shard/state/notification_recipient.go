@@ -1,8 +1,6 @@
 package state
 
 import (
-	"cmp"
-
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -72,7 +70,8 @@ func (to *recipient) pushVerdict(m *Message) verdict {
 		s = to.situation(m, to.cursor())
 	}
 	if m.Is(TraitStreamed) {
-		s.ended, s.barred = cmp.Or(to.c.streamEnded(to.r, m), m.Edited), to.c.bars(to.r, m.From)
+		stream := to.c.loadStream(to.r, m)
+		s.ended, s.barred = stream.Ended, stream.Barred
 	}
 	return decide(notifiable{message: m}, &s)
 }
@@ -83,7 +82,9 @@ func (c *conversation) bars(r kernel.Reader, sender wire.UserID) bool {
 	if blocked, _ := estranged(r, c.scope, sender, 0); blocked != kernel.None {
 		return true
 	}
-	if c.isTopic() {
+	if t, ok := r.(*txn); ok { // the head may not be written yet
+		c = t.conversation(memberScope(c.scope))
+	} else if c.isTopic() {
 		c = loadConversation(r, memberScope(c.scope))
 	}
 	return c != nil && c.banned(r, sender)
@@ -95,6 +96,11 @@ func (to *recipient) threadAnchor(root wire.Seq) *Message {
 	if m := loadMessage(to.r, to.c.scope, root); m != nil && to.verdict(m, ThreadCursor{}).visible {
 		return m
 	}
+	return to.newestReply(root)
+}
+
+// newestReply returns the newest reply of a thread that the member can read, or nil.
+func (to *recipient) newestReply(root wire.Seq) *Message {
 	for m := range to.c.walkReplies(to.r, root, SeqRange{to.after() + 1, to.c.head.seq}, false) {
 		if to.verdict(m, ThreadCursor{}).visible {
 			return m

@@ -123,6 +123,28 @@ func TestRetentionEndsThreadWithItsLastReply(t *testing.T) {
 	f.says("0 {0 0 0 0}", rowsOf(2), f.preview("ann", "town").Nested)
 }
 
+func TestRecalledRootWithOnlyTargetedReplies(t *testing.T) {
+	f := newCurrentForum(t)
+	root := f.post("ann", f.topic)
+	private := replyIn(f.topic, root)
+	private.Targets = []wire.UserID{"ann"}
+	f.done("bob", private)
+	f.done("ann", &RecallMessage{Conversation: f.topic, ID: root})
+	f.says("{1 0 0 0}", f.threadCounts("ann"))
+	f.refuses(kernel.Gone, "cal", replyIn(f.topic, root))
+	f.done("ann", &MoveThreadCursor{Conversation: f.topic, Thread: root, Read: math.MaxUint64})
+	f.says("{0 0 0 0}", f.threadCounts("ann"))
+}
+
+func TestMarkThreadsReadCoversUncountedReply(t *testing.T) {
+	f := newCurrentForum(t)
+	reply := replyIn("town", f.post("ann", "town"))
+	reply.More.Traits |= TraitUncounted
+	f.says("[ann]", f.pushedTo("town", f.done("bob", reply).Seq, "ann"))
+	f.done("ann", &MarkThreadsRead{Conversation: "town", Upto: 2})
+	f.says("[]", f.pushedTo("town", 2, "ann"))
+}
+
 func TestDirectChatFollowsThreads(t *testing.T) {
 	f, pair := newCurrentForum(t), PairOf("ann", "bob")
 	f.done("ann", &OpenPair{User: "ann", Other: "bob"})
@@ -181,6 +203,8 @@ func TestBlockAndBanStopOpenStream(t *testing.T) {
 	f.stamp += streamIdleMillis
 	f.sweep()
 	f.says("[] [ann] []", f.pushedTo(pair, 1, "ann"), f.pushedTo(f.topic, 1, "ann"), f.pushedTo(f.topic, 2, "ann"))
+	f.done("ann", &BlockMembers{Conversation: "town", Users: []wire.UserID{"bob"}})
+	f.says("[ann]", f.pushedTo(f.topic, 1, "ann")) // it had ended, and stays like any other message
 }
 
 func TestRecallWindowBeginsAtEndOfStream(t *testing.T) {

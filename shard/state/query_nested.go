@@ -173,7 +173,7 @@ type UnreadEnd struct {
 	Conversation      wire.ConversationID
 	Seq               wire.Seq // of the last message
 	Sent              int64    // and its time
-	Messages, Threads bool     // which of them are unread
+	Messages, Threads bool     // which of them may be unread, or pushed
 }
 
 // UnreadEnds returns the ends of a chat's conversation and topics.
@@ -181,7 +181,7 @@ func (s Chats) UnreadEnds(r Reader) (ends []UnreadEnd, err error) {
 	err = s.readChat(r, "", func(c reading, _ wire.ConversationID) bool {
 		to := c.recipient(c.v, r.User)
 		end := UnreadEnd{Conversation: c.id(), Seq: c.head.seq, Sent: c.lastArrived(c.v), Threads: len(to.unreadThreadRows(0, true, 1)) > 0}
-		if end.Messages = unreadOf(c.v, c.conversation, &to.member, readOf(c.v, c.conversation, &to.member)) > 0; end.Messages || end.Threads {
+		if end.Messages = readOf(c.v, c.conversation, &to.member) < c.head.seq; end.Messages || end.Threads {
 			ends = append(ends, end)
 		}
 		return true

@@ -40,13 +40,14 @@ type Stream struct {
 	Tail     []byte // the end of the shown text, which is in no chunk yet
 	Withheld []byte // written, and not yet shown: see [Filtered]
 	Ended    int64  `json:",omitempty"` // the time of its end, from format level 18
+	Barred   bool   `json:",omitempty"` // its sender was banned or blocked by then
 }
 
 func (s *Stream) isExtended() bool { return s.Ended != 0 }
 
 func (s *Stream) fields(f *form) {
 	if f.of(&s.Written, &s.Shown, &s.Altered, &s.Active, &s.Tail, &s.Withheld); f.extended {
-		f.of(&s.Ended)
+		f.of(&s.Ended, &s.Barred)
 	}
 }
 
@@ -127,7 +128,7 @@ func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) k
 	deleteBetween(t, chunkKey(key, 0), kernel.PrefixEnd(key))
 	left := Stream{Written: s.Written, Altered: s.Altered}
 	if t.AtLevel(notificationsLevel) {
-		left.Ended = t.Stamp
+		left.Ended, left.Barred = t.Stamp, c.bars(t, m.From)
 	}
 	t.Put(key, encodeRow(&left))
 	m.changeMore().StreamEnd = why

@@ -8,11 +8,10 @@ import (
 // A streamed message is unread from its start, but it is complete only at its end. Its push notification
 // and its recall window depend on the time of that end.
 
-// streamEnded returns when a streamed message ended. It returns 0 if it is open, or ended below format level 18.
-func (c *conversation) streamEnded(r kernel.Reader, m *Message) int64 {
-	var s Stream
+// loadStream returns the row of a streamed message. Its Ended is 0 if it is open, or ended below format level 18.
+func (c *conversation) loadStream(r kernel.Reader, m *Message) (s Stream) {
 	loadRow(r, streamKey(c.scope, m.Seq), &s)
-	return s.Ended
+	return s
 }
 
 // completed returns the time from which a message's recall window counts.
@@ -23,7 +22,7 @@ func (c *conversation) completed(t *txn, m *Message) int64 {
 	case m.Streaming():
 		return t.Stamp
 	default:
-		return max(m.Arrived(), c.streamEnded(t, m))
+		return max(m.Arrived(), c.loadStream(t, m).Ended)
 	}
 }
 

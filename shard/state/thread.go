@@ -68,10 +68,16 @@ func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Resu
 // findAnchor is findRoot, but returns one of the thread's replies if the actor can read that and not the root.
 func findAnchor(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
 	root, r := findRoot(t, c, id)
-	if r.Refusal == kernel.NotFound && c.indexesThreads(t) {
-		if reply := c.recipient(t, t.Header.Actor).replyIn(id); reply != nil {
-			return reply, kernel.Result{}
-		}
+	var reply *Message
+	switch {
+	case !c.indexesThreads(t):
+	case r.Refusal == kernel.NotFound:
+		reply = c.recipient(t, t.Header.Actor).replyIn(id)
+	case r.Refusal == kernel.Gone: // the recalled root may have only replies with targets
+		reply = c.recipient(t, t.Header.Actor).newestReply(c.rootSeq(t, id))
+	}
+	if reply != nil {
+		return reply, kernel.Result{}
 	}
 	return root, r
 }

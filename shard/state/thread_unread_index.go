@@ -89,16 +89,17 @@ func (f *followers) indexReply(reply *Message) {
 	if before := f.c.replies(f.t, f.root, SeqRange{1, reply.Seq - 1}, false, 1); len(before) > 0 {
 		previous = before[0]
 	}
-	for _, user := range f.users {
+	for _, user := range slices.Concat(f.users, reply.Mentions) { // in a large thread, those named may not be among the first
 		cursor, _ := f.cursor(user)
-		switch v := onArrival(reply, user, cursor); {
+		v := onArrival(reply, user, cursor)
+		switch notifies := v.unread || v.pushed || v.visible && reply.Streaming() && cursor.Following; {
 		case f.isLarge(), user == reply.From:
 			f.indexCursor(user, cursor)
 		case v.mentioned:
 			f.list(user, f.c.head.seq, reply.Seq)
-		case v.unread && previous > cursor.Read: // if it is not listed yet, those replies are older than the index
+		case notifies && previous > cursor.Read: // if it is not listed yet, those replies are older than the index
 			f.list(user, previous, 0)
-		case v.unread:
+		case notifies:
 			f.list(user, 0, 0)
 		}
 	}

@@ -56,6 +56,9 @@ func (c *Batcher) Add(app wire.AppID, m state.CursorMove) error {
 	if !there && len(c.waiting) >= maxPending {
 		return errFull
 	}
+	if old.Read > m.Read {
+		m.ReadAt = old.ReadAt
+	}
 	m.Read, m.Delivered = max(m.Read, old.Read), max(m.Delivered, old.Delivered)
 	c.waiting[k] = m
 	return nil

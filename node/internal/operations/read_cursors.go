@@ -22,6 +22,7 @@ func moveCursor(c *call) {
 		return
 	}
 	if r.GetLazy() {
+		move.ReadAt = c.Shards.Millis() // a stream may end before the batch is stored
 		if err := c.Cursors.Add(c.caller.App, move); err != nil {
 			c.fail(&wire.Error{Code: wire.CodeLimit, Op: c.Op, Text: "too many cursors wait: send it again later", Err: err})
 			return
