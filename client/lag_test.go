@@ -29,3 +29,17 @@ func TestSlowNodeIsKept(t *testing.T) {
 		}
 	})
 }
+
+// TestLagEndsWithoutPings: a client that is too busy to ping is quick to leave a silent node again.
+func TestLagEndsWithoutPings(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var l lag
+		if l.observe(4 * time.Second); l.extend(time.Second) != lagFactor*time.Second {
+			t.Errorf("after a slow ping the timeout is %v", l.extend(time.Second))
+		}
+		time.Sleep(2 * time.Minute)
+		if l.observeStall(time.Millisecond); l.extend(time.Second) != time.Second {
+			t.Errorf("two minutes later the timeout is %v", l.extend(time.Second))
+		}
+	})
+}
