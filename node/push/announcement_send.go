@@ -1,6 +1,7 @@
 package push
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/backoff"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/push/announcement"
 	"github.com/quorate/quorate/node/push/service"
@@ -135,6 +137,39 @@ func (s *announcing) page(ctx context.Context, e *errand) (last string, err erro
 	}
 	e.devices, _, err = s.app.signedIn(ctx, e.devices, s.began)
 	return last, err
+}
+
+// stillAddressed returns devices as they are now, without those that were removed or that the
+// announcement's query no longer matches. That is how LeanCloud's SDKs sign a device out.
+func (a *App) stillAddressed(ctx context.Context, r *announcement.Record, all []*device) ([]*device, error) {
+	if len(r.To.Tokens) > 0 {
+		return all, nil // they have no rows
+	}
+	current, errs := make([]*device, len(all)), make([]error, len(all))
+	tasks.ForEach(len(all), atOnce, func(i int) { current[i], errs[i] = a.reread(ctx, all[i].row, r.Where) })
+	return slices.DeleteFunc(current, func(d *device) bool { return d == nil }), cmp.Or(errs...)
+}
+
+// reread returns the device of a row that has matched a query; nil: it is gone, or matches no longer.
+func (a *App) reread(ctx context.Context, was *data.Object, where json.RawMessage) (*device, error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	store, by := a.host.Objects(), data.Asker{Node: true}
+	row, err := store.Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: was.ID}, by)
+	if errors.Is(err, data.ErrNotFound) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if row.Version != was.Version && len(where) > 0 {
+		query, _ := json.Marshal(map[string]any{leandoc.ColumnID: row.ID, "$and": []json.RawMessage{where}}) // where was JSON
+		found, err := store.Find(ctx, &data.Search{App: a.id, Class: classes.InstallationClass, By: by, Where: query, Limit: 1})
+		if err != nil || len(found.Objects) == 0 {
+			return nil, err
+		}
+	}
+	return deviceOf(row, "", a.host.Millis()), nil
 }
 
 // named makes up rows for the devices that an announcement names by their tokens.

@@ -92,7 +92,7 @@ func (o *outlet) tell(ctx context.Context, at place, m *state.Message) error {
 	if err := clock.Sleep(ctx, min(time.Duration(m.Arrived()-o.app.host.Millis())*time.Millisecond+grace, grace)); err != nil {
 		return err
 	}
-	e, err := o.errandOf(ctx, at, m)
+	e, err := o.errandOf(ctx, at, m, nil)
 	if err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (o *outlet) tell(ctx context.Context, at place, m *state.Message) error {
 
 // errandOf returns what this service is to send for a message now; nil: nothing. A plan may be old
 // and a hook may be slow, so the message and its recipients are checked again for each attempt.
-func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message) (*errand, error) {
+func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message, earlier *hookAnswer) (*errand, error) {
 	var p *plan
 	var e errand
 	for range maxVersions + 1 {
@@ -120,7 +120,7 @@ func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message) (*err
 		case p != nil && p.shows(now):
 			return &e, nil
 		}
-		if p, err = o.app.plans.of(ctx, at, subject{Message: now, name: name}); err != nil {
+		if p, err = o.app.plans.of(ctx, at, subject{Message: now, name: name}, earlier); err != nil {
 			return nil, err
 		}
 		e = p.errand

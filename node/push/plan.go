@@ -40,11 +40,21 @@ type errand struct {
 	content *content
 	devices []*device
 	source  *state.Message // as the log has it, for retries; nil: it has none
+	hook    *hookAnswer    // nil: the app's hook was not called
+	queued  time.Time      // when it first entered the retry queue; zero: this is no retry
 
 	keepBadge bool // the notification leaves the badge as it is
 	call      bool // it announces an incoming call
 	inThread  bool // its message is a reply in a thread
 	streamed  bool // its message was streamed
+}
+
+// hookAnswer is what the app's hook has said about one version of a message. Retries reuse it, because
+// the hook may notify users by itself.
+type hookAnswer struct {
+	hooks.Waking
+
+	message *state.Message
 }
 
 // plan is the errand of a message.
@@ -69,13 +79,14 @@ type plans struct {
 }
 
 // shows reports whether the plan was made for this version of its message.
-func (p *plan) shows(m *state.Message) bool {
-	was := p.message
+func (p *plan) shows(m *state.Message) bool { return sameVersion(p.message, m) }
+
+func sameVersion(was, m *state.Message) bool {
 	return was.Edited == m.Edited && was.ContentType == m.ContentType && bytes.Equal(was.Body, m.Body) && bytes.Equal(was.Push, m.Push)
 }
 
-// of returns the plan of a message as it is now.
-func (p *plans) of(ctx context.Context, at place, m subject) (*plan, error) {
+// of returns the plan of a message as it is now. A retry passes the hook's earlier answer.
+func (p *plans) of(ctx context.Context, at place, m subject, earlier *hookAnswer) (*plan, error) {
 	p.mu.Lock()
 	p.tidy()
 	one := p.known[at]
@@ -88,6 +99,7 @@ func (p *plans) of(ctx context.Context, at place, m subject) (*plan, error) {
 		one = &plan{message: m.Message, begun: time.Now(), made: make(chan struct{})}
 		one.errand = errand{at: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
 		one.inThread, one.streamed = m.Is(state.TraitThreadReply), m.Is(state.TraitStreamed)
+		one.hook = earlier
 		p.known[at], p.order = one, append(p.order, at)
 	}
 	p.mu.Unlock()
@@ -186,12 +198,15 @@ func (a *App) askHook(ctx context.Context, e *errand, conversation string, m *st
 	if hook == nil {
 		return hooks.Waking{}, nil
 	}
+	if e.hook != nil && sameVersion(e.hook.message, m) {
+		return e.hook.Waking, nil
+	}
 	due, err := a.stillDue(e.at.conversation, m.Seq, away)
 	if away = slices.DeleteFunc(away, func(user wire.UserID) bool { return !due[user] }); err != nil || len(away) == 0 {
 		return hooks.Waking{Skip: true}, err
 	}
-	said := hook(ctx, conversation, m, away)
-	return said, context.Cause(ctx) // if that has ended, the hook has not had its say
+	e.hook = &hookAnswer{hook(ctx, conversation, m, away), m}
+	return e.hook.Waking, context.Cause(ctx) // if that has ended, the hook has not had its say
 }
 
 // freshFor returns the time from which answers about logins are good for a message's notification.

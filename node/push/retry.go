@@ -47,8 +47,7 @@ type retryLane struct {
 
 // retryItem is one notification.
 type retryItem struct {
-	errand  errand // without devices
-	expires time.Time
+	errand  errand                  // without devices
 	waiting map[string]*retryTarget // by row
 	kib     int
 }
@@ -82,15 +81,18 @@ func (q *retryQueue) add(e *errand, d *device, h *health) (created *retryLane, d
 	}
 	i, found := lane.find(e.at)
 	if !found {
-		it := &retryItem{errand: *e, expires: time.Now().Add(worth * time.Millisecond), waiting: map[string]*retryTarget{}}
-		it.errand.devices, lane.items = nil, slices.Insert(lane.items, i, it)
-		if q.grow(lane, it, 4); e.source != nil {
-			q.grow(lane, it, (len(e.source.Body)+len(e.source.Push))>>10)
-		}
+		it := &retryItem{errand: *e, waiting: map[string]*retryTarget{}}
+		it.errand.devices, it.errand.queued = nil, cmp.Or(e.queued, time.Now())
+		lane.items = slices.Insert(lane.items, i, it)
+		q.grow(lane, it, e.kib())
 	}
 	it := lane.items[i]
+	it.errand.hook = e.hook
 	if it.waiting[d.row.ID] == nil {
 		it.waiting[d.row.ID] = &retryTarget{}
+		if !e.queued.IsZero() { // it left the queue with an abandoned request, so its age says how long it backs off
+			it.waiting[d.row.ID].next = time.Now().Add(min(time.Since(e.queued), longestRetry))
+		}
 		q.grow(lane, it, 1)
 	}
 	target := it.waiting[d.row.ID]
@@ -100,6 +102,20 @@ func (q *retryQueue) add(e *errand, d *device, h *health) (created *retryLane, d
 		dropped += q.remove(largest, largest.items[0])
 	}
 	return created, dropped
+}
+
+// kib estimates the memory of an errand without its devices.
+func (e *errand) kib() int {
+	size := 4 << 10
+	if m := e.source; m != nil {
+		size += len(m.Body) + len(m.Push)
+	}
+	if h := e.hook; h != nil {
+		if size += len(h.message.Body) + len(h.message.Push) + len(h.Content); h.Only != nil {
+			size += 64 * len(*h.Only)
+		}
+	}
+	return size >> 10
 }
 
 func (q *retryQueue) grow(lane *retryLane, it *retryItem, kib int) {
@@ -129,7 +145,7 @@ func (q *retryQueue) items(at place, lane *retryLane) (left []*retryItem, expire
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for _, it := range slices.Clone(lane.items) {
-		if len(it.waiting) == 0 || time.Now().After(it.expires) {
+		if len(it.waiting) == 0 || time.Since(it.errand.queued) > worth*time.Millisecond {
 			expired += q.remove(lane, it)
 		}
 	}
@@ -139,8 +155,8 @@ func (q *retryQueue) items(at place, lane *retryLane) (left []*retryItem, expire
 	return slices.Clone(lane.items), expired
 }
 
-// begin returns the devices of an item whose backoffs have ended, by row.
-func (q *retryQueue) begin(it *retryItem) map[string]*device {
+// begin returns an item's errand, and its devices whose backoffs have ended, by row.
+func (q *retryQueue) begin(it *retryItem) (errand, map[string]*device) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	due, now := map[string]*device{}, time.Now()
@@ -153,7 +169,7 @@ func (q *retryQueue) begin(it *retryItem) map[string]*device {
 			target.tries, target.again, due[row] = target.tries+1, false, target.device
 		}
 	}
-	return due
+	return it.errand, due
 }
 
 // end removes the devices that an attempt is done with. After an error, those are the ones with an outcome.
@@ -219,9 +235,9 @@ func (o *outlet) runRetries(ctx context.Context, at place, lane *retryLane) {
 			return
 		}
 		for _, it := range items {
-			if due := o.queue.begin(it); len(due) > 0 {
+			if e, due := o.queue.begin(it); len(due) > 0 {
 				had := newPartly("")
-				o.queue.end(lane, it, due, had, o.retry(ctx, &it.errand, due, had))
+				o.queue.end(lane, it, due, had, o.retry(ctx, &e, due, had))
 			}
 		}
 	}
@@ -235,10 +251,11 @@ func (o *outlet) retry(ctx context.Context, queued *errand, due map[string]*devi
 	if queued.source == nil {
 		return o.retryAnnouncement(ctx, *queued, due, had)
 	}
-	e, err := o.errandOf(ctx, queued.at, queued.source)
+	e, err := o.errandOf(ctx, queued.at, queued.source, queued.hook)
 	if e == nil {
 		return err
 	}
+	e.queued = queued.queued
 	e.devices = slices.DeleteFunc(e.devices, func(d *device) bool { return due[d.row.ID] == nil })
 	defer o.app.screens.doubt(e.at.conversation) // it may change while the notifications are on their way
 	return o.deliverRest(ctx, e, had)
@@ -246,14 +263,17 @@ func (o *outlet) retry(ctx context.Context, queued *errand, due map[string]*devi
 
 func (o *outlet) retryAnnouncement(ctx context.Context, e errand, due map[string]*device, had *partly) error {
 	now := o.app.host.Millis()
-	_, err := o.app.book().Get(ctx, e.at.announcement)
+	r, err := o.app.book().Get(ctx, e.at.announcement)
 	if errors.Is(err, data.ErrNotFound) || now >= e.until.UnixMilli() {
 		return nil // it was cancelled, or has expired
 	}
 	if err != nil {
 		return err
 	}
-	if e.devices, _, err = o.app.signedIn(ctx, slices.Collect(maps.Values(due)), now); err != nil {
+	if e.devices, err = o.app.stillAddressed(ctx, r, slices.Collect(maps.Values(due))); err != nil {
+		return err
+	}
+	if e.devices, _, err = o.app.signedIn(ctx, e.devices, now); err != nil {
 		return err
 	}
 	return o.deliverRest(ctx, &e, had)

@@ -1,0 +1,86 @@
+package push
+
+import (
+	"context"
+	"encoding/json"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/push/announcement"
+	"github.com/quorate/quorate/node/push/service/servicetest"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Each retry to an endpoint that hangs is abandoned. It still backs off, and ends after 12 hours.
+func TestHangingEndpointIsGivenUp(t *testing.T) {
+	begin(t, `{"alert":"hi"}`, func(t *testing.T, w *world) {
+		bad := servicetest.NewWebPush(w.network, "bad.test:443")
+		bad.Disturb(always(servicetest.Trouble{Delay: time.Minute}))
+		w.browsers()("bob", bad)
+		w.tellNow("webpush")
+		time.Sleep(13 * time.Hour)
+		tried := bad.Requests()
+		if time.Sleep(time.Hour); tried < 60 || tried > 90 || bad.Requests() != tried {
+			t.Errorf("%d requests in 13 hours and %d afterwards, want one in 10 minutes and then none", tried, bad.Requests()-tried)
+		}
+	})
+}
+
+// The retries for one phone call the app's hook once for each version of the message, and keep its answer.
+func TestRetriesReuseTheHookAnswer(t *testing.T) {
+	begin(t, "", func(t *testing.T, w *world) {
+		var calls atomic.Int32
+		w.set(func(s *Settings) {
+			s.Hook = func(_ context.Context, _ string, m *state.Message, _ []wire.UserID) hooks.Waking {
+				calls.Add(1)
+				return hooks.Waking{Only: &[]wire.UserID{"bob"}, Content: json.RawMessage(`{"alert":"hook ` + string(m.Body) + `"}`)}
+			}
+		})
+		w.apple.Disturb(always(servicetest.Trouble{Status: 429, Body: "TooManyRequests"}))
+		e := w.say(nil)
+		w.tell(e)
+		if time.Sleep(time.Hour); calls.Load() != 1 {
+			t.Errorf("%d calls of the hook, want 1", calls.Load())
+		}
+		edited := *e.Message
+		edited.Body = []byte("edited")
+		w.replace(edited.Seq, &edited)
+		time.Sleep(time.Hour)
+		w.apple.Disturb(nil)
+		time.Sleep(2 * longestRetry)
+		if got := w.phones(new(0)); got != "bob: hook edited" || calls.Load() != 2 {
+			t.Errorf("the phones show %q after %d calls of the hook, want the edited text after 2", got, calls.Load())
+		}
+	})
+}
+
+// An announcement is not retried for a device that was removed or has left its channel meanwhile.
+func TestAnnouncementRetryChecksItsDevices(t *testing.T) {
+	begin(t, "", func(t *testing.T, w *world) {
+		const channel = `,"channels":["news"]`
+		w.install("ann", channel)
+		w.install("bob", channel)
+		w.install("cat", channel)
+		dan := w.install("dan", channel)
+		w.apple.Disturb(always(servicetest.Trouble{Status: 429, Body: "TooManyRequests"}))
+		defer w.run()()
+		w.announce("news", announcement.Order{Where: json.RawMessage(`{"channels":"news"}`)})
+		time.Sleep(time.Minute)
+
+		w.install("bob", channel+`,"timeZone":"Europe/Oslo"`)
+		w.install("cat", `,"channels":["other"]`)
+		if err := w.store.Delete(t.Context(), data.Place{App: app, Class: classes.InstallationClass, ID: dan.ID}, data.Asker{Node: true}, nil); err != nil {
+			t.Fatal(err)
+		}
+		w.apple.Disturb(nil)
+		time.Sleep(2 * longestRetry)
+		if got := w.phones(new(0)); got != "ann: news, bob: news" {
+			t.Errorf("the phones show %q, want only ann's and bob's", got)
+		}
+	})
+}
