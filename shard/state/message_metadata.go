@@ -138,7 +138,7 @@ func (c *Carried) check(p *Policy) kernel.Result {
 
 // carried returns what a new message has beside its content, or refuses. Nil is nothing: so
 // are messages that use nothing new, in conversations that do not.
-func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID) (*MessageMore, kernel.Result) {
+func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID, scheduled bool) (*MessageMore, kernel.Result) {
 	p := &conv.info.Policy
 	var sender Member
 	if from != "" && p.Members {
@@ -165,7 +165,7 @@ func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID) (*Me
 	} else if r != kernel.None {
 		return nil, refuseEstranged(r)
 	}
-	if r := more.findThread(t, conv); r.Refusal != kernel.None {
+	if r := more.findThread(t, conv, scheduled); r.Refusal != kernel.None {
 		return nil, r
 	}
 	return more, more.reply(t, conv)

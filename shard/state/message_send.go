@@ -146,7 +146,7 @@ func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Resu
 	if result.Refusal != kernel.None {
 		return result
 	}
-	more, r := c.carried(t, conv, from)
+	more, r := c.carried(t, conv, from, scheduled)
 	if r.Refusal != kernel.None {
 		return r
 	}

@@ -238,6 +238,17 @@ func TestScheduledReplyLeavesCursor(t *testing.T) {
 	f.says("[3:1:0 1:2:1@] [ann] New", f.threads("ann", ThreadQuery{Followed: true}), f.pushedTo(f.topic, mention, "ann"), f.preview("bob", f.topic).Last.More.Face.Name)
 }
 
+func TestScheduledReplyOutlivesClearing(t *testing.T) {
+	f := newCurrentForum(t)
+	root := f.post("bob", f.topic)
+	f.done("bob", replyIn(f.topic, root))
+	f.done("ann", &Schedule{Conversation: f.topic, At: f.stamp, Send: replyIn(f.topic, root)})
+	f.done("", &DeleteMessage{Conversation: f.topic, ID: root})
+	f.done("ann", &Clear{Conversation: f.topic})
+	f.done("ann", &SendScheduled{Conversation: f.topic})
+	f.says("[1:1:0] [1:2:1]", f.threads("ann", ThreadQuery{}), f.threads("bob", ThreadQuery{}))
+}
+
 func TestScheduledMessageIsSentOncePerClientID(t *testing.T) {
 	f := newCurrentForum(t)
 	send := func(id string) *SendMessage {

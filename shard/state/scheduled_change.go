@@ -123,7 +123,7 @@ func (c *SendMessage) checkAhead(t *txn, conv *conversation, at int64) kernel.Re
 		return kernel.Refuse(kernel.Invalid, "the conversation expires before that time")
 	}
 	_, targets := c.targets(t, conv)
-	_, carried := c.carried(t, conv, t.Header.Actor)
+	_, carried := c.carried(t, conv, t.Header.Actor, false)
 	for _, r := range [...]kernel.Result{checkContent(c.Body, c.ContentType, c.Mentions), targets, carried, c.More.checkTimed(at), conv.checkFiles(t, c.Files, 0)} {
 		if r.Refusal != kernel.None {
 			return r

@@ -116,16 +116,21 @@ func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
 	return 0
 }
 
-// findThread finds the root of a new message, if it is a reply.
-func (m *MessageMore) findThread(t *txn, c *conversation) kernel.Result {
+// findThread finds the root of a new message, if it is a reply. A scheduled one was checked when it was
+// stored, so its sender may have cleared the thread since.
+func (m *MessageMore) findThread(t *txn, c *conversation, scheduled bool) kernel.Result {
 	if m.Traits&TraitThreadReply == 0 {
 		return kernel.Result{}
 	}
 	anchor, r := findAnchor(t, c, m.Thread)
-	if anchor != nil {
-		m.ThreadSeq = anchor.rootSeq()
+	if r.Refusal == kernel.NotFound && scheduled && c.indexesThreads(t) {
+		anchor = c.recipient(t, "").threadAnchor(c.rootSeq(t, m.Thread))
 	}
-	return r
+	if anchor == nil {
+		return r
+	}
+	m.ThreadSeq = anchor.rootSeq()
+	return kernel.Result{}
 }
 
 // addReply adds a reply that was just stored to its thread.
