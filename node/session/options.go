@@ -23,6 +23,8 @@ type Options struct {
 	// Renew is how long, at least, Serve goes on in one goroutine after work that
 	// makes its stack grow; then it returns ErrRenew. Default 0: for ever.
 	Renew time.Duration
+
+	runQueue *runQueue // of all sessions that share the result of WithDefaults
 }
 
 // WithDefaults fills what is zero.
@@ -41,6 +43,9 @@ func (o Options) WithDefaults() Options {
 	}
 	if o.MaxQueueBytes == 0 {
 		o.MaxQueueBytes = 256 << 10
+	}
+	if o.runQueue == nil {
+		o.runQueue = newRunQueue()
 	}
 	return o
 }

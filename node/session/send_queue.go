@@ -2,7 +2,6 @@ package session
 
 import (
 	"fmt"
-	"runtime"
 	"time"
 
 	"github.com/quorate/quorate/mutant"
@@ -119,7 +118,7 @@ func (s *Session) drain() {
 	for {
 		// Whoever else has something for this session and is ready to run queues it
 		// first: on a busy node more frames go in one write.
-		runtime.Gosched()
+		s.opts.runQueue.yield()
 		s.mu.Lock()
 		batch, size, late := s.q.frames, s.q.bytes, s.q.late
 		s.q.frames, s.q.spare = s.q.spare[:0], nil

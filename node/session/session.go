@@ -187,6 +187,7 @@ func (s *Session) read() error {
 			s.queue(pongFrame(nonce))
 			continue
 		}
+		s.opts.runQueue.yieldIfFull()
 		s.grown = true
 		f := &pb.ClientFrame{}
 		if err := proto.Unmarshal(frame, f); err != nil {

@@ -1,0 +1,45 @@
+package session
+
+import (
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestRunQueueBoundsRunnableSessions(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		q := newRunQueue()
+		sessions := 3 * cap(q.permits)
+		// runnable returns how many of all sessions are in the scheduler's queue together.
+		runnable := func(turn time.Duration) int {
+			var queued atomic.Int64
+			q.gosched = func() {
+				queued.Add(1)
+				time.Sleep(turn)
+			}
+			var all sync.WaitGroup
+			defer all.Wait()
+			for range sessions {
+				all.Go(q.yield)
+			}
+			synctest.Wait()
+			return int(queued.Load())
+		}
+		for i, step := range []struct {
+			after, turn time.Duration
+			want        int
+		}{
+			{0, slowTurn, sessions},
+			{0, 2 * slowTurn, sessions},
+			{congestedFor / 2, slowTurn / 2, cap(q.permits)}, // the last ones wait long enough to prolong it
+			{congestedFor * 3 / 4, time.Millisecond, cap(q.permits)},
+			{congestedFor, time.Millisecond, sessions},
+		} {
+			if time.Sleep(step.after); runnable(step.turn) != step.want {
+				t.Errorf("step %d: want %d runnable sessions", i, step.want)
+			}
+		}
+	})
+}
