@@ -115,7 +115,11 @@ func markThreadsRead(ctx context.Context, c Client, ends []state.UnreadEnd) erro
 	})...)
 }
 
-// unreadChats returns the chats that may have unread messages, each with a preview.
+// newestChats is how many chats are marked although they count nothing as unread. Messages that are not
+// counted are still pushed, and only the cursor withdraws those notifications.
+const newestChats = 100
+
+// unreadChats returns the chats that may have unread messages or notifications, each with a preview.
 func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat, error) {
 	scope.Absent = true
 	q := &state.ChatListQuery{Filter: scope, Limit: math.MaxInt, Recent: true}
@@ -124,6 +128,15 @@ func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat
 	if err != nil {
 		return nil, err
 	}
-	chats := slices.DeleteFunc(chatsOf(slices.Concat(d.Settled, d.Warm, d.Pending)), func(one *chat) bool { return !scope.Wants(&one.row, &d.Labels) })
+	newest, err := readRows(ctx, c, &state.ChatListQuery{Filter: scope, Limit: newestChats})
+	if err != nil {
+		return nil, err
+	}
+	seen := map[wire.ConversationID]bool{}
+	chats := slices.DeleteFunc(chatsOf(slices.Concat(d.Settled, d.Warm, d.Pending, newest.Settled)), func(one *chat) bool {
+		again := seen[one.row.Conversation]
+		seen[one.row.Conversation] = true
+		return again || !scope.Wants(&one.row, &d.Labels)
+	})
 	return chats, readPreviews(ctx, c, chats, false)
 }
