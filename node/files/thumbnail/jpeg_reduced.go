@@ -205,11 +205,12 @@ func (d *reducedJPEG) readQuantization(data []byte) bool {
 
 // readHuffmanTables reads tables: | class, id | counts of codes by length, 16 | symbols |.
 func (d *reducedJPEG) readHuffmanTables(data []byte) bool {
-	for ok := true; len(data) > 0; {
+	for len(data) > 0 {
 		class, id := data[0]>>4, data[0]&15
 		if d.huffmanTables++; class > 1 || id > 3 || len(data) < 17 || d.huffmanTables > maxHuffmanTables {
 			return false
 		}
+		var ok bool
 		if data, ok = d.huffman[class][id].read(data[1:17], data[17:]); !ok {
 			return false
 		}

@@ -58,15 +58,8 @@ func modify(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.
 func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow door.AllowSettings) (at int64, err error) {
 	var act *gate.Act
 	id := c.threadOrSelf(storedID(p.GetCid()))
-	switch {
-	case p.GetRecall() && !allow.Recall:
-		return 0, errorf(CodeRecallDisabled, "the app does not recall messages: see the setting leanmessage.recall")
-	case !p.GetRecall() && !allow.Edit:
-		return 0, errorf(CodeEditDisabled, "the app does not edit messages: see the setting leanmessage.edit")
-	case wire.ValidID(string(id)) != nil:
-		return 0, errorf(CodeInvalidTarget, "the conversation's id is none")
-	case wire.ValidID(p.GetMid()) != nil || !isAt(id, p):
-		return 0, errorf(CodeMessageNotFound, "no message has this id and time")
+	if err := checkPatch(id, p, allow); err != nil {
+		return 0, err
 	}
 	if err := c.dropNewFiles(ctx, id, p); err != nil {
 		return 0, patchCodes.failed(err)
@@ -92,6 +85,21 @@ func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow do
 		c.pushRewritten(ctx, act, p.GetCid(), p.GetTimestamp(), r.Timestamp)
 	}
 	return r.Timestamp, nil
+}
+
+// checkPatch refuses a change that the app does not allow, or that names no message.
+func checkPatch(id wire.ConversationID, p *leanpb.PatchItem, allow door.AllowSettings) error {
+	switch {
+	case p.GetRecall() && !allow.Recall:
+		return errorf(CodeRecallDisabled, "the app does not recall messages: see the setting leanmessage.recall")
+	case !p.GetRecall() && !allow.Edit:
+		return errorf(CodeEditDisabled, "the app does not edit messages: see the setting leanmessage.edit")
+	case wire.ValidID(string(id)) != nil:
+		return errorf(CodeInvalidTarget, "the conversation's id is none")
+	case wire.ValidID(p.GetMid()) != nil || !isAt(id, p):
+		return errorf(CodeMessageNotFound, "no message has this id and time")
+	}
+	return nil
 }
 
 // dropNewFiles leaves an edit only those uploaded and merged files that its message has, as it has them.
