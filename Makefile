@@ -88,7 +88,7 @@ node_tests = $(shell git grep -hoE '^func Test[A-Za-z0-9_]+' -- ':(glob)node/*_t
 unsampled  = $(if $(stride),$(shell printf '|%s' $(filter-out $(call sample,$(node_tests)),$(node_tests))))
 # These tests run without the race detector, where they take minutes. They go through every route, role or rule one
 # request at a time, or through large inputs. Other tests race the same code.
-matrices := Rules|ChatAccess|ErasureLeavesNoMarker|LM105_Rights|PublicKeyAccess|(Permissions|ColumnRules|Hidden|Defaults)OnEveryPath|EveryOperationHasItsRateLimit|OldNames
+matrices := Rules|Notifications|ChatAccess|ErasureLeavesNoMarker|LM105_Rights|PublicKeyAccess|(Permissions|ColumnRules|Hidden|Defaults)OnEveryPath|EveryOperationHasItsRateLimit|OldNames
 sizes    := (Large|Largest|Many)Objects|(Object|Batch)Sizes|ObjectsOutlastNodes|Indexed(EqualsScan|Cost)|FindsTheSame|Memory(OfWholeThumbnail|Estimate)|ScaleEqualsBiLinear|BacklogBeyondTheMirror|KeyFilterGrows|MemoryChangesNoRead
 unraced  = Test($(matrices)|$(sizes)$(unsampled))
 with_unraced = $(filter $(raced),$(shell git grep -lE '^func $(unraced)\b' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'))
