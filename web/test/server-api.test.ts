@@ -270,6 +270,7 @@ test("the server needs no other field, except under a condition", async () => {
     "Element.text",
     "ListDevices.user", // for the app
     "LogRef.conversation", // for the app
+    "Merged.file_id", // in a message that is sent
     "PrepareForward.merge", // for several messages
     "ReadLog.log", // for the app
     "ScheduleMessage.message", // for a new one
