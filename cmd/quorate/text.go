@@ -130,6 +130,7 @@ type messageJSON struct {
 	Offset       uint64          `json:"offset"`
 	ContentType  string          `json:"content_type,omitempty"`
 	Edited       bool            `json:"edited,omitempty"`
+	Editor       string          `json:"editor,omitempty"` // who has edited it last, if not its sender
 	Recalled     bool            `json:"recalled,omitempty"`
 	Typed        json.RawMessage `json:"typed,omitempty"` // the same, of an SDK of LeanMessage: its text is _lctext
 	Bytes        []byte          `json:"bytes,omitempty"` // of a message that is no text
@@ -140,7 +141,7 @@ func jsonOf(m *client.Message) messageJSON {
 	out := messageJSON{
 		Conversation: string(m.Conversation), Seq: uint64(m.Seq), ID: string(m.ID), From: string(m.From),
 		Timestamp: m.Time.UnixMilli(), Offset: uint64(m.Offset), ContentType: m.ContentType,
-		Edited: !m.Edited.IsZero(), Recalled: m.Recalled, Files: fileIDs(m.Elements),
+		Edited: !m.Edited.IsZero(), Editor: string(m.Editor), Recalled: m.Recalled, Files: fileIDs(m.Elements),
 	}
 	out.Text, out.Typed, out.Bytes = wire.ForPrograms(m.ContentType, m.Body)
 	return out
@@ -154,7 +155,11 @@ func (e *env) printMessage(m client.Message, asJSON bool) error {
 	if ids := fileIDs(m.Elements); len(ids) > 0 {
 		text += " (file " + oneLine(strings.Join(ids, ", ")) + ")"
 	}
-	if !m.Edited.IsZero() && !m.Recalled {
+	switch {
+	case m.Recalled:
+	case m.Editor != "":
+		text += " (edited by " + oneLine(string(m.Editor)) + ")"
+	case !m.Edited.IsZero():
 		text += " (edited)"
 	}
 	_, err := fmt.Fprintf(e.stdout, "%d  %s  %s: %s\n", m.Seq, moment(m.Time), oneLine(string(m.From)), text)

@@ -32,6 +32,7 @@ func TestMessageText(t *testing.T) {
 		{"another text", client.Message{Body: []byte("<b>"), ContentType: "text/html"}, "tom: [text/html] <b>"},
 		{"recalled", client.Message{Recalled: true, Edited: at}, "tom: (recalled)"},
 		{"edited", client.Message{Body: []byte("x"), Edited: at}, "tom: x (edited)"},
+		{"edited by another", client.Message{Body: []byte("x"), Edited: at, Extras: client.Extras{Editor: "eve"}}, "tom: x (edited by eve)"},
 	} {
 		var out bytes.Buffer
 		if c.m.From == "" {
