@@ -24,7 +24,6 @@ import quorate.v1.ClearHistory
 import quorate.v1.ClosePoll
 import quorate.v1.CloseSession
 import quorate.v1.ConfigureRoom
-import quorate.v1.Conversation as ConversationInfo
 import quorate.v1.ConversationList
 import quorate.v1.ConversationPage
 import quorate.v1.Counters
@@ -158,6 +157,7 @@ import quorate.v1.Vote
 import quorate.v1.WatchChats
 import quorate.v1.WatchMessages
 import quorate.v1.WatchPeople
+import quorate.v1.Conversation as ConversationInfo
 
 /**
  * Every request of the protocol, by its name in wire/quorate.proto in camel case. The generated class of the same name documents its fields.
