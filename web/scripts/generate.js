@@ -44,14 +44,22 @@ writeFileSync(
 );
 
 /** Returns a message's field numbers and values in turn, and moves its strings to a list. */
-function treeOf(schema, bytes, strings) {
+function treeOf(schema, bytes, strings, siblings) {
   const tree = [];
+  const children = { last: 0 };
   for (const reader = new BinaryReader(bytes); reader.pos < reader.len;) {
     const [number, type] = reader.tag();
-    const { message } = schema.fields.find((field) => field.number === number);
-    if (type === WireType.Varint) tree.push(number, reader.int32());
+    const { message, name } = schema.fields.find(
+      (field) => field.number === number,
+    );
+    if (name === "number") {
+      // Fields and enum values are mostly numbered in order, so their differences compress well.
+      const value = reader.int32();
+      tree.push(-number, value - siblings.last);
+      siblings.last = value;
+    } else if (type === WireType.Varint) tree.push(number, reader.int32());
     else if (message)
-      tree.push(number, treeOf(message, reader.bytes(), strings));
+      tree.push(number, treeOf(message, reader.bytes(), strings, children));
     else {
       tree.push(number, "");
       strings.push(reader.string());
