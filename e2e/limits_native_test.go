@@ -185,7 +185,11 @@ func (l *limitsRun) callCases() []limitCase {
 	invitation := func(group nativeBody) nativeBody {
 		return group.with("data", escapedText(1024)).with("timeout_seconds", 24*60*60)
 	}
-	newGroup := func() nativeBody { return l.newOfPreset("PRESET_PUBLIC", 50) }
+	newGroup := func() nativeBody {
+		// The case of block_users has blocked these members, so their calls would not ring the owner.
+		l.asOwner("block_users", nativeBody{"users": longIDs("m", 50), "unblock": true})
+		return l.newOfPreset("PRESET_PUBLIC", 50)
+	}
 	// All but one of the 50 invitees have answered, so that the next step also writes the record.
 	ringing := func(caller string) nativeBody {
 		group := newGroup()
