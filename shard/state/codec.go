@@ -3,6 +3,7 @@ package state
 import (
 	"bytes"
 	"fmt"
+	"sync"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -37,27 +38,43 @@ func appendForm(b []byte, v formed) []byte {
 
 func readForm(in *bin.Reader, v formed) { v.fields(&form{in: in}) }
 
+// rowForm is a form with its reader. It escapes through [formed], and a message takes dozens, so they are reused.
+type rowForm struct {
+	form
+	reader bin.Reader
+}
+
+//nolint:gochecknoglobals // a pool of zero values
+var rowForms = sync.Pool{New: func() any { return new(rowForm) }}
+
+func newRowForm() *rowForm { return rowForms.Get().(*rowForm) } //nolint:forcetypeassert // nothing else is stored
+
+func (f *rowForm) release() {
+	*f = rowForm{}
+	rowForms.Put(f)
+}
+
 // encodeRow returns | version, 1 | fields |.
 func encodeRow(v formed) []byte {
 	const usualBytes = 64
-	f := form{out: append(make([]byte, 0, usualBytes), 1)}
+	f := newRowForm()
+	defer f.release()
+	f.out = append(make([]byte, 0, usualBytes), 1)
 	if e, ok := v.(extendable); ok && e.isExtended() {
 		f.out[0], f.extended = 2, true
 	}
 	if n, ok := v.(nestable); ok && n.hasNested() {
 		f.out[0], f.extended, f.nested = 3, true, true
 	}
-	v.fields(&f)
+	v.fields(&f.form)
 	return f.out
 }
 
 func decodeRow(b []byte, v formed) error {
-	both := &struct { // one allocation
-		form
-		reader bin.Reader
-	}{reader: *bin.NewReader(b)}
-	f := &both.form
-	f.in = &both.reader
+	f := newRowForm()
+	defer f.release()
+	f.reader = *bin.NewReader(b)
+	f.in = &f.reader
 	switch v.(type) {
 	case nestable:
 		version := kernel.ReadVersion(f.in, 3)
@@ -67,7 +84,7 @@ func decodeRow(b []byte, v formed) error {
 	default:
 		kernel.CheckVersion(f.in, 1)
 	}
-	if v.fields(f); f.in.Close() == nil {
+	if v.fields(&f.form); f.in.Close() == nil {
 		return nil
 	}
 	return kernel.CloseRow(f.in, fmt.Sprintf("%T", v))
