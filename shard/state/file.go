@@ -223,7 +223,7 @@ func startsWithLetters(b []byte, letters string) bool {
 
 // unnameFiles makes a streamed text that spells out elements with files a mere text: nobody has checked those files.
 func (m *Message) unnameFiles(t *txn) {
-	if t.AtLevel(18) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
+	if t.AtLevel(notificationsLevel) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
 		m.ContentType = "text/markdown"
 	}
 }

@@ -78,7 +78,7 @@ func (c *AddMerged) fields(f *form) {
 	f.of(&c.FileRef, &c.Finish)
 	several(f, &c.Messages)
 	// The extended fields of all messages follow, unless none has any.
-	if f.in != nil && f.in.Len() > 0 || slices.ContainsFunc(c.Messages, func(m MergedMessage) bool { return m.isExtended() }) {
+	if f.hasTail(slices.ContainsFunc(c.Messages, func(m MergedMessage) bool { return m.isExtended() })) {
 		for i := range c.Messages {
 			c.Messages[i].extendedFields(f)
 		}

@@ -60,7 +60,7 @@ func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 // unquoteEditor removes the quotes of a message whose editor an edit replaces. They may have that
 // editor's words, which would then pass for somebody else's.
 func unquoteEditor(t *txn, c *conversation, m *Message) {
-	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(18) {
+	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(notificationsLevel) {
 		return
 	}
 	for _, seq := range unquote(t, c, m) {
