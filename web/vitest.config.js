@@ -1,4 +1,5 @@
 import path from "node:path";
+import process from "node:process";
 import { defineConfig } from "vitest/config";
 
 export default defineConfig({
@@ -13,6 +14,9 @@ export default defineConfig({
     // Tests wait for what they expect. These only end a test that hangs.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    expect: { poll: { timeout: 60_000, interval: 50 } },
+    // WAIT=8000 lets a failing test end sooner, while you work on it.
+    expect: {
+      poll: { timeout: Number(process.env.WAIT ?? 60_000), interval: 50 },
+    },
   },
 });

@@ -1,9 +1,15 @@
 // Builds the demo chat into demo/page, or, given a directory, into that one.
 import { build } from "esbuild";
+import { rmSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 
 const web = path.resolve(import.meta.dirname, "..");
+
+const committed = path.join(web, "demo/page");
+const outdir = process.argv[2] ?? committed;
+// The names of chunks change with their content.
+if (outdir === committed) rmSync(committed, { recursive: true, force: true });
 
 await build({
   absWorkingDir: web,
@@ -12,7 +18,7 @@ await build({
     style: "demo/src/style.css",
     index: "demo/src/index.html",
   },
-  outdir: process.argv[2] ?? "demo/page",
+  outdir,
   // From the source, so that a stale dist cannot get in.
   alias: {
     "@quorate/client": "./client/src/index.ts",
@@ -21,6 +27,7 @@ await build({
   },
   loader: { ".html": "copy" },
   bundle: true,
+  splitting: true,
   minify: true,
   format: "esm",
   target: "es2022",

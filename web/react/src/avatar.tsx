@@ -1,16 +1,6 @@
 import { useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
-
-/** The props of `Avatar`. */
-export interface AvatarProps {
-  /** The user's or the group's id. It decides the colour. */
-  id: string;
-  name: string;
-  /** Loaded only if the root's `mediaUrl` allows it. */
-  url?: string;
-  group?: boolean;
-  online?: boolean;
-}
+import type { AvatarProps } from "./props.js";
 
 /** Returns the class that gives an id its colour. */
 export function hueOf(id: string): string {

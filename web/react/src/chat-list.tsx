@@ -14,6 +14,7 @@ import type { Strings } from "./locales/en.js";
 import { previewOf } from "./message/preview.js";
 import { useEditorNote, useSender } from "./message/sender.js";
 import { PagedList } from "./paged-list.js";
+import type { ChatRowProps } from "./props.js";
 
 /** The props of `ChatList`. */
 export interface ChatListProps {
@@ -47,13 +48,6 @@ export function ChatList({ selected, onSelect }: ChatListProps): ReactNode {
       )}
     </PagedList>
   );
-}
-
-/** The props of `ChatRow`. */
-export interface ChatRowProps {
-  chat: Chat;
-  selected: boolean;
-  onSelect: (conversation: string) => void;
 }
 
 /** Reports whether the user has turned a chat's notifications off. */

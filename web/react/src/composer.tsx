@@ -13,15 +13,7 @@ import { isComposing, onEscape } from "./keyboard.js";
 import { previewOf } from "./message/preview.js";
 import { useAuthor } from "./message/sender.js";
 import { VoiceRecorder, canRecord } from "./voice-recorder.js";
-
-/** The props of `Composer`. */
-export interface ComposerProps {
-  conversation: string;
-  /** Sends replies to the thread of the message with this id. */
-  thread?: string;
-  /** Takes the focus, except on touch screens, where the keyboard would cover the messages. */
-  autoFocus?: boolean;
-}
+import type { ComposerProps } from "./props.js";
 
 const isTouchScreen = () => matchMedia("(pointer: coarse)").matches;
 

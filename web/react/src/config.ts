@@ -1,31 +1,27 @@
-import { createContext, useContext, type ComponentType } from "react";
-import type { AvatarProps } from "./avatar.js";
-import type { ChatRowProps } from "./chat-list.js";
-import type { ComposerProps } from "./composer.js";
-import type { ConversationHeaderProps } from "./conversation-header.js";
+import { createContext, useContext } from "react";
+import type { ActionsComponents } from "./actions/props.js";
+import type { CallsComponents } from "./calls/props.js";
+import type { ComposeComponents } from "./compose/props.js";
+import type { FindComponents } from "./find/props.js";
+import type { MediaComponents } from "./media/props.js";
+import type { PeopleComponents } from "./people/props.js";
 import type { Formats } from "./formats.js";
 import type { AllStrings } from "./locales/en.js";
-import type { AttachmentProps } from "./message/attachment.js";
-import type { MessageContentProps } from "./message/content.js";
-import type { MarkdownProps } from "./message/markdown.js";
-import type { MessageViewProps } from "./message/view.js";
-import type { NewChatProps } from "./new-chat.js";
+import type { CoreComponents } from "./props.js";
 
 /** The components that an app can replace. Each default is exported under the same name. */
-export interface Components {
-  Attachment: ComponentType<AttachmentProps>;
-  Avatar: ComponentType<AvatarProps>;
-  ChatRow: ComponentType<ChatRowProps>;
-  Composer: ComponentType<ComposerProps>;
-  ConversationHeader: ComponentType<ConversationHeaderProps>;
-  Markdown: ComponentType<MarkdownProps>;
-  MessageContent: ComponentType<MessageContentProps>;
-  MessageView: ComponentType<MessageViewProps>;
-  NewChat: ComponentType<NewChatProps>;
-}
+export interface Components
+  extends
+    CoreComponents,
+    Partial<ActionsComponents>,
+    Partial<CallsComponents>,
+    Partial<ComposeComponents>,
+    Partial<FindComponents>,
+    Partial<MediaComponents>,
+    Partial<PeopleComponents> {}
 
 /** What a `ChatRoot` gives to the components inside it. */
-export interface Config extends Components {
+export interface Config extends Required<Components> {
   strings: AllStrings;
   formats: Formats;
   reactions: readonly string[];

@@ -13,14 +13,7 @@ import {
 } from "./hooks/index.js";
 import { useSession } from "./hooks/provider.js";
 import { IconButton } from "./icon.js";
-
-/** The props of `ConversationHeader`. A button is shown only if it has a handler. */
-export interface ConversationHeaderProps {
-  conversation: string;
-  onBack?: () => void;
-  onSearch?: () => void;
-  onMembers?: () => void;
-}
+import type { ConversationHeaderProps } from "./props.js";
 
 const shownFields = [
   "conversation",

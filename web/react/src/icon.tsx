@@ -1,8 +1,20 @@
 import type { ComponentProps, ReactNode } from "react";
+import { actionsIcons } from "./actions/icons.js";
+import { callsIcons } from "./calls/icons.js";
+import { composeIcons } from "./compose/icons.js";
+import { findIcons } from "./find/icons.js";
+import { mediaIcons } from "./media/icons.js";
+import { peopleIcons } from "./people/icons.js";
 
 const circle = "M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0";
 
 const paths = {
+  ...actionsIcons,
+  ...callsIcons,
+  ...composeIcons,
+  ...findIcons,
+  ...mediaIcons,
+  ...peopleIcons,
   attach:
     "M19 11.5l-7 7a4.6 4.6 0 0 1-6.5-6.5l7.5-7.5a3.1 3.1 0 0 1 4.4 4.4l-7.4 7.4a1.6 1.6 0 0 1-2.3-2.3l6.8-6.8",
   back: "M15 5l-7 7 7 7",

@@ -2,20 +2,12 @@
 
 export * from "./hooks/index.js";
 
-export { Avatar, type AvatarProps } from "./avatar.js";
+export { Avatar } from "./avatar.js";
 export { Chat, type ChatProps } from "./chat.js";
-export {
-  ChatList,
-  ChatRow,
-  type ChatListProps,
-  type ChatRowProps,
-} from "./chat-list.js";
-export { Composer, type ComposerProps } from "./composer.js";
+export { ChatList, ChatRow, type ChatListProps } from "./chat-list.js";
+export { Composer } from "./composer.js";
 export { useStrings, type Components } from "./config.js";
-export {
-  ConversationHeader,
-  type ConversationHeaderProps,
-} from "./conversation-header.js";
+export { ConversationHeader } from "./conversation-header.js";
 export {
   ConversationView,
   type ConversationViewProps,
@@ -23,12 +15,27 @@ export {
 export { en, type Strings } from "./locales/en.js";
 export { zh } from "./locales/zh.js";
 export { Members, type MembersProps } from "./members.js";
-export { Attachment, type AttachmentProps } from "./message/attachment.js";
-export { MessageContent, type MessageContentProps } from "./message/content.js";
-export { Markdown, type MarkdownProps } from "./message/markdown.js";
-export { MessageView, type MessageViewProps } from "./message/view.js";
+export { Attachment } from "./message/attachment.js";
+export { MessageContent } from "./message/content.js";
+export { Markdown } from "./message/markdown.js";
+export { MessageView } from "./message/view.js";
 export { MessageList, type MessageListProps } from "./message-list/list.js";
-export { NewChat, type NewChatProps } from "./new-chat.js";
+export { NewChat } from "./new-chat.js";
 export { ChatRoot, type ChatRootProps } from "./root.js";
 export { Search, type SearchProps } from "./search.js";
 export { Thread, type ThreadProps } from "./thread.js";
+export type * from "./props.js";
+export { useNavigation, type Navigation } from "./navigation.js";
+
+export * from "./actions/components.js";
+export type * from "./actions/props.js";
+export * from "./calls/components.js";
+export type * from "./calls/props.js";
+export * from "./compose/components.js";
+export type * from "./compose/props.js";
+export * from "./find/components.js";
+export type * from "./find/props.js";
+export * from "./media/components.js";
+export type * from "./media/props.js";
+export * from "./people/components.js";
+export type * from "./people/props.js";

@@ -4,12 +4,7 @@ import { useStrings } from "./config.js";
 import { Dialog } from "./dialog.js";
 import { useSession } from "./hooks/provider.js";
 import { IconButton } from "./icon.js";
-
-/** The props of `NewChat`. */
-export interface NewChatProps {
-  /** Called with the id of the direct chat or the group. */
-  onCreated: (conversation: string) => void;
-}
+import type { NewChatProps } from "./props.js";
 
 /** Splits a list of user ids at Latin, Chinese and Arabic commas. */
 export function splitUsers(text: string): string[] {

@@ -6,6 +6,12 @@ import {
   useSyncExternalStore,
   type ReactNode,
 } from "react";
+import * as actions from "./actions/components.js";
+import * as calls from "./calls/components.js";
+import * as compose from "./compose/components.js";
+import * as find from "./find/components.js";
+import * as media from "./media/components.js";
+import * as people from "./people/components.js";
 import { Avatar } from "./avatar.js";
 import { ChatRow } from "./chat-list.js";
 import { Composer } from "./composer.js";
@@ -50,7 +56,13 @@ export interface ChatRootProps {
   children?: ReactNode;
 }
 
-const defaults: Components = {
+const defaults: Required<Components> = {
+  ...actions,
+  ...calls,
+  ...compose,
+  ...find,
+  ...media,
+  ...people,
   Attachment,
   Avatar,
   ChatRow,

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import path from "node:path";
 import {
   Preset,
   connect,
@@ -15,7 +16,7 @@ import type { Page } from "playwright-core";
 import { afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { launch } from "../lib/browser.js";
-import { bundle } from "../lib/bundle.js";
+import { bundlePage } from "../lib/bundle.js";
 import { Cluster } from "../lib/cluster.js";
 import type { View } from "./app.js";
 
@@ -23,6 +24,11 @@ import type { View } from "./app.js";
 export const alias = {
   "@quorate/client": "./client/src/index.ts",
   "@quorate/react": "./react/src/index.ts",
+};
+
+const types: Record<string, string> = {
+  ".js": "text/javascript",
+  ".css": "text/css",
 };
 
 const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Kit</title><link rel="icon" href="data:,">
@@ -39,25 +45,14 @@ export class Stage {
     const problems: string[] = [];
     afterEach(() => expect(problems.splice(0)).toEqual([]));
     beforeAll(async () => {
-      const files: Record<string, string[]> = {
-        "/": ["text/html", html],
-        "/app.js": [
-          "text/javascript",
-          await bundle(`import "./test/react/app.tsx"`, {
-            alias,
-            minify: build === "production",
-          }),
-        ],
-        "/style.css": [
-          "text/css",
-          await bundle("", {
-            stdin: undefined,
-            entryPoints: ["react/src/styles/index.css"],
-          }),
-        ],
-      };
+      const files = await bundlePage(
+        { app: "test/react/app.tsx", style: "react/src/styles/index.css" },
+        { alias, minify: build === "production" },
+      );
+      files.set("/", html);
       const server = createServer(({ url = "" }, response) => {
-        const [type = "text/plain", body] = files[url] ?? [];
+        const body = files.get(url);
+        const type = types[path.extname(url)] ?? "text/html";
         if (!body) problems.push(`request for ${url}`);
         response
           .writeHead(body ? 200 : 404, { "Content-Type": type })
@@ -73,7 +68,7 @@ export class Stage {
         locale: "en-GB",
         reducedMotion: "reduce",
       }));
-      page.setDefaultTimeout(60_000);
+      page.setDefaultTimeout(Number(process.env.WAIT ?? 60_000));
       page.on("pageerror", (error) => problems.push(error.message));
       page.on(
         "console",

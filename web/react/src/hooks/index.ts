@@ -37,3 +37,9 @@ export {
   type UnsentActions,
 } from "./unsent.js";
 export { isMarkdown, sourceOf } from "./text.js";
+export * from "./actions/index.js";
+export * from "./calls/index.js";
+export * from "./compose/index.js";
+export * from "./find/index.js";
+export * from "./media/index.js";
+export * from "./people/index.js";

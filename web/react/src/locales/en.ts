@@ -1,8 +1,13 @@
-const count = (n: number, one: string, many = `${one}s`) =>
-  `${n} ${n === 1 ? one : many}`;
+import { actionsEn } from "./actions.js";
+import { callsEn } from "./calls.js";
+import { composeEn } from "./compose.js";
+import { findEn } from "./find.js";
+import { mediaEn } from "./media.js";
+import { peopleEn } from "./people.js";
+import { count } from "./plural.js";
 
-/** The English texts. */
-export const en = {
+/** The texts that every translation must have. */
+const required = {
   // General
   cancel: "Cancel",
   close: "Close",
@@ -74,7 +79,6 @@ export const en = {
   seen: "Seen",
   seenBy: (read: number, all: number) => `Seen by ${read} of ${all}`,
   edited: "Edited",
-  editedBy: (name: string) => `Edited by ${name}`,
   stopped: "Stopped",
   forwarded: "Forwarded",
   disappearing: "Disappearing message",
@@ -136,12 +140,22 @@ export const en = {
     "Cannot record. Connect a microphone, and allow this page to use it.",
 };
 
+/** The English texts. */
+export const en = {
+  ...required,
+  ...actionsEn,
+  ...callsEn,
+  ...composeEn,
+  ...findEn,
+  ...mediaEn,
+  ...peopleEn,
+  editedBy: (name: string) => `Edited by ${name}`,
+  cannotShow: "This could not be shown.",
+  cannotLoad: "This could not be loaded. Check your connection.",
+};
+
 /** All texts of the components. */
 export type AllStrings = typeof en;
 
-/** The texts that a translation for an earlier release lacks. The built-in ones stand in for them. */
-type Added = "editedBy";
-
-/** A translation of the components. */
-export type Strings = Omit<AllStrings, Added> &
-  Partial<Pick<AllStrings, Added>>;
+/** A translation of the components. The built-in texts stand in for the optional ones. */
+export type Strings = typeof required & Partial<AllStrings>;

@@ -1,8 +1,23 @@
+import { actionsZh } from "./actions.js";
+import { callsZh } from "./calls.js";
+import { composeZh } from "./compose.js";
+import { findZh } from "./find.js";
+import { mediaZh } from "./media.js";
+import { peopleZh } from "./people.js";
 import type { AllStrings } from "./en.js";
 
 /** The texts in Simplified Chinese. */
 export const zh: AllStrings = {
+  ...actionsZh,
+  ...callsZh,
+  ...composeZh,
+  ...findZh,
+  ...mediaZh,
+  ...peopleZh,
+
   // General
+  cannotShow: "无法显示此内容。",
+  cannotLoad: "加载失败，请检查网络连接。",
   cancel: "取消",
   close: "关闭",
   loading: "加载中…",

@@ -12,7 +12,7 @@ import { useUser } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "../message/boundary.js";
 import { UnsentView } from "../message/unsent.js";
-import type { MessageViewProps } from "../message/view.js";
+import type { MessageViewProps } from "../props.js";
 import { isUnsent, keyOf, millisOf, type Row } from "./rows.js";
 import type { VisibilityTracker } from "./visibility.js";
 

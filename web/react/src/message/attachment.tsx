@@ -7,12 +7,7 @@ import { Icon } from "../icon.js";
 import { MergedView } from "./merged.js";
 import { AudioPlayer, VideoPlayer } from "./player.js";
 import { Link } from "./text.js";
-
-/** The props of `Attachment`. */
-export interface AttachmentProps {
-  conversation: string;
-  element: Element;
-}
+import type { AttachmentProps } from "../props.js";
 
 /** An element of a message other than its text. Wrap it to render the app's custom elements. */
 export function Attachment({

@@ -1,4 +1,3 @@
-import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { isMarkdown, sourceOf } from "../hooks/index.js";
@@ -6,12 +5,7 @@ import { Icon } from "../icon.js";
 import { PollView } from "./poll.js";
 import { callSummary } from "./preview.js";
 import { PlainText } from "./text.js";
-
-/** The props of `MessageContent`. */
-export interface MessageContentProps {
-  conversation: string;
-  message: Message;
-}
+import type { MessageContentProps } from "../props.js";
 
 /** What is inside a message's bubble. Wrap it to render the app's own content types. */
 export function MessageContent({

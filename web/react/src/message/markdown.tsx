@@ -6,13 +6,7 @@ import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "./boundary.js";
 import { isTooComplex } from "./markdown-limits.js";
 import { Link, PlainText } from "./text.js";
-
-/** The props of `Markdown`. */
-export interface MarkdownProps {
-  text: string;
-  /** Whether the text still grows. */
-  streaming?: boolean;
-}
+import type { MarkdownProps } from "../props.js";
 
 const plugins = [remarkGfm, remarkBreaks];
 

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { useMessageActions } from "../hooks/index.js";
 import { Icon } from "../icon.js";
-import type { MessageContentProps } from "./content.js";
+import type { MessageContentProps } from "../props.js";
 
 /** A poll with its results. Choosing an option again retracts it. */
 export function PollView({

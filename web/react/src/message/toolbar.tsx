@@ -4,7 +4,7 @@ import { Confirm, Menu, MenuItem } from "../dialog.js";
 import { sourceOf, useMessageActions } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { IconButton } from "../icon.js";
-import type { MessageViewProps } from "./view.js";
+import type { MessageViewProps } from "../props.js";
 
 /** The actions on a message. Only those of the focused message are tab stops. */
 export function Toolbar({

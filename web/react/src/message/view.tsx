@@ -1,9 +1,4 @@
-import {
-  StreamEnd,
-  type Message,
-  type Receipt,
-  type TimelineTarget,
-} from "@quorate/client";
+import { StreamEnd, type Message } from "@quorate/client";
 import { memo, useState, type ReactNode } from "react";
 import { hueOf } from "../avatar.js";
 import { useConfig } from "../config.js";
@@ -12,24 +7,7 @@ import { Icon } from "../icon.js";
 import { previewOf } from "./preview.js";
 import { useAuthor, useEditorNote, useSender } from "./sender.js";
 import { Toolbar } from "./toolbar.js";
-
-/** The props of `MessageView`. */
-export interface MessageViewProps {
-  conversation: string;
-  message: Message;
-  /** The message that this one replies to, if it is loaded. */
-  quoted?: Message;
-  /** How many have read it, if it is the user's own. */
-  receipt?: Receipt;
-  /** Whether it closely follows a message of the same sender. */
-  continued?: boolean;
-  /** Whether it is in a direct chat, which needs no names or avatars. */
-  direct?: boolean;
-  /** Whether the keyboard focus is in its row. */
-  focused?: boolean;
-  onJump?: (target: TimelineTarget) => void;
-  onOpenThread?: (id: string) => void;
-}
+import type { MessageViewProps } from "../props.js";
 
 /** A message with its sender, quote, status, reactions and actions. */
 export const MessageView = memo(function MessageView(

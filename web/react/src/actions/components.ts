@@ -1,0 +1,2 @@
+// The defaults of the replaceable components for actions on messages.
+export {};

@@ -1,0 +1,2 @@
+/** The replaceable components for actions on messages. */
+export interface ActionsComponents {}

@@ -1,0 +1,2 @@
+/** The replaceable components for calls and live rooms. */
+export interface CallsComponents {}

@@ -1,0 +1,2 @@
+/** The replaceable components for writing a message. */
+export interface ComposeComponents {}

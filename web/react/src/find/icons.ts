@@ -1,0 +1,2 @@
+/** SVG paths in a 24 by 24 box. */
+export const findIcons = {};

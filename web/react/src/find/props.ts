@@ -1,0 +1,2 @@
+/** The replaceable components for finding chats, threads and topics. */
+export interface FindComponents {}

@@ -1,0 +1,2 @@
+// The defaults of the replaceable components for photos and other media.
+export {};

@@ -1,0 +1,2 @@
+/** The replaceable components for photos and other media. */
+export interface MediaComponents {}

@@ -1,0 +1,2 @@
+/** The replaceable components for people and groups. */
+export interface PeopleComponents {}
