@@ -1,4 +1,4 @@
-import type { Element, Media } from "@quorate/client";
+import type { Media } from "@quorate/client";
 import { useState, type CSSProperties, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Dialog } from "../dialog.js";
