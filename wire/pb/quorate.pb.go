@@ -2212,6 +2212,7 @@ type Request struct {
 	//	*Request_SetFriend
 	//	*Request_ListContacts
 	//	*Request_KickUser
+	//	*Request_Report
 	//	*Request_StartCall
 	//	*Request_AcceptCall
 	//	*Request_RejectCall
@@ -2997,6 +2998,15 @@ func (x *Request) GetKickUser() *KickUser {
 	return nil
 }
 
+func (x *Request) GetReport() *Report {
+	if x != nil {
+		if x, ok := x.Op.(*Request_Report); ok {
+			return x.Report
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetStartCall() *StartCall {
 	if x != nil {
 		if x, ok := x.Op.(*Request_StartCall); ok {
@@ -3652,6 +3662,10 @@ type Request_KickUser struct {
 	KickUser *KickUser `protobuf:"bytes,77,opt,name=kick_user,json=kickUser,proto3,oneof"`
 }
 
+type Request_Report struct {
+	Report *Report `protobuf:"bytes,171,opt,name=report,proto3,oneof"`
+}
+
 type Request_StartCall struct {
 	// Calls.
 	StartCall *StartCall `protobuf:"bytes,120,opt,name=start_call,json=startCall,proto3,oneof"`
@@ -3963,6 +3977,8 @@ func (*Request_SetFriend) isRequest_Op() {}
 func (*Request_ListContacts) isRequest_Op() {}
 
 func (*Request_KickUser) isRequest_Op() {}
+
+func (*Request_Report) isRequest_Op() {}
 
 func (*Request_StartCall) isRequest_Op() {}
 
@@ -20430,6 +20446,76 @@ func (x *KickUser) GetReason() string {
 	return ""
 }
 
+// Report reports a message that the user can read, or another user, to the app's moderators. Set conversation and id,
+// or user. A user's reports of one message count once. So do their reports of one user, until a moderator has decided.
+type Report struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the id of the message's conversation
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`                     // the message's id
+	User          string                 `protobuf:"bytes,3,opt,name=user,proto3" json:"user,omitempty"`                 // the id of the user to report, instead of a message
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`             // a text for the moderators, at most 1 KiB
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Report) Reset() {
+	*x = Report{}
+	mi := &file_wire_quorate_proto_msgTypes[226]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Report) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Report) ProtoMessage() {}
+
+func (x *Report) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[226]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Report.ProtoReflect.Descriptor instead.
+func (*Report) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
+}
+
+func (x *Report) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *Report) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Report) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *Report) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // Call is an invitation to a call. Audio and video do not pass through the cluster.
 type Call struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -20448,7 +20534,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20460,7 +20546,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20473,7 +20559,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *Call) GetId() string {
@@ -20551,7 +20637,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20563,7 +20649,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20576,7 +20662,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *Invitee) GetUser() string {
@@ -20616,7 +20702,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20628,7 +20714,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20641,7 +20727,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -20704,7 +20790,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20716,7 +20802,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20729,7 +20815,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *CallStarted) GetId() string {
@@ -20758,7 +20844,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20770,7 +20856,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20783,7 +20869,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -20819,7 +20905,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20831,7 +20917,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20844,7 +20930,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -20880,7 +20966,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20892,7 +20978,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20905,7 +20991,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -20940,7 +21026,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20952,7 +21038,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20965,7 +21051,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -20993,7 +21079,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21005,7 +21091,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21018,7 +21104,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -21038,7 +21124,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21050,7 +21136,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21063,7 +21149,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -21085,7 +21171,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21097,7 +21183,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21110,7 +21196,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -21140,7 +21226,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21152,7 +21238,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21165,7 +21251,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -21208,7 +21294,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21220,7 +21306,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21233,7 +21319,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -21268,7 +21354,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21280,7 +21366,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21293,7 +21379,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -21320,7 +21406,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21332,7 +21418,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21345,7 +21431,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -21365,7 +21451,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21377,7 +21463,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21390,7 +21476,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -21417,7 +21503,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21429,7 +21515,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21442,7 +21528,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *Device) GetName() string {
@@ -21514,7 +21600,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21526,7 +21612,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21539,7 +21625,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *SignOut) GetUser() string {
@@ -21573,7 +21659,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21585,7 +21671,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21598,7 +21684,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -21619,7 +21705,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21631,7 +21717,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21644,7 +21730,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -21679,7 +21765,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21691,7 +21777,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21704,7 +21790,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -21791,7 +21877,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xa98\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xd88\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -21898,7 +21984,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"set_friend\x18K \x01(\v2\x15.quorate.v1.SetFriendH\x00R\tsetFriend\x12?\n" +
 	"\rlist_contacts\x18L \x01(\v2\x18.quorate.v1.ListContactsH\x00R\flistContacts\x123\n" +
-	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x126\n" +
+	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x12-\n" +
+	"\x06report\x18\xab\x01 \x01(\v2\x12.quorate.v1.ReportH\x00R\x06report\x126\n" +
 	"\n" +
 	"start_call\x18x \x01(\v2\x15.quorate.v1.StartCallH\x00R\tstartCall\x129\n" +
 	"\vaccept_call\x18y \x01(\v2\x16.quorate.v1.AcceptCallH\x00R\n" +
@@ -23286,7 +23373,12 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bKickUser\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
 	"\x06device\x18\x02 \x01(\tR\x06device\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"\x9e\x02\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"h\n" +
+	"\x06Report\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
+	"\x04user\x18\x03 \x01(\tR\x04user\x12\x16\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\"\x9e\x02\n" +
 	"\x04Call\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\tR\fconversation\x12\x16\n" +
@@ -23524,7 +23616,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 20)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 263)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 264)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -23772,43 +23864,44 @@ var file_wire_quorate_proto_goTypes = []any{
 	(*FoundMembers)(nil),        // 243: quorate.v1.FoundMembers
 	(*FoundMember)(nil),         // 244: quorate.v1.FoundMember
 	(*KickUser)(nil),            // 245: quorate.v1.KickUser
-	(*Call)(nil),                // 246: quorate.v1.Call
-	(*Invitee)(nil),             // 247: quorate.v1.Invitee
-	(*StartCall)(nil),           // 248: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 249: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 250: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 251: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 252: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 253: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 254: quorate.v1.ListCalls
-	(*CallList)(nil),            // 255: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 256: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 257: quorate.v1.CallToken
-	(*CallStep)(nil),            // 258: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 259: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 260: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 261: quorate.v1.DeviceList
-	(*Device)(nil),              // 262: quorate.v1.Device
-	(*SignOut)(nil),             // 263: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 264: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 265: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 266: quorate.v1.SetForeground
-	nil,                         // 267: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 268: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 269: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 270: quorate.v1.Member.PropertiesEntry
-	nil,                         // 271: quorate.v1.RoomState.CountersEntry
-	nil,                         // 272: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 273: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 274: quorate.v1.Counters.ValuesEntry
-	nil,                         // 275: quorate.v1.Policy.RolesEntry
-	nil,                         // 276: quorate.v1.SetMember.SetEntry
-	nil,                         // 277: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 278: quorate.v1.WatchChats.PeersEntry
-	nil,                         // 279: quorate.v1.SetProfile.SetEntry
-	nil,                         // 280: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 281: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 282: quorate.v1.SetFriend.SetEntry
+	(*Report)(nil),              // 246: quorate.v1.Report
+	(*Call)(nil),                // 247: quorate.v1.Call
+	(*Invitee)(nil),             // 248: quorate.v1.Invitee
+	(*StartCall)(nil),           // 249: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 250: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 251: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 252: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 253: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 254: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 255: quorate.v1.ListCalls
+	(*CallList)(nil),            // 256: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 257: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 258: quorate.v1.CallToken
+	(*CallStep)(nil),            // 259: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 260: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 261: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 262: quorate.v1.DeviceList
+	(*Device)(nil),              // 263: quorate.v1.Device
+	(*SignOut)(nil),             // 264: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 265: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 266: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 267: quorate.v1.SetForeground
+	nil,                         // 268: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 269: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 270: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 271: quorate.v1.Member.PropertiesEntry
+	nil,                         // 272: quorate.v1.RoomState.CountersEntry
+	nil,                         // 273: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 274: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 275: quorate.v1.Counters.ValuesEntry
+	nil,                         // 276: quorate.v1.Policy.RolesEntry
+	nil,                         // 277: quorate.v1.SetMember.SetEntry
+	nil,                         // 278: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 279: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 280: quorate.v1.SetProfile.SetEntry
+	nil,                         // 281: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 282: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 283: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
 	27,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
@@ -23904,312 +23997,313 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	234, // 90: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
 	235, // 91: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
 	245, // 92: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	248, // 93: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	250, // 94: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	251, // 95: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	252, // 96: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	253, // 97: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	254, // 98: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	256, // 99: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
-	164, // 100: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	170, // 101: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	171, // 102: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	172, // 103: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	173, // 104: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	174, // 105: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	175, // 106: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	165, // 107: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
-	168, // 108: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
-	93,  // 109: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	94,  // 110: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	97,  // 111: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	99,  // 112: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	101, // 113: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	104, // 114: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	135, // 115: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	138, // 116: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	236, // 117: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	239, // 118: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	240, // 119: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	242, // 120: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	260, // 121: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	263, // 122: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	264, // 123: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	266, // 124: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	127, // 125: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	129, // 126: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	130, // 127: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	179, // 128: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	181, // 129: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	182, // 130: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	26,  // 131: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	33,  // 132: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	37,  // 133: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	39,  // 134: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	46,  // 135: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	56,  // 136: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	180, // 137: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	183, // 138: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	60,  // 139: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	64,  // 140: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	81,  // 141: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	84,  // 142: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	88,  // 143: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	109, // 144: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	112, // 145: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	115, // 146: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	121, // 147: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	148, // 148: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	151, // 149: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	155, // 150: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	192, // 151: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	195, // 152: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	203, // 153: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	217, // 154: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	226, // 155: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	249, // 156: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	246, // 157: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	255, // 158: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	257, // 159: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	166, // 160: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	176, // 161: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	169, // 162: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
-	95,  // 163: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	100, // 164: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	103, // 165: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	137, // 166: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	237, // 167: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	241, // 168: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	243, // 169: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	261, // 170: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	265, // 171: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	128, // 172: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	125, // 173: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	131, // 174: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	34,  // 175: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	26,  // 176: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 177: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	267, // 178: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 179: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 180: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	107, // 181: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 182: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	268, // 183: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 184: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	107, // 185: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	34,  // 186: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	40,  // 187: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	269, // 188: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 189: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	47,  // 190: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 191: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	270, // 192: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 193: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	125, // 194: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 195: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	185, // 196: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	55,  // 197: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	125, // 198: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	61,  // 199: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	125, // 200: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	141, // 201: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	161, // 202: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 203: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	185, // 204: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	186, // 205: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	142, // 206: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	246, // 207: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	145, // 208: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 209: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	62,  // 210: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	62,  // 211: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	65,  // 212: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	61,  // 213: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	61,  // 214: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	61,  // 215: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	68,  // 216: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	68,  // 217: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	69,  // 218: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	37,  // 219: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	37,  // 220: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	71,  // 221: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	70,  // 222: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	70,  // 223: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	119, // 224: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	119, // 225: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	33,  // 226: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	68,  // 227: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	146, // 228: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	151, // 229: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	159, // 230: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	258, // 231: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	162, // 232: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	163, // 233: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	178, // 234: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	98,  // 235: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	100, // 236: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	187, // 237: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	187, // 238: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	198, // 239: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	192, // 240: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	211, // 241: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	213, // 242: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	66,  // 243: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	67,  // 244: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	72,  // 245: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	73,  // 246: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	74,  // 247: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	75,  // 248: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	76,  // 249: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	116, // 250: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	116, // 251: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	223, // 252: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	33,  // 253: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	259, // 254: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	196, // 255: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	218, // 256: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 257: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	19,  // 258: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	64,  // 259: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	78,  // 260: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	61,  // 261: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	156, // 262: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	207, // 263: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	225, // 264: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	206, // 265: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
-	184, // 266: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	82,  // 267: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	85,  // 268: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	26,  // 269: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	87,  // 270: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	62,  // 271: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	89,  // 272: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	62,  // 273: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	26,  // 274: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	62,  // 275: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 276: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	96,  // 277: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	271, // 278: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 279: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	96,  // 280: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	96,  // 281: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	272, // 282: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	273, // 283: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	274, // 284: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	102, // 285: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 286: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 287: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 288: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 289: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 290: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 291: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 292: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 293: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 294: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 295: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 296: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 297: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 298: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 299: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 300: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 301: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 302: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	275, // 303: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	37,  // 304: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	34,  // 305: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	107, // 306: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	116, // 307: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	122, // 308: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	276, // 309: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	126, // 310: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	126, // 311: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	126, // 312: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	126, // 313: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	139, // 314: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	140, // 315: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	134, // 316: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	132, // 317: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	34,  // 318: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	133, // 319: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	133, // 320: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	133, // 321: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	136, // 322: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	125, // 323: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 324: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	150, // 325: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	150, // 326: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	156, // 327: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	161, // 328: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	167, // 329: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	61,  // 330: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	61,  // 331: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
-	277, // 332: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	177, // 333: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	34,  // 334: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	37,  // 335: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	61,  // 336: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 337: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 338: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	61,  // 339: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	186, // 340: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	54,  // 341: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	61,  // 342: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	26,  // 343: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	192, // 344: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 345: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 346: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	61,  // 347: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	200, // 348: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 349: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	10,  // 350: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	199, // 351: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	201, // 352: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	278, // 353: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
-	61,  // 354: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
-	199, // 355: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	201, // 356: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 357: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	10,  // 358: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	11,  // 359: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	279, // 360: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	12,  // 361: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 362: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	280, // 363: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	12,  // 364: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 365: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	14,  // 366: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	224, // 367: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	224, // 368: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	281, // 369: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	220, // 370: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	221, // 371: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	223, // 372: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	225, // 373: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	282, // 374: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	15,  // 375: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	16,  // 376: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	61,  // 377: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	238, // 378: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	61,  // 379: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	17,  // 380: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	17,  // 381: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	37,  // 382: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	17,  // 383: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	244, // 384: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	47,  // 385: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	225, // 386: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	247, // 387: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	18,  // 388: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	55,  // 389: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	246, // 390: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	18,  // 391: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	262, // 392: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	106, // 393: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	394, // [394:394] is the sub-list for method output_type
-	394, // [394:394] is the sub-list for method input_type
-	394, // [394:394] is the sub-list for extension type_name
-	394, // [394:394] is the sub-list for extension extendee
-	0,   // [0:394] is the sub-list for field type_name
+	246, // 93: quorate.v1.Request.report:type_name -> quorate.v1.Report
+	249, // 94: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	251, // 95: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	252, // 96: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	253, // 97: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	254, // 98: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	255, // 99: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	257, // 100: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	164, // 101: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
+	170, // 102: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	171, // 103: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	172, // 104: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	173, // 105: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	174, // 106: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	175, // 107: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	165, // 108: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
+	168, // 109: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
+	93,  // 110: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	94,  // 111: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	97,  // 112: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	99,  // 113: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	101, // 114: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	104, // 115: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	135, // 116: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	138, // 117: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	236, // 118: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	239, // 119: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	240, // 120: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	242, // 121: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	261, // 122: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	264, // 123: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	265, // 124: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	267, // 125: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	127, // 126: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	129, // 127: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	130, // 128: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	179, // 129: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	181, // 130: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	182, // 131: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	26,  // 132: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	33,  // 133: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	37,  // 134: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	39,  // 135: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	46,  // 136: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	56,  // 137: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	180, // 138: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	183, // 139: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	60,  // 140: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	64,  // 141: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	81,  // 142: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	84,  // 143: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	88,  // 144: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	109, // 145: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	112, // 146: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	115, // 147: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	121, // 148: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	148, // 149: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	151, // 150: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	155, // 151: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	192, // 152: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	195, // 153: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	203, // 154: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	217, // 155: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	226, // 156: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	250, // 157: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	247, // 158: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	256, // 159: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	258, // 160: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	166, // 161: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	176, // 162: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	169, // 163: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
+	95,  // 164: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	100, // 165: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	103, // 166: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	137, // 167: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	237, // 168: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	241, // 169: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	243, // 170: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	262, // 171: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	266, // 172: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	128, // 173: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	125, // 174: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	131, // 175: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	34,  // 176: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	26,  // 177: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 178: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	268, // 179: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 180: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 181: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	107, // 182: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 183: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	269, // 184: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 185: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	107, // 186: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	34,  // 187: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	40,  // 188: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	270, // 189: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 190: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	47,  // 191: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 192: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	271, // 193: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 194: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	125, // 195: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 196: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	185, // 197: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	55,  // 198: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	125, // 199: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	61,  // 200: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	125, // 201: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	141, // 202: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	161, // 203: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 204: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	185, // 205: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	186, // 206: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	142, // 207: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	247, // 208: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	145, // 209: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 210: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	62,  // 211: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	62,  // 212: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	65,  // 213: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	61,  // 214: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	61,  // 215: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	61,  // 216: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	68,  // 217: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	68,  // 218: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	69,  // 219: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	37,  // 220: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	37,  // 221: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	71,  // 222: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	70,  // 223: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	70,  // 224: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	119, // 225: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	119, // 226: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	33,  // 227: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	68,  // 228: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	146, // 229: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	151, // 230: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	159, // 231: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	259, // 232: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	162, // 233: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	163, // 234: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	178, // 235: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	98,  // 236: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	100, // 237: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	187, // 238: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	187, // 239: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	198, // 240: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	192, // 241: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	211, // 242: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	213, // 243: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	66,  // 244: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	67,  // 245: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	72,  // 246: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	73,  // 247: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	74,  // 248: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	75,  // 249: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	76,  // 250: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	116, // 251: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	116, // 252: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	223, // 253: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	33,  // 254: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	260, // 255: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	196, // 256: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	218, // 257: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 258: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	19,  // 259: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	64,  // 260: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	78,  // 261: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	61,  // 262: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	156, // 263: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	207, // 264: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	225, // 265: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	206, // 266: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	184, // 267: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	82,  // 268: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	85,  // 269: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	26,  // 270: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	87,  // 271: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	62,  // 272: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	89,  // 273: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	62,  // 274: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	26,  // 275: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	62,  // 276: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 277: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	96,  // 278: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	272, // 279: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 280: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	96,  // 281: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	96,  // 282: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	273, // 283: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	274, // 284: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	275, // 285: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	102, // 286: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 287: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 288: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 289: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 290: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 291: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 292: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 293: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 294: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 295: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 296: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 297: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 298: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 299: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 300: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 301: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 302: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 303: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	276, // 304: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	37,  // 305: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	34,  // 306: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	107, // 307: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	116, // 308: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	122, // 309: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	277, // 310: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	126, // 311: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	126, // 312: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	126, // 313: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	126, // 314: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	139, // 315: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	140, // 316: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	134, // 317: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	132, // 318: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	34,  // 319: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	133, // 320: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	133, // 321: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	133, // 322: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	136, // 323: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	125, // 324: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 325: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	150, // 326: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	150, // 327: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	156, // 328: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	161, // 329: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	167, // 330: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	61,  // 331: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	61,  // 332: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
+	278, // 333: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	177, // 334: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	34,  // 335: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	37,  // 336: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	61,  // 337: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 338: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 339: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	61,  // 340: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	186, // 341: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	54,  // 342: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	61,  // 343: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	26,  // 344: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	192, // 345: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 346: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 347: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	61,  // 348: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	200, // 349: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 350: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	10,  // 351: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	199, // 352: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	201, // 353: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	279, // 354: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	61,  // 355: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	199, // 356: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	201, // 357: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 358: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	10,  // 359: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	11,  // 360: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	280, // 361: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	12,  // 362: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	13,  // 363: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	281, // 364: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	12,  // 365: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	13,  // 366: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	14,  // 367: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	224, // 368: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	224, // 369: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	282, // 370: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	220, // 371: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	221, // 372: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	223, // 373: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	225, // 374: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	283, // 375: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	15,  // 376: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	16,  // 377: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	61,  // 378: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	238, // 379: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	61,  // 380: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	17,  // 381: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	17,  // 382: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	37,  // 383: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	17,  // 384: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	244, // 385: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	47,  // 386: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	225, // 387: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	248, // 388: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	18,  // 389: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	55,  // 390: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	247, // 391: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	18,  // 392: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	263, // 393: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	106, // 394: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	395, // [395:395] is the sub-list for method output_type
+	395, // [395:395] is the sub-list for method input_type
+	395, // [395:395] is the sub-list for extension type_name
+	395, // [395:395] is the sub-list for extension extendee
+	0,   // [0:395] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -24310,6 +24404,7 @@ func file_wire_quorate_proto_init() {
 		(*Request_SetFriend)(nil),
 		(*Request_ListContacts)(nil),
 		(*Request_KickUser)(nil),
+		(*Request_Report)(nil),
 		(*Request_StartCall)(nil),
 		(*Request_AcceptCall)(nil),
 		(*Request_RejectCall)(nil),
@@ -24471,7 +24566,7 @@ func file_wire_quorate_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      20,
-			NumMessages:   263,
+			NumMessages:   264,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -145,6 +145,7 @@ export const requests = {
   setFriend: ["done", "user"],
   listContacts: ["people", "free"],
   kickUser: ["done", "user"],
+  report: ["done", "free"],
   startCall: ["callStarted", "conversation"],
   acceptCall: ["done", "conversation"],
   rejectCall: ["done", "conversation"],
