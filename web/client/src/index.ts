@@ -34,6 +34,7 @@ export { MemoryStore } from "./memory-store.js";
 export type { MessageBatch, MessageStream } from "./message-stream.js";
 export type { Options, Socket, Transport } from "./options.js";
 export { Outbox, type Attachment } from "./outbox.js";
+export { ownedStore } from "./owned-store.js";
 export { People } from "./people.js";
 export { fromPlain, toPlain, type Plain } from "./plain.js";
 export type { Answer, Name, Params } from "./requests.js";

@@ -128,7 +128,7 @@ function ownersOf(records: (Owned | undefined)[]) {
 
 const byStore = /* @__PURE__ */ perClient(() => new WeakMap<Store, Store>());
 
-/** Returns the one instance for a client and a store. Views use a store only through it. */
+/** Returns a client's access to a store, which marks each record with its user and reads no other user's. Views use a store only through it. */
 export function ownedStore(client: Client, store: Store): Store {
   const instances = byStore(client);
   let instance = instances.get(store);

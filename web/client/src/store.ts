@@ -50,13 +50,15 @@ export interface LocalChanges {
 export interface Tables {
   /**
    * The top of the list of chats, under the key "list". A `LocalTimeline` keeps `local` under "local " and its conversation,
-   * and an `Outbox` keeps `bytes` under keys that start with "file ". They share the table because apps' own stores have only these three.
+   * and an `Outbox` keeps `bytes` under keys that start with "file ". The React kit keeps `kit`, such as a draft, under keys
+   * that start with "kit ". They share the table because apps' own stores have only these three.
    */
   chats: Owned & {
     chats: Chat[];
     totals?: Totals;
     local?: LocalChanges;
     bytes?: Uint8Array;
+    kit?: unknown;
   };
   /** The newest messages of a conversation, by conversation. They reflect its log up to `offset`. */
   timelines: Owned & { messages: Message[]; more: boolean; offset?: bigint };

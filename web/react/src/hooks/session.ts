@@ -10,6 +10,7 @@ import {
 import { Cell } from "./cell.js";
 import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
+import { LocalRecords } from "./local-records.js";
 import { viewStore } from "./view-store.js";
 import { PendingWrites } from "./pending-writes.js";
 import { PeopleWatcher } from "./people-watcher.js";
@@ -24,6 +25,7 @@ export function isWrongUser(error: unknown): error is QuorateError {
 export class Session {
   /** For the chat list and the timelines. */
   readonly store: Store;
+  readonly records: LocalRecords;
   readonly chats: ChatList;
   readonly outbox: Outbox;
   readonly people: PeopleWatcher;
@@ -45,7 +47,9 @@ export class Session {
     private readonly onError: (error: Error) => void,
   ) {
     client.expectUser(user);
-    this.store = viewStore(store, () => this.#closed || !!client.error);
+    const isClosed = () => this.#closed || !!client.error;
+    this.store = viewStore(store, isClosed);
+    this.records = new LocalRecords(client, store, isClosed);
     this.chats = new ChatList(client, { store: this.store });
     this.drafts = new Drafts(client, this.chats, this.report);
     this.outbox = new Outbox(client, store);

@@ -1,1 +1,1 @@
-export {};
+export { useEmojiPreferences, type EmojiPreferences } from "./emoji.js";

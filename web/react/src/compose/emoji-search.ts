@@ -1,0 +1,60 @@
+import { emojiGroups } from "./gen/emoji.js";
+
+/** An emoji with its names. */
+export interface Emoji {
+  plain: string;
+  /** Its form with the lightest skin tone, or "". */
+  light: string;
+  en: string;
+  zh: string;
+  /** Names and keywords in lower case, each after a space. */
+  words: string;
+}
+
+/** All emoji, in Unicode's groups and order. */
+export const groups: readonly Emoji[][] = emojiGroups.map((group) =>
+  group.split("\n").map((line) => {
+    const [plain = "", light = "", en = "", zh = "", keywords] =
+      line.split("|");
+    const words = ` ${plain} ${en} ${zh} ${keywords} `
+      .toLowerCase()
+      .replace(/[:,“”]/g, "");
+    return { plain, light, en, zh, words };
+  }),
+);
+
+const all = groups.flat();
+
+/** The emoji by their plain form. */
+export const byPlain = new Map(all.map((emoji) => [emoji.plain, emoji]));
+
+/** Returns an emoji in a skin tone from 1 (light) to 5 (dark). 0 is yellow. */
+export function withTone({ plain, light }: Emoji, tone: number): string {
+  return tone && light
+    ? light.replace(/\u{1f3fb}/gu, String.fromCodePoint(0x1f3fa + tone))
+    : plain;
+}
+
+/** Returns the emoji that match all words of a query: exact names first, then whole words, then the rest. */
+export function searchEmoji(query: string): Emoji[] {
+  const terms = query
+    .toLowerCase()
+    .split(/[\s:_]+/)
+    .filter(Boolean);
+  const phrase = terms.join(" ");
+  // Chinese has no spaces, so it also matches inside a word.
+  const needles = terms.map((term) =>
+    /^[!-~]/.test(term) ? ` ${term}` : term,
+  );
+  const rank = ({ en, zh, words }: Emoji) =>
+    en.toLowerCase() === phrase || zh === phrase
+      ? 0
+      : ` ${en} `.includes(` ${phrase} `)
+        ? 1
+        : terms.every((term) => words.includes(` ${term} `))
+          ? 2
+          : 3;
+  return all
+    .filter(({ words }) => needles.every((needle) => words.includes(needle)))
+    .sort((a, b) => rank(a) - rank(b));
+}
