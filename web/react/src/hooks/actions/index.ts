@@ -1,1 +1,7 @@
-export {};
+export {
+  maxPollOptions,
+  usePollEditor,
+  type PollDraft,
+  type PollEditorState,
+  type PollProblem,
+} from "./poll-editor.js";
