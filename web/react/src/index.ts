@@ -12,6 +12,7 @@ export {
   ConversationView,
   type ConversationViewProps,
 } from "./conversation-view.js";
+export { denialText, errorText } from "./error-text.js";
 export { en, type Strings } from "./locales/en.js";
 export { zh } from "./locales/zh.js";
 export { Members, type MembersProps } from "./members.js";

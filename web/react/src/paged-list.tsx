@@ -1,6 +1,7 @@
 import { useEffect, useRef, type ReactNode } from "react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
 import { useStrings } from "./config.js";
+import { errorText } from "./error-text.js";
 import { moveFocus } from "./keyboard.js";
 
 interface PagedListProps<T> {
@@ -70,8 +71,9 @@ export function PagedList<T>({
         {(item) => <div key={keyOf(item)}>{children(item)}</div>}
       </Virtualizer>
       <p className="qr-hint" role="status">
-        {error?.message ??
-          (items.length === 0 && (loading ? strings.loading : empty))}
+        {error
+          ? errorText(error, strings)
+          : items.length === 0 && (loading ? strings.loading : empty)}
       </p>
     </div>
   );

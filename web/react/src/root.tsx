@@ -22,10 +22,11 @@ import {
   type Config,
 } from "./config.js";
 import { ConversationHeader } from "./conversation-header.js";
+import { errorText } from "./error-text.js";
 import { Formats } from "./formats.js";
 import { useConnection } from "./hooks/connection.js";
 import { LocaleContext, useSession } from "./hooks/provider.js";
-import { isWrongUser } from "./hooks/session.js";
+import { isSignedOut } from "./hooks/session.js";
 import { IconButton } from "./icon.js";
 import { en, type Strings } from "./locales/en.js";
 import { zh } from "./locales/zh.js";
@@ -104,8 +105,7 @@ export function ChatRoot({
     [components, chinese, strings, formats, reactions, mediaUrl],
   );
   useForeground();
-  // Somebody else is using the browser now.
-  const hidden = isWrongUser(useConnection().error);
+  const hidden = isSignedOut(useConnection().error);
   return (
     <ConfigContext.Provider value={config}>
       <div
@@ -146,7 +146,7 @@ function ConnectionBanner(): ReactNode {
   return (
     <div role="status">
       {status === "ended" && (
-        <p className="qr-banner">{strings.signedOut(error?.message ?? "")}</p>
+        <p className="qr-banner">{strings.signedOut(errorText(error, strings))}</p>
       )}
       {overdue && error && (
         <details className="qr-banner">
@@ -170,7 +170,7 @@ function ErrorToast(): ReactNode {
   return (
     error && (
       <div className="qr-toast" role="alert">
-        <span dir="auto">{error.message}</span>
+        <span dir="auto">{errorText(error, strings)}</span>
         <IconButton
           icon="close"
           label={strings.close}

@@ -1,5 +1,6 @@
-import { codeOf, type LogEntry } from "@quorate/client";
+import type { LogEntry } from "@quorate/client";
 import { useEffect, useSyncExternalStore } from "react";
+import { followLog } from "./follow-log.js";
 import { useSession } from "./provider.js";
 import { useStable } from "./resource.js";
 
@@ -17,30 +18,10 @@ export function useLogEntries(
   );
   useEffect(() => {
     const mounted = new AbortController();
-    const { signal } = mounted;
-    const follow = async () => {
-      const log = await client.subscribe(
-        { conversation, shared: true },
-        { signal },
-      );
-      try {
-        while (!signal.aborted) handle(await log.next({ signal }));
-      } finally {
-        log.close();
-      }
-    };
-    const start = () =>
-      void follow().catch((error) => {
-        if (signal.aborted) return;
-        const code = codeOf(error) ?? "";
-        if (code === "start_over") start();
-        // `useMessages` and `useMembers` return a loss of access as their error.
-        else if (
-          !["not_member", "not_found", "gone", "forbidden"].includes(code)
-        )
-          report(error);
-      });
-    start();
+    // `useMessages` and `useMembers` return a loss of access as their error.
+    followLog(client, conversation, mounted.signal, () => {}, handle).catch(
+      report,
+    );
     return () => mounted.abort();
   }, [client, report, conversation, handle, listed]);
 }

@@ -1,5 +1,6 @@
 import {
   ChatList,
+  EndReason,
   MemoryStore,
   Outbox,
   People,
@@ -14,11 +15,22 @@ import { LocalRecords } from "./local-records.js";
 import { viewStore } from "./view-store.js";
 import { PendingWrites } from "./pending-writes.js";
 import { PeopleWatcher } from "./people-watcher.js";
+import { RightsCache } from "./people/rights-watch.js";
+import { UserLog } from "./people/user-log.js";
 import { warnBeforeUnload } from "./unload-warning.js";
 
 /** Reports whether a client has ended because it got another user's token. */
-export function isWrongUser(error: unknown): error is QuorateError {
+function isWrongUser(error: unknown): error is QuorateError {
   return error instanceof QuorateError && error.op === "user.check";
+}
+
+/** Reports whether a client has ended in a way that must hide the user's chats: somebody else may be using the device now. */
+export function isSignedOut(error: unknown): boolean {
+  return (
+    isWrongUser(error) ||
+    (error instanceof QuorateError &&
+      ![EndReason.UNSPECIFIED, EndReason.TOKEN_EXPIRED].includes(error.ended))
+  );
 }
 
 /** What all hooks under one provider share. */
@@ -29,6 +41,8 @@ export class Session {
   readonly chats: ChatList;
   readonly outbox: Outbox;
   readonly people: PeopleWatcher;
+  readonly userLog: UserLog;
+  readonly rights: RightsCache;
   readonly links: LinkCache;
   readonly drafts: Drafts;
   readonly writes = new PendingWrites();
@@ -58,6 +72,8 @@ export class Session {
       !(store instanceof MemoryStore),
     );
     this.people = new PeopleWatcher(new People(client));
+    this.userLog = new UserLog(client, this.report);
+    this.rights = new RightsCache(this);
     this.links = new LinkCache(client);
     for (const view of [this.chats, this.outbox, this.people.view])
       view.on("error", this.report);
@@ -80,6 +96,8 @@ export class Session {
     this.#closed = true;
     this.#stopWarning();
     this.#stopListening();
+    this.userLog.close();
+    this.rights.close();
     for (const view of [this.chats, this.outbox, this.people]) view.close();
   }
 }

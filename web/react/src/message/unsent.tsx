@@ -1,6 +1,7 @@
 import type { Unsent } from "@quorate/client";
 import { useCallback, useEffect, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
+import { errorText } from "../error-text.js";
 import {
   sourceOf,
   useConnection,
@@ -50,7 +51,7 @@ export function UnsentView({
         </div>
         {failure && (
           <small className="qr-danger" role="alert">
-            {strings.notSent(failure.message)}
+            {strings.notSent(errorText(failure, strings))}
           </small>
         )}
         <div className="qr-chips">

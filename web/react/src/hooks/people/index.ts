@@ -1,1 +1,1 @@
-export {};
+export { useRights, type Action, type Denial, type Rights } from "./rights.js";

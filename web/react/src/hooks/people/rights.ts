@@ -1,0 +1,22 @@
+import { useCallback, useSyncExternalStore } from "react";
+import { useSession } from "../provider.js";
+import { subscribeToNothing } from "../resource.js";
+import type { Rights } from "./rules.js";
+
+export type { Action, Denial, Rights } from "./rules.js";
+
+/**
+ * Follows what the user may do in a conversation, and why not. All callers share one load. The result is a new object
+ * after each change, also when a mute or slow mode ends. It does not change when the time to recall a message ends.
+ */
+export function useRights(conversation: string): Rights {
+  const { rights } = useSession();
+  const subscribe = useCallback(
+    (listener: () => void) => rights.subscribe(conversation, listener),
+    [rights, conversation],
+  );
+  return useSyncExternalStore(
+    conversation ? subscribe : subscribeToNothing,
+    () => rights.get(conversation),
+  );
+}
