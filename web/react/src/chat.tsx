@@ -1,11 +1,21 @@
-import type { Message } from "@quorate/client";
-import { useEffect, useRef, useState, type ReactNode } from "react";
+import { communityOf } from "@quorate/client";
+import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
 import { ChatList } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { ConversationView } from "./conversation-view.js";
+import { Guard } from "./guard.js";
+import { useChatHistory } from "./history.js";
+import { useStable } from "./hooks/resource.js";
 import { Icon } from "./icon.js";
+import {
+  NavigationContext,
+  useNavigation,
+  type MessageTarget,
+  type Navigation,
+} from "./navigation.js";
 import { ChatRoot, type ChatRootProps } from "./root.js";
 import { Search } from "./search.js";
+import { SidebarViews, type SidebarView } from "./sidebar.js";
 
 /** The props of `Chat`. */
 export interface ChatProps extends Omit<ChatRootProps, "children"> {
@@ -34,14 +44,26 @@ function Layout({
   footer,
 }: ChatProps): ReactNode {
   const { strings, NewChat } = useConfig();
-  const [chosen, setChosen] = useState<{ id: string; at?: Message }>({
+  const [chosen, setChosen] = useState<{ id: string; at?: MessageTarget }>({
     id: "",
   });
   const open = conversation ?? chosen.id;
-  const select = (id: string, at?: Message) => {
-    setChosen({ id, at });
-    onConversationChange?.(id);
-  };
+  const navigate = useChatHistory(open, conversation !== undefined, () =>
+    select(""),
+  );
+  const select = useStable((id: string, at?: MessageTarget): void => {
+    const choose = () => setChosen({ id, at: at && { ...at } });
+    if (id === open) return choose();
+    navigate(() => {
+      choose();
+      onConversationChange?.(id);
+    });
+  });
+  const outer = useNavigation();
+  const navigation = useMemo<Navigation>(
+    () => ({ ...outer, openChat: select }),
+    [outer, select],
+  );
   const sidebar = useRef<HTMLElement>(null);
   const previous = useRef(open);
   useEffect(() => {
@@ -51,37 +73,47 @@ function Layout({
     const find = (selector: string) =>
       sidebar.current?.querySelector<HTMLElement>(selector);
     (
-      find(`[data-conversation="${CSS.escape(left)}"]`) ?? find(".qr-list")
+      find(`[data-conversation="${CSS.escape(communityOf(left) ?? left)}"]`) ??
+      find(".qr-list")
     )?.focus();
   }, [open]);
-  return (
-    <div className="qr-layout" data-open={open !== ""}>
-      <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>
-        {header}
-        <div className="qr-sidebar-header">
-          <h2>{strings.chats}</h2>
-          <NewChat onCreated={select} />
-        </div>
-        <Search
-          onSelect={(message) => select(message.conversation, { ...message })}
-        >
-          <ChatList selected={open} onSelect={select} />
+  const views: SidebarView[] = [
+    {
+      key: "chats",
+      icon: "chat",
+      title: strings.chats,
+      actions: <NewChat onCreated={select} />,
+      content: (
+        <Search onSelect={(message) => select(message.conversation, message)}>
+          <ChatList selected={communityOf(open) ?? open} onSelect={select} />
         </Search>
-        {footer}
-      </nav>
-      {open ? (
-        <ConversationView
-          conversation={open}
-          at={chosen.id === open ? chosen.at : undefined}
-          onBack={() => select("")}
-          autoFocus
-        />
-      ) : (
-        <div className="qr-placeholder">
-          <Icon name="chat" />
-          <p>{strings.chooseChat}</p>
-        </div>
-      )}
-    </div>
+      ),
+    },
+  ];
+  return (
+    <NavigationContext.Provider value={navigation}>
+      <div className="qr-layout" data-open={open !== ""}>
+        <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>
+          <Guard>{header}</Guard>
+          <SidebarViews views={views} />
+          <Guard>{footer}</Guard>
+        </nav>
+        {open ? (
+          <Guard version={open}>
+            <ConversationView
+              conversation={open}
+              at={chosen.id === open ? chosen.at : undefined}
+              onBack={() => select("")}
+              autoFocus
+            />
+          </Guard>
+        ) : (
+          <div className="qr-placeholder">
+            <Icon name="chat" />
+            <p>{strings.chooseChat}</p>
+          </div>
+        )}
+      </div>
+    </NavigationContext.Provider>
   );
 }

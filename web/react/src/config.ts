@@ -25,6 +25,7 @@ export interface Config extends Required<Components> {
   strings: AllStrings;
   formats: Formats;
   reactions: readonly string[];
+  backButton: boolean;
   mediaUrl?: (url: string) => string | undefined;
 }
 

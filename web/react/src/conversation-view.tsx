@@ -1,30 +1,33 @@
-import { useEffect, useRef, useState, type ReactNode } from "react";
+import { useMemo, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
-import { IconButton } from "./icon.js";
+import { Guard } from "./guard.js";
+import { useStable } from "./hooks/resource.js";
 import { onEscape } from "./keyboard.js";
 import { Members } from "./members.js";
 import { MessageList } from "./message-list/list.js";
+import {
+  NavigationContext,
+  useNavigation,
+  type MessageTarget,
+  type Navigation,
+  type SidePanel,
+} from "./navigation.js";
+import { Panel } from "./panel.js";
 import { Search } from "./search.js";
 import { Thread } from "./thread.js";
-
-type Target = { id: string; thread?: string };
 
 /** The props of `ConversationView`. */
 export interface ConversationViewProps {
   conversation: string;
   /** A message to show, such as a search result. Each new object scrolls there again. */
-  at?: Target;
+  at?: MessageTarget;
   /** Called for Escape, for the back button of the narrow layout, and after the user has left. */
   onBack?: () => void;
   /** Focuses the composer, except on touch screens. */
   autoFocus?: boolean;
 }
 
-type PanelState =
-  | { kind: "members" | "searchChat" }
-  | { kind: "thread"; thread: string; at?: Target };
-
-/** One conversation: header, messages and composer, and a side panel for a thread, the members or a search. */
+/** One conversation: header, messages and composer, and side panels such as a thread, the members or a search. */
 export function ConversationView(props: ConversationViewProps): ReactNode {
   return <OpenConversation key={props.conversation} {...props} />;
 }
@@ -36,96 +39,100 @@ function OpenConversation({
   autoFocus,
 }: ConversationViewProps): ReactNode {
   const { strings, ConversationHeader, Composer } = useConfig();
-  const [panel, setPanel] = useState<PanelState>();
-  const [target, setTarget] = useState<Target>();
-  const [handled, setHandled] = useState<Target>();
-  const show = ({ id, thread }: Target) => {
+  const [panels, setPanels] = useState<readonly SidePanel[]>([]);
+  const [target, setTarget] = useState<MessageTarget>();
+  const [handled, setHandled] = useState<MessageTarget>();
+
+  /** Keeps the lowest `kept` panels, and puts another on them. */
+  const stack = (kept: number, panel?: SidePanel) =>
+    setPanels((all) => {
+      const below = all.slice(0, kept).filter(({ key }) => key !== panel?.key);
+      return panel ? [...below, panel] : below;
+    });
+  const toggle = (panel: SidePanel) =>
+    stack(0, panels.at(-1)?.key === panel.key ? undefined : panel);
+  const threadPanel = (thread: string, reply?: string): SidePanel => ({
+    key: `thread ${thread}`,
+    title: strings.thread,
+    content: (
+      <Thread
+        conversation={conversation}
+        thread={thread}
+        at={reply && reply !== thread ? { id: reply } : undefined}
+      />
+    ),
+  });
+  const show = ({ id, thread }: MessageTarget, kept = 0) => {
     setTarget({ id: thread || id });
-    setPanel(thread ? { kind: "thread", thread, at: { id } } : undefined);
+    stack(kept, thread ? threadPanel(thread, id) : undefined);
   };
   if (at !== handled) {
     setHandled(at);
     if (at) show(at);
   }
-  const toggle = (kind: "members" | "searchChat") =>
-    setPanel(panel?.kind === kind ? undefined : { kind });
-  const close = () => setPanel(undefined);
-  return (
-    <div
-      className="qr-conversation"
-      onKeyDown={onEscape(panel ? close : onBack)}
-    >
-      <div className="qr-column qr-main" data-panel={!!panel}>
-        <ConversationHeader
-          conversation={conversation}
-          onBack={onBack}
-          onSearch={() => toggle("searchChat")}
-          onMembers={() => toggle("members")}
-        />
-        <MessageList
-          conversation={conversation}
-          at={target}
-          onOpenThread={(thread) => setPanel({ kind: "thread", thread })}
-        />
-        <Composer conversation={conversation} autoFocus={autoFocus} />
-      </div>
-      {panel && (
-        <Panel
-          key={panel.kind === "thread" ? panel.thread : panel.kind}
-          title={strings[panel.kind]}
-          onClose={close}
-        >
-          {panel.kind === "thread" && (
-            <Thread
-              conversation={conversation}
-              thread={panel.thread}
-              at={panel.at}
-            />
-          )}
-          {panel.kind === "members" && (
-            <Members conversation={conversation} onLeft={onBack ?? close} />
-          )}
-          {panel.kind === "searchChat" && (
-            <Search conversation={conversation} onSelect={show} />
-          )}
-        </Panel>
-      )}
-    </div>
-  );
-}
 
-function Panel({
-  title,
-  onClose,
-  children,
-}: {
-  title: string;
-  onClose: () => void;
-  children: ReactNode;
-}): ReactNode {
-  const { strings } = useConfig();
-  const ref = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const panel = ref.current!;
-    const opener = document.activeElement as HTMLElement | null;
-    (
-      panel.querySelector<HTMLElement>("textarea, [type=search]") ?? panel
-    ).focus();
-    return () => {
-      if (
-        document.activeElement === document.body ||
-        panel.contains(document.activeElement)
-      )
-        opener?.focus({ preventScroll: true });
-    };
-  }, []);
+  const outer = useNavigation();
+  const showMessage = useStable((at: MessageTarget) => show(at));
+  const openPanel = useStable((panel: SidePanel) => stack(0, panel));
+  const openThread = useStable((id: string) => stack(0, threadPanel(id)));
+  const leave = useStable(() => (onBack ? onBack() : stack(0)));
+  const navigation = useMemo<Navigation>(
+    () => ({ ...outer, showMessage, openPanel }),
+    [outer, showMessage, openPanel],
+  );
+  const searchPanel: SidePanel = {
+    key: "search",
+    title: strings.searchChat,
+    content: (
+      <Search conversation={conversation} onSelect={(hit) => show(hit, 1)} />
+    ),
+  };
+  const membersPanel: SidePanel = {
+    key: "members",
+    title: strings.members,
+    content: <Members conversation={conversation} onLeft={leave} />,
+  };
   return (
-    <section ref={ref} className="qr-panel" aria-label={title} tabIndex={-1}>
-      <div className="qr-header">
-        <h2 className="qr-row-body">{title}</h2>
-        <IconButton icon="close" label={strings.close} onClick={onClose} />
+    <NavigationContext.Provider value={navigation}>
+      <div
+        className="qr-conversation"
+        onKeyDown={onEscape(
+          panels.length > 0 ? () => stack(panels.length - 1) : onBack,
+        )}
+      >
+        <div className="qr-column qr-main" data-panel={panels.length > 0}>
+          <Guard>
+            <ConversationHeader
+              conversation={conversation}
+              onBack={onBack}
+              onSearch={() => toggle(searchPanel)}
+              onMembers={() => toggle(membersPanel)}
+            />
+          </Guard>
+          <Guard>
+            <MessageList
+              conversation={conversation}
+              at={target}
+              onOpenThread={openThread}
+            />
+          </Guard>
+          <Guard>
+            <Composer conversation={conversation} autoFocus={autoFocus} />
+          </Guard>
+        </div>
+        {panels.map((panel, index) => (
+          <Panel
+            key={panel.key}
+            panel={panel}
+            covered={index < panels.length - 1}
+            onOpen={(next) => stack(index + 1, next)}
+            onShow={(at, hidesMessages) =>
+              show(at, hidesMessages && !at.thread ? 0 : index + 1)
+            }
+            onClose={() => stack(index)}
+          />
+        ))}
       </div>
-      {children}
-    </section>
+    </NavigationContext.Provider>
   );
 }

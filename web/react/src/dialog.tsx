@@ -1,5 +1,7 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { useStrings } from "./config.js";
+import { Guard } from "./guard.js";
+import { useCloseOnBack } from "./history.js";
 import { Icon, IconButton, type IconName } from "./icon.js";
 import { moveFocus } from "./keyboard.js";
 
@@ -23,10 +25,11 @@ export function Dialog({
   const strings = useStrings();
   const ref = useRef<HTMLDialogElement>(null);
   const pressedBackdrop = useRef(false);
+  useCloseOnBack(onClose);
   useLayoutEffect(() => {
     const dialog = ref.current!;
     dialog.showModal();
-    dialog.querySelector<HTMLElement>(".qr-field input")?.focus();
+    dialog.querySelector<HTMLElement>(".qr-field input, .qr-search input")?.focus();
     const move = () => anchor && place(dialog, anchor);
     move();
     addEventListener("resize", move);
@@ -63,7 +66,7 @@ export function Dialog({
             <IconButton icon="close" label={strings.close} onClick={onClose} />
           </div>
         )}
-        {children}
+        <Guard>{children}</Guard>
       </div>
     </dialog>
   );
@@ -136,7 +139,7 @@ export function MenuItem({
       onClick={onClick}
     >
       <Icon name={icon} />
-      {label}
+      <span>{label}</span>
     </button>
   );
 }

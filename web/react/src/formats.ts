@@ -16,6 +16,20 @@ export function duration(seconds: number): string {
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }
 
+/** Returns a valid language tag. It reads POSIX names such as "zh_CN.UTF-8", and falls back on the language alone, and then on the browser's. */
+export function usableLocale(wanted = ""): string {
+  for (const name of [wanted, navigator.language]) {
+    const tag = String(name).replace(/[.@].*/, "").replaceAll("_", "-");
+    for (const candidate of [tag, tag.split("-")[0]!])
+      try {
+        return Intl.getCanonicalLocales(candidate)[0]!;
+      } catch {
+        // Try the next one.
+      }
+  }
+  return "en";
+}
+
 const styles = {
   time: { timeStyle: "short" },
   full: { dateStyle: "medium", timeStyle: "short" },

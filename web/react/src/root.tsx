@@ -23,7 +23,8 @@ import {
 } from "./config.js";
 import { ConversationHeader } from "./conversation-header.js";
 import { errorText } from "./error-text.js";
-import { Formats } from "./formats.js";
+import { Formats, usableLocale } from "./formats.js";
+import { Guard } from "./guard.js";
 import { useConnection } from "./hooks/connection.js";
 import { LocaleContext, useSession } from "./hooks/provider.js";
 import { isSignedOut } from "./hooks/session.js";
@@ -53,6 +54,8 @@ export interface ChatRootProps {
    * By default none is loaded, because its host would learn who reads it. Uploaded files do not need this.
    */
   mediaUrl?: (url: string) => string | undefined;
+  /** Whether the browser's Back button closes dialogs, panels and the chat. Turn it off in an embedded widget. Default: true. */
+  backButton?: boolean;
   className?: string;
   children?: ReactNode;
 }
@@ -87,10 +90,12 @@ export function ChatRoot({
   components,
   reactions = defaultReactions,
   mediaUrl,
+  backButton = true,
   className = "",
   children,
 }: ChatRootProps): ReactNode {
-  const locale = useContext(LocaleContext) ?? navigator.language;
+  const wanted = useContext(LocaleContext);
+  const locale = useMemo(() => usableLocale(wanted), [wanted]);
   const chinese = /^zh\b/i.test(locale);
   const formats = useMemo(() => new Formats(locale), [locale]);
   const config = useMemo<Config>(
@@ -100,9 +105,10 @@ export function ChatRoot({
       strings: { ...(chinese ? zh : en), ...strings },
       formats,
       reactions,
+      backButton,
       mediaUrl,
     }),
-    [components, chinese, strings, formats, reactions, mediaUrl],
+    [components, chinese, strings, formats, reactions, backButton, mediaUrl],
   );
   useForeground();
   const hidden = isSignedOut(useConnection().error);
@@ -115,7 +121,7 @@ export function ChatRoot({
         lang={chinese || strings ? locale : "en"}
       >
         <ConnectionBanner />
-        {!hidden && children}
+        {!hidden && <Guard>{children}</Guard>}
         <ErrorToast />
       </div>
     </ConfigContext.Provider>

@@ -1,5 +1,9 @@
 /** The English texts for finding chats, threads and topics. */
-export const findEn = {};
+export const findEn = {
+  sidebarViews: "Views",
+};
 
 /** The same in Simplified Chinese. */
-export const findZh: typeof findEn = {};
+export const findZh: typeof findEn = {
+  sidebarViews: "视图",
+};

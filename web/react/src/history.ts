@@ -1,0 +1,210 @@
+import { useEffect, useRef } from "react";
+import { useConfig } from "./config.js";
+import { useStable } from "./hooks/resource.js";
+
+/** Something open that the Back button closes. */
+interface Layer {
+  close: () => void;
+  /** For a chat that the app controls: the URL without it. At any other URL, the app's router has made its entry. */
+  home?: string;
+}
+
+/** What the kit adds to the state of a history entry. */
+interface Mark {
+  /** A router may copy the state into an entry for another URL, where the mark does not count. */
+  url: string;
+  /** How many of the kit's entries lie on the app's entry, including this one. */
+  depth: number;
+  /** The app's router has made this entry for a chat. */
+  routed?: boolean;
+  /** The page was loaded with a chat, which Back has closed since. */
+  spent?: boolean;
+}
+
+/** A traversal to an entry that the browser has dropped never ends. */
+const traversalMillis = 2000;
+
+function readMark(): Mark {
+  const url = location.href;
+  const mark = (history.state as { quorate?: Mark } | null)?.quorate;
+  return mark?.url === url ? mark : { url, depth: 0 };
+}
+
+/**
+ * Keeps one history entry for each open layer, all with the URL and the router's state of the entry below.
+ * One entry that is pushed again after each Back would be simpler, but browsers skip such entries.
+ */
+class BackStack {
+  readonly #layers: Layer[] = [];
+  #mark = readMark();
+  #length = history.length;
+  #timer?: ReturnType<typeof setTimeout>;
+  /** Whether a layer has opened or closed since entries were last added. */
+  #changed = false;
+  /** Set while the kit's own traversal is under way. */
+  #traversal?: { timer: ReturnType<typeof setTimeout>; then?: () => void };
+
+  constructor() {
+    addEventListener("popstate", () => this.#onPopState());
+  }
+
+  /** Adds a layer until the returned function is called. */
+  add(layer: Layer, position: "top" | "bottom"): () => void {
+    this.#layers[position === "top" ? "push" : "unshift"](layer);
+    this.update();
+    return () => {
+      this.#layers.splice(this.#layers.indexOf(layer), 1);
+      this.update();
+    };
+  }
+
+  /** Adjusts the entries after this task, so that a layer that replaces another takes over its entry. */
+  update(): void {
+    this.#changed = true;
+    this.#schedule();
+  }
+
+  /** Removes the entries above the chat's, and then calls back. */
+  unwind(then: () => void): void {
+    const kept = this.#active()[0]?.home ? 1 : 0;
+    const surplus = this.#current().depth - kept;
+    if (!this.#traversal && surplus > 0) this.#goBack(surplus);
+    if (this.#traversal) this.#traversal.then = then;
+    else then();
+  }
+
+  #schedule(): void {
+    this.#cancel();
+    this.#timer = setTimeout(() => this.#reconcile());
+    // A traversal would cancel the navigation of a link that has closed its menu.
+    addEventListener("beforeunload", this.#cancel);
+  }
+
+  readonly #cancel = (): void => {
+    clearTimeout(this.#timer);
+    removeEventListener("beforeunload", this.#cancel);
+  };
+
+  /** Returns the current entry's mark. It is remembered, because a router may replace the state. */
+  #current(): Mark {
+    if (this.#mark.url !== location.href || this.#length !== history.length)
+      this.#remember(readMark());
+    return this.#mark;
+  }
+
+  #remember(mark: Mark): void {
+    this.#mark = mark;
+    this.#length = history.length;
+  }
+
+  /** Returns the layers that need an entry. */
+  #active(): Layer[] {
+    const { url, routed } = this.#current();
+    return this.#layers.filter(
+      ({ home }) => !home || (home === url && !routed),
+    );
+  }
+
+  #write(method: "pushState" | "replaceState", change: Partial<Mark>): void {
+    const quorate = { ...this.#current(), spent: false, ...change };
+    try {
+      history[method]({ ...(history.state as object), quorate }, "");
+      this.#remember(quorate);
+    } catch {
+      // A sandboxed frame, or Safari's rate limit. The layer still closes by its own button.
+    }
+  }
+
+  #reconcile(): void {
+    this.#cancel();
+    if (this.#traversal) return;
+    const wanted = this.#active().length;
+    const { depth, routed } = this.#current();
+    if (depth > wanted) return this.#goBack(depth - wanted);
+    if (!this.#changed) return;
+    this.#changed = false;
+    if (wanted < this.#layers.length && !routed)
+      this.#write("replaceState", { routed: true });
+    else if (depth > 0 && depth < wanted) this.#write("replaceState", {});
+    for (let next = depth + 1; next <= wanted; next++)
+      this.#write("pushState", { depth: next });
+  }
+
+  #goBack(steps: number): void {
+    const timer = setTimeout(() => this.#endTraversal(), traversalMillis);
+    this.#traversal = { timer };
+    history.go(-steps);
+  }
+
+  #endTraversal(): void {
+    const { timer, then } = this.#traversal!;
+    clearTimeout(timer);
+    this.#traversal = undefined;
+    if (!then) return;
+    this.#changed = false; // the layers that are left close with their chat
+    then();
+  }
+
+  #onPopState(): void {
+    const from = this.#mark;
+    this.#remember(readMark());
+    const { url, depth, spent } = this.#mark;
+    if (this.#traversal) this.#endTraversal();
+    else if (url === from.url) {
+      for (const layer of this.#active().slice(depth, from.depth).reverse()) {
+        if (layer.home) this.#write("replaceState", { spent: true });
+        layer.close();
+      }
+    } else if (spent) {
+      // The router has put the list on top of the chat's entry. Back from the list must not open the chat again.
+      this.#write("replaceState", {});
+      history.back();
+    }
+    this.#schedule();
+  }
+}
+
+let shared: BackStack | undefined;
+const backStack = () => (shared ??= new BackStack());
+
+/**
+ * Makes the browser's Back button call `onClose` while the component is mounted. What was opened last closes first.
+ * Without `onClose` it does nothing.
+ */
+export function useCloseOnBack(onClose: (() => void) | undefined): void {
+  const enabled = useConfig().backButton && !!onClose;
+  const close = useStable(() => onClose?.());
+  useEffect(
+    () => (enabled ? backStack().add({ close }, "top") : undefined),
+    [enabled, close],
+  );
+}
+
+/**
+ * Makes the Back button close the open chat, unless the app's router has an entry for it. Returns a function that
+ * runs a change of the chat. If the app controls the chat, that waits until the entries of dialogs and panels are
+ * gone: a router would bury them, and their removal would cancel its navigation.
+ */
+export function useChatHistory(
+  open: string,
+  controlled: boolean,
+  onClose: () => void,
+): (change: () => void) => void {
+  const { backButton } = useConfig();
+  const close = useStable(onClose);
+  const home = useRef("");
+  useEffect(() => {
+    if (!open || !home.current) home.current = location.href;
+    if (!backButton) return;
+    if (!open) return backStack().update(); // a reload leaves the entries of what was open
+    return backStack().add(
+      { close, home: controlled ? home.current : undefined },
+      "bottom",
+    );
+  }, [open, controlled, backButton, close]);
+  return (change) => {
+    if (!open) home.current = location.href;
+    if (backButton && controlled) backStack().unwind(change);
+    else change();
+  };
+}
