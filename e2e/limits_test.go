@@ -20,7 +20,7 @@ import (
 	"time"
 )
 
-// docs/leancloud/limits.md describes the method of this test.
+// docs/design/leanmessage-tests.md describes the method of this test.
 
 const (
 	memoryCap = 1_000_000_000 // bytes of one node
