@@ -2,6 +2,7 @@ import { getTextEncoding } from "@bufbuild/protobuf/wire";
 import type { Message } from "./gen/quorate_pb.js";
 import type { Params } from "./requests.js";
 import { requireFields } from "./validation.js";
+import { encodeUtf8 } from "./utf8.js";
 
 /** A message that is to be sent. */
 export type Draft = Omit<
@@ -16,7 +17,7 @@ export const typingType = "application/x-quorate-typing";
 export function text(text: string): Pick<Draft, "body" | "elements"> {
   return text.startsWith("{") // as a body it could be read as elements
     ? { elements: [{ what: { case: "text", value: text } }] }
-    : { body: new TextEncoder().encode(text) };
+    : { body: encodeUtf8(text) };
 }
 
 /** Turns the content that a caller passes to a request into fields, or throws `invalid`. */
@@ -45,11 +46,10 @@ export function textOf(message: Message | Draft): string | undefined {
 export function encodeProperties(
   values: Record<string, unknown>,
 ): Record<string, Uint8Array> {
-  const encoder = new TextEncoder();
   return Object.fromEntries(
     Object.entries(values).map(([key, value]) => [
       key,
-      encoder.encode(JSON.stringify(value ?? null)),
+      encodeUtf8(JSON.stringify(value ?? null)),
     ]),
   );
 }

@@ -23,6 +23,7 @@ import type { Answer, Name, Params } from "./requests.js";
 import { Stream } from "./stream.js";
 import type { Subscription } from "./subscription.js";
 import { requireFields } from "./validation.js";
+import { encodeUtf8 } from "./utf8.js";
 
 /** The requests that name one conversation. */
 export type ConversationName = {
@@ -76,7 +77,7 @@ export class Conversation {
     const what = fields.elements?.[0]?.what;
     const body =
       what?.case === "text"
-        ? new TextEncoder().encode(what.value)
+        ? encodeUtf8(what.value)
         : fields.body;
     return new Stream(this, id, body?.length ?? 0);
   }

@@ -1,11 +1,10 @@
-// Supplies what React Native's engine may lack. It must run before protobuf loads its descriptors.
+// Supplies what React Native's engine or jsdom may lack. It must run before protobuf loads its descriptors.
 import { configureTextEncoding } from "@bufbuild/protobuf/wire";
-import { decodeUtf8 } from "./utf8.js";
+import { decodeUtf8, encodeUtf8 } from "./utf8.js";
 
 if (typeof TextDecoder === "undefined") {
-  const encoder = new TextEncoder();
   configureTextEncoding({
-    encodeUtf8: (text) => encoder.encode(text),
+    encodeUtf8,
     decodeUtf8,
     checkUtf8: (text) => !/[\ud800-\udfff]/u.test(text),
   });

@@ -4,6 +4,7 @@ import type { Message } from "./gen/quorate_pb.js";
 import { isAccessLost } from "./history.js";
 import { Live } from "./live.js";
 import { sleep } from "./pause.js";
+import { encodeUtf8 } from "./utf8.js";
 
 /** How often streams are read that were silent since the last time. No gap shows that the newest piece was lost. */
 const checkMillis = 2000;
@@ -26,7 +27,7 @@ export class StreamReader extends Live {
     this.listen("piece", ({ conversation: where, id, at, text }) => {
       if (where !== conversation.id) return;
       if (this.#bodies.has(id)) this.#heard.add(id);
-      this.#add(id, at, new TextEncoder().encode(text));
+      this.#add(id, at, encodeUtf8(text));
     });
   }
 

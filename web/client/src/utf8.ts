@@ -1,3 +1,12 @@
+/** Encodes a text as UTF-8, also on platforms without `TextEncoder`, such as Jest's jsdom. */
+export function encodeUtf8(text: string): Uint8Array<ArrayBuffer> {
+  if (typeof TextEncoder !== "undefined") return new TextEncoder().encode(text);
+  const wellFormed = text.replace(/[\ud800-\udfff]/gu, "\ufffd");
+  return Uint8Array.from(unescape(encodeURIComponent(wellFormed)), (byte) =>
+    byte.charCodeAt(0),
+  );
+}
+
 /** Decodes UTF-8 like `TextDecoder`, for platforms that have none. Malformed bytes become U+FFFD, or throw if `fatal`. */
 export function decodeUtf8(bytes: Uint8Array, fatal = false): string {
   const parts: string[] = [];

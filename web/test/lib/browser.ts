@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { chromium, type Browser } from "playwright-core";
+import { chromium, firefox, type Browser } from "playwright-core";
 
 const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 
@@ -16,5 +16,31 @@ export function launch(flags: string[] = []): Promise<Browser> {
       "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
       ...flags,
     ],
+  });
+}
+
+const firefoxPath = [
+  process.env.FIREFOX,
+  "/usr/bin/firefox-esr",
+  "/usr/bin/firefox",
+].find((file) => file && existsSync(file));
+
+export const hasFirefox = firefoxPath !== undefined;
+
+/**
+ * Starts the system's Firefox, over WebDriver BiDi. It resolves no names, and has a fake microphone and camera.
+ * Playwright 1.66 sends a command that Firefox ESR 153 lacks, so package.json pins an older one.
+ */
+export function launchFirefox(): Promise<Browser> {
+  return firefox.launch({
+    channel: "moz-firefox",
+    executablePath: firefoxPath,
+    timeout: 120_000,
+    firefoxUserPrefs: {
+      "network.dns.disabled": true,
+      "network.proxy.type": 0,
+      "media.navigator.streams.fake": true,
+      "media.navigator.permission.disabled": true,
+    },
   });
 }

@@ -11,8 +11,8 @@ import {
   fromPlain,
   toPlain,
 } from "@quorate/client";
-import { expect, test } from "vitest";
-import { decodeUtf8 } from "../../client/src/utf8.js";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { decodeUtf8, encodeUtf8 } from "../../client/src/utf8.js";
 
 const samples: Partial<Record<ScalarType, unknown>> = {
   [ScalarType.STRING]: "12",
@@ -85,4 +85,12 @@ test("the fallback decodes UTF-8 as TextDecoder does", () => {
   }
   expect(wrong).toEqual([]);
   expect(() => decodeUtf8(Uint8Array.of(0xc2), true)).toThrow(TypeError);
+});
+
+test("the fallback encodes UTF-8 as TextEncoder does", () => {
+  const text = "\0a%é孙😀\ud800 \udc00\ufeff";
+  const wanted = new TextEncoder().encode(text);
+  vi.stubGlobal("TextEncoder", undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(encodeUtf8(text)).toEqual(wanted);
 });
