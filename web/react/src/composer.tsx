@@ -6,13 +6,17 @@ import {
   type KeyboardEvent,
   type ReactNode,
 } from "react";
-import { useStrings } from "./config.js";
-import { useComposer, type ComposerState } from "./hooks/index.js";
+import { useConfig, useStrings } from "./config.js";
+import {
+  useAttachments,
+  useComposer,
+  type ComposerState,
+} from "./hooks/index.js";
 import { Icon, IconButton } from "./icon.js";
 import { isComposing, onEscape } from "./keyboard.js";
 import { previewOf } from "./message/preview.js";
 import { useAuthor } from "./message/sender.js";
-import { VoiceRecorder, canRecord } from "./voice-recorder.js";
+import { canRecord } from "./voice-recorder.js";
 import type { ComposerProps } from "./props.js";
 
 const isTouchScreen = () => matchMedia("(pointer: coarse)").matches;
@@ -30,15 +34,14 @@ function OpenComposer({
   thread,
   autoFocus,
 }: ComposerProps): ReactNode {
-  const strings = useStrings();
+  const { strings, AttachmentTray, VoiceRecorder } = useConfig();
   const composer = useComposer(conversation, thread);
+  const attachments = useAttachments(conversation, thread);
   const { text, editing, saveDraft } = composer;
   const subject = editing ?? composer.replyTo;
   const input = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const [recording, setRecording] = useState<boolean>();
-  // Pasting is easy to do by mistake, so such files wait for Send.
-  const [pasted, setPasted] = useState<File[]>([]);
   useEffect(() => {
     if (subject || ((autoFocus || recording === false) && !isTouchScreen()))
       input.current?.focus();
@@ -49,8 +52,6 @@ function OpenComposer({
   }, [saveDraft]);
   useLayoutEffect(() => fitHeight(input.current), [text]);
   const submit = () => {
-    composer.sendFiles(pasted);
-    setPasted([]);
     composer.submit();
     input.current?.focus();
   };
@@ -71,37 +72,21 @@ function OpenComposer({
   ) => {
     if (files.length === 0) return;
     event.preventDefault();
-    setPasted([...pasted, ...files]);
+    attachments.add(files);
   };
   const label = thread ? strings.replyInThread : strings.message;
   return (
     <div
       className="qr-composer"
       onKeyDown={onEscape(subject && composer.cancel)}
-      onDragOver={(event) =>
-        event.dataTransfer.types.includes("Files") && event.preventDefault()
-      }
-      onDrop={(event) => takeFiles(event, event.dataTransfer)}
     >
       <Notices composer={composer} />
-      {pasted.map((file, i) => (
-        <div key={i} className="qr-composer-note">
-          <Icon name="file" />
-          <span className="qr-row-body">
-            <b dir="auto">{file.name}</b>
-          </span>
-          <IconButton
-            icon="close"
-            label={`${strings.remove} ${file.name}`}
-            onClick={() => setPasted(pasted.filter((one) => one !== file))}
-          />
-        </div>
-      ))}
+      <AttachmentTray conversation={conversation} thread={thread} />
       {recording ? (
         <VoiceRecorder
-          onRecorded={(file, seconds) =>
-            composer.sendFiles([{ file, media: { seconds } }])
-          }
+          conversation={conversation}
+          thread={thread}
+          onSend={composer.submit}
           onClose={() => setRecording(false)}
         />
       ) : (
@@ -118,7 +103,8 @@ function OpenComposer({
             multiple
             hidden
             onChange={({ target }) => {
-              composer.sendFiles([...(target.files ?? [])]);
+              attachments.add(target.files ?? []);
+              if (!isTouchScreen()) input.current?.focus();
               target.value = "";
             }}
           />
@@ -149,7 +135,7 @@ function OpenComposer({
             icon={editing ? "check" : "send"}
             className="qr-primary"
             label={editing ? strings.save : strings.send}
-            disabled={!composer.canSubmit && pasted.length === 0}
+            disabled={!composer.canSubmit}
             onClick={submit}
           />
         </div>

@@ -24,6 +24,8 @@ export interface CoreComponents {
 export interface AttachmentProps {
   conversation: string;
   element: Element;
+  /** The message that has it. With this, the gallery also shows the photos around it. */
+  message?: Message;
 }
 
 /** The props of `Avatar`. */

@@ -31,6 +31,8 @@ import { isSignedOut } from "./hooks/session.js";
 import { IconButton } from "./icon.js";
 import { en, type Strings } from "./locales/en.js";
 import { zh } from "./locales/zh.js";
+import { refuseDrop } from "./media/drop.js";
+import { MediaProvider } from "./media/host.js";
 import { Attachment } from "./message/attachment.js";
 import { MessageContent } from "./message/content.js";
 import { Markdown } from "./message/markdown.js";
@@ -119,9 +121,15 @@ export function ChatRoot({
         data-theme={theme}
         dir={dir}
         lang={chinese || strings ? locale : "en"}
+        onDragOver={refuseDrop}
+        onDrop={refuseDrop}
       >
         <ConnectionBanner />
-        {!hidden && <Guard>{children}</Guard>}
+        {!hidden && (
+          <MediaProvider>
+            <Guard>{children}</Guard>
+          </MediaProvider>
+        )}
         <ErrorToast />
       </div>
     </ConfigContext.Provider>
@@ -152,7 +160,9 @@ function ConnectionBanner(): ReactNode {
   return (
     <div role="status">
       {status === "ended" && (
-        <p className="qr-banner">{strings.signedOut(errorText(error, strings))}</p>
+        <p className="qr-banner">
+          {strings.signedOut(errorText(error, strings))}
+        </p>
       )}
       {overdue && error && (
         <details className="qr-banner">

@@ -38,7 +38,7 @@ export function visibleTexts(page: Page): Promise<string[]> {
   );
 }
 
-/** Draws a landscape, and chooses it in the composer. */
+/** Draws a landscape, and sends it from the composer. */
 export async function sendPicture(
   page: Page,
   width = 280,
@@ -68,6 +68,7 @@ export async function sendPicture(
   await page
     .locator(".qr-main input[type=file]")
     .setInputFiles({ name: "hills.png", mimeType: "image/png", buffer });
+  await page.getByRole("button", { name: "Send", exact: true }).click();
 }
 
 /** Returns the serious and critical findings of axe-core. */

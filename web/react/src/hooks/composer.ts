@@ -8,6 +8,7 @@ import {
 import { useCallback, useEffect, useRef, useSyncExternalStore } from "react";
 import { useConversationInfo } from "./chats.js";
 import type { DraftState } from "./drafts.js";
+import { useAttachments } from "./media/attachments.js";
 import { useSession } from "./provider.js";
 import { typingEveryMillis } from "./typing.js";
 import { allowsReceipts } from "./unsent.js";
@@ -26,11 +27,11 @@ export interface ComposerState {
   setText: (text: string) => void;
   /** How many characters do not fit into a message. The text is never cut. */
   excess: number;
-  /** False if the text is blank or too long. */
+  /** False if the text is too long, or blank without attachments. */
   canSubmit: boolean;
-  /** Sends the text through the outbox, or saves the edit. */
+  /** Sends the text and the files of `useAttachments` through the outbox, or saves the edit. */
   submit: () => void;
-  /** Sends each file as a message, through the outbox. */
+  /** Sends each file as a message, at once and unchanged. `useAttachments` removes the position from photos. */
   sendFiles: (files: Files) => void;
   replyTo?: Message;
   editing?: Message;
@@ -61,6 +62,7 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
   const { info } = useConversationInfo(conversation);
 
   const draft = useDraft(conversation, thread);
+  const attachments = useAttachments(conversation, thread);
   const typedAt = useRef(0);
   const saving = useRef(false);
   const saveDraft = useSaveDraft(conversation, thread);
@@ -68,15 +70,18 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
   const current = () => ({ ...draft, ...drafts.get(conversation, thread) });
   const update = (change: DraftState) =>
     drafts.update(conversation, thread, change);
-  const send = (content: Draft, files?: Files) => {
+  const fieldsOf = (content: Draft): Draft => {
     // Receipts are on by default. If that guess is refused, `useUnsentActions` retries without them.
     const askReceipts = !info || allowsReceipts(info);
-    const fields = {
+    return {
       ...content,
       ...replyFields(current().replyTo),
       thread,
       askReceipts,
     };
+  };
+  const send = (content: Draft, files?: Files) => {
+    const fields = fieldsOf(content);
     update({ replyTo: undefined });
     return outbox.send(conversation, fields, { files }).catch(report);
   };
@@ -98,7 +103,9 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
   return {
     text,
     excess: excessOf(text.trim()),
-    canSubmit: isSendable(text),
+    canSubmit:
+      isSendable(text) ||
+      (!draft.edit && !text.trim() && attachments.files.length > 0),
     replyTo: draft.edit ? undefined : draft.replyTo,
     editing: draft.edit?.message,
     saveDraft,
@@ -112,10 +119,14 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
     },
     submit() {
       const { edit, text } = current();
-      if (!isSendable(edit?.text ?? text)) return;
-      if (edit) return saveEdit(edit);
-      void send(textDraft(text.trim()));
-      update({ text: "" });
+      if (edit) return isSendable(edit.text) ? saveEdit(edit) : undefined;
+      if (excessOf(text.trim()) > 0) return;
+      const content = textDraft(text.trim());
+      if (!attachments.send(fieldsOf(content))) {
+        if (!isSendable(text)) return;
+        void send(content);
+      }
+      update({ text: "", replyTo: undefined });
       typedAt.current = 0;
       saveDraft();
     },

@@ -12,6 +12,7 @@ import { Cell } from "./cell.js";
 import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
 import { LocalRecords } from "./local-records.js";
+import { PendingFiles } from "./media/pending-files.js";
 import { viewStore } from "./view-store.js";
 import { PendingWrites } from "./pending-writes.js";
 import { PeopleWatcher } from "./people-watcher.js";
@@ -45,6 +46,7 @@ export class Session {
   readonly rights: RightsCache;
   readonly links: LinkCache;
   readonly drafts: Drafts;
+  readonly pendingFiles: PendingFiles;
   readonly writes = new PendingWrites();
   /** The latest failure of an action or of background work. */
   readonly error = new Cell<Error | undefined>(undefined);
@@ -67,9 +69,17 @@ export class Session {
     this.chats = new ChatList(client, { store: this.store });
     this.drafts = new Drafts(client, this.chats, this.report);
     this.outbox = new Outbox(client, store);
+    this.pendingFiles = new PendingFiles(
+      store,
+      user,
+      this.outbox,
+      isClosed,
+      this.report,
+    );
     this.#stopWarning = warnBeforeUnload(
       this.outbox,
       !(store instanceof MemoryStore),
+      this.pendingFiles,
     );
     this.people = new PeopleWatcher(new People(client));
     this.userLog = new UserLog(client, this.report);

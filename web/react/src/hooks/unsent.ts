@@ -7,6 +7,7 @@ import {
 } from "@quorate/client";
 import { useCallback, useMemo, useSyncExternalStore } from "react";
 import { Cell } from "./cell.js";
+import { sourceOfBytes } from "./media/content.js";
 import { useSession } from "./provider.js";
 import { subscribeToNothing, useResource } from "./resource.js";
 import type { Session } from "./session.js";
@@ -143,12 +144,10 @@ export function useUnsentActions({
         : staleReplyFields(draft, failure?.code);
     if (Object.keys(changes).length === 0) return outbox.retry(clientId);
     const copies = [];
-    for (const [index, { name, type, size, media }] of files.entries()) {
+    for (const [index, { name, type, media }] of files.entries()) {
       const bytes = await outbox.bytes(clientId, index);
       if (!bytes) return outbox.retry(clientId);
-      const read = (at: number, length: number) =>
-        Promise.resolve(bytes.subarray(at, at + length));
-      copies.push({ file: { type, size, read }, name, media });
+      copies.push({ file: sourceOfBytes(bytes, type), name, media });
     }
     if (!outbox.unsent.some((one) => one.clientId === clientId))
       return undefined;

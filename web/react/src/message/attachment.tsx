@@ -1,9 +1,10 @@
-import type { Media } from "@quorate/client";
+import type { Media, Message } from "@quorate/client";
 import { useState, type CSSProperties, type ReactNode } from "react";
 import { useConfig } from "../config.js";
-import { Dialog } from "../dialog.js";
 import { useFileLink } from "../hooks/index.js";
+import { useSession } from "../hooks/provider.js";
 import { Icon } from "../icon.js";
+import { useMediaHost } from "../media/context.js";
 import { MergedView } from "./merged.js";
 import { AudioPlayer, VideoPlayer } from "./player.js";
 import { Link } from "./text.js";
@@ -13,6 +14,7 @@ import type { AttachmentProps } from "../props.js";
 export function Attachment({
   conversation,
   element: { what },
+  message,
 }: AttachmentProps): ReactNode {
   const { strings } = useConfig();
   switch (what.case) {
@@ -26,6 +28,7 @@ export function Attachment({
           conversation={conversation}
           kind={what.case}
           media={what.value}
+          message={message}
         />
       );
     case "merged":
@@ -53,19 +56,21 @@ export function Attachment({
   }
 }
 
+type Size = { width?: number; height?: number };
+
+/** Reports whether a picture is read from top to bottom, such as the screenshot of a whole page. */
+export function isLong({ width, height }: Size): boolean {
+  return !!width && !!height && height > 2.5 * width;
+}
+
 /** Returns a picture's box. It is known before the picture has loaded, so the list does not move then. */
-export function boxOf({
-  width,
-  height,
-}: {
-  width?: number;
-  height?: number;
-}): CSSProperties {
+export function boxOf({ width, height }: Size): CSSProperties {
   const ratio =
     width && height ? Math.min(Math.max(width / height, 0.5), 6) : 4 / 3;
   return {
     width: Math.round(Math.max(Math.min(width || 320, 420, 320 * ratio), 140)),
     aspectRatio: ratio,
+    objectPosition: isLong({ width, height }) ? "top" : undefined,
   };
 }
 
@@ -73,12 +78,16 @@ function MediaView({
   conversation,
   kind,
   media,
+  message,
 }: {
   conversation: string;
   kind: "image" | "audio" | "video" | "file";
   media: Media;
+  message?: Message;
 }): ReactNode {
   const { strings, mediaUrl } = useConfig();
+  const { links } = useSession();
+  const { openGallery } = useMediaHost();
   const { link, error } = useFileLink(conversation, media.fileId);
   // A new link, as after a failover, is a new chance.
   const [failedWith, setFailedWith] = useState<unknown>();
@@ -111,14 +120,22 @@ function MediaView({
         name={name}
         box={boxOf(media)}
         preview={preview}
-        original={src}
+        onOpen={() => openGallery({ conversation, media, message })}
         onError={onError}
       />
     );
   }
   if (failed) return card;
+  const renew = async () =>
+    (await links.fetch(conversation, media.fileId)).original?.url;
   return kind === "audio" ? (
-    <AudioPlayer src={src} seconds={media.seconds} onError={onError} />
+    <AudioPlayer
+      id={`${message?.id} ${media.fileId || media.url}`}
+      src={src}
+      seconds={media.seconds}
+      renew={media.fileId ? renew : undefined}
+      fallback={card}
+    />
   ) : (
     <VideoPlayer src={src} name={name} box={boxOf(media)} onError={onError} />
   );
@@ -154,50 +171,35 @@ function Picture({
   name,
   box,
   preview,
-  original,
+  onOpen,
   onError,
 }: {
   name: string;
   box: CSSProperties;
   preview?: string;
-  original?: string;
+  onOpen: () => void;
   onError: () => void;
 }): ReactNode {
-  const { strings } = useConfig();
-  const [open, setOpen] = useState(false);
   const [loaded, setLoaded] = useState<string>();
   return (
-    <>
-      <button
-        type="button"
-        className="qr-image"
-        style={box}
-        aria-label={name}
-        aria-haspopup="dialog"
-        onClick={() => setOpen(true)}
-      >
-        {preview && (
-          <img
-            src={loaded ?? preview}
-            alt={name}
-            referrerPolicy="no-referrer"
-            onLoad={() => setLoaded(loaded ?? preview)}
-            onError={onError}
-          />
-        )}
-      </button>
-      {open && (
-        <Dialog
-          label={name}
-          className="qr-lightbox"
-          onClose={() => setOpen(false)}
-        >
-          <img src={original} alt={name} referrerPolicy="no-referrer" />
-          <p>
-            <Link href={original}>{strings.openOriginal}</Link>
-          </p>
-        </Dialog>
+    <button
+      type="button"
+      className="qr-image"
+      style={box}
+      aria-label={name}
+      aria-haspopup="dialog"
+      onClick={onOpen}
+    >
+      {preview && (
+        <img
+          src={loaded ?? preview}
+          alt={name}
+          draggable={false}
+          referrerPolicy="no-referrer"
+          onLoad={() => setLoaded(loaded ?? preview)}
+          onError={onError}
+        />
       )}
-    </>
+    </button>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { isMarkdown, sourceOf } from "../hooks/index.js";
 import { Icon } from "../icon.js";
+import { albumOf } from "../media/album.js";
 import { PollView } from "./poll.js";
 import { callSummary } from "./preview.js";
 import { PlainText } from "./text.js";
@@ -12,7 +13,7 @@ export function MessageContent({
   conversation,
   message,
 }: MessageContentProps): ReactNode {
-  const { strings, Attachment, Markdown } = useConfig();
+  const { strings, Album, Attachment, Markdown } = useConfig();
   if (message.recalled) return <p className="qr-note">{strings.recalled}</p>;
   if (message.call)
     return (
@@ -36,12 +37,16 @@ export function MessageContent({
     message.elements.every(({ what }) => what.case === "text")
   )
     return <Markdown text={text} streaming={message.streaming} />;
+  const album = albumOf(message.elements);
+  const props = { conversation, message };
   if (message.elements.length > 0)
     return message.elements.map((element, i) =>
       element.what.case === "text" ? (
         <PlainText key={i} text={element.what.value} />
+      ) : album.includes(element) ? (
+        element === album[0] && <Album key={i} {...props} />
       ) : (
-        <Attachment key={i} conversation={conversation} element={element} />
+        <Attachment key={i} {...props} element={element} />
       ),
     );
   return text === undefined ? (

@@ -1,5 +1,5 @@
-import type { Unsent } from "@quorate/client";
-import { useCallback, useEffect, useState, type ReactNode } from "react";
+import type { Unsent, UnsentFile } from "@quorate/client";
+import { useCallback, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { errorText } from "../error-text.js";
 import {
@@ -11,7 +11,9 @@ import {
 } from "../hooks/index.js";
 import { useRequest } from "../hooks/resource.js";
 import { Icon } from "../icon.js";
+import { useObjectUrl } from "../media/object-url.js";
 import { FileCard, boxOf } from "./attachment.js";
+import { LocalAudio } from "./player.js";
 import { PlainText } from "./text.js";
 
 /** A message in the outbox: waiting, uploading or refused. */
@@ -28,6 +30,10 @@ export function UnsentView({
   const progress = useUploadProgress(clientId);
   const offline = useConnection().status !== "connected";
   const text = draft.poll?.question ?? sourceOf(draft);
+  const views = files.map((file, index) => (
+    <UnsentFileView key={index} clientId={clientId} index={index} {...file} />
+  ));
+  const album = views.filter((_, i) => isPicture(files[i]!.type));
   return (
     <div
       className="qr-message qr-own qr-unsent"
@@ -35,14 +41,8 @@ export function UnsentView({
     >
       <div className="qr-message-body">
         <div className="qr-bubble">
-          {files.map((file, index) => (
-            <UnsentFile
-              key={index}
-              clientId={clientId}
-              index={index}
-              {...file}
-            />
-          ))}
+          {album.length > 1 && <div className="qr-album">{album}</div>}
+          {views.filter((view) => album.length < 2 || !album.includes(view))}
           {text && <PlainText text={text} />}
           <small className="qr-meta">
             {formats.format("time", unsent.millis)}
@@ -74,43 +74,51 @@ export function UnsentView({
   );
 }
 
-function UnsentFile({
+const isPicture = (type: string) =>
+  /^image\/(png|jpeg|gif|webp|avif)$/.test(type);
+
+function UnsentFileView({
   clientId,
   index,
   name,
   type,
   size,
-}: {
-  clientId: string;
-  index: number;
-  name: string;
-  type: string;
-  size: number;
-}): ReactNode {
+  media,
+}: UnsentFile & { clientId: string; index: number }): ReactNode {
   const outbox = useOutbox();
-  // Not SVG: opened in a tab, its object URL would run scripts as the app.
-  const isPicture = /^image\/(png|jpeg|gif|webp|avif)$/.test(type);
+  const picture = isPicture(type);
+  const voice = type.startsWith("audio/") && !!media?.seconds;
   const { value: blob } = useRequest(
     useCallback(
-      () => (isPicture ? outbox.file(clientId, index) : undefined),
-      [outbox, clientId, index, isPicture],
+      () => (picture || voice ? outbox.file(clientId, index) : undefined),
+      [outbox, clientId, index, picture, voice],
     ),
   );
-  const [picture, setPicture] = useState<HTMLImageElement>();
-  useEffect(() => {
-    if (!blob) return;
-    const image = new Image();
-    image.onload = () => setPicture(image);
-    image.src = URL.createObjectURL(blob);
-    return () => {
-      image.onload = null;
-      URL.revokeObjectURL(image.src);
-    };
-  }, [blob]);
-  if (!picture) return <FileCard name={name} size={size} />;
+  const src = useObjectUrl(picture ? blob : undefined);
+  const [measured, setMeasured] = useState<UnsentFile["media"]>();
+  const [broken, setBroken] = useState(false);
+  if (voice)
+    return (
+      <LocalAudio
+        id={`${clientId} ${index}`}
+        content={blob}
+        seconds={media.seconds}
+      />
+    );
+  if (!picture || broken) return <FileCard name={name} size={size} />;
   return (
-    <div className="qr-image" style={boxOf(picture)}>
-      <img src={picture.src} alt={name} />
+    <div className="qr-image" style={boxOf(measured ?? media ?? {})}>
+      {src && (
+        <img
+          src={src}
+          alt={name}
+          draggable={false}
+          onLoad={({ currentTarget: { naturalWidth, naturalHeight } }) =>
+            setMeasured({ width: naturalWidth, height: naturalHeight })
+          }
+          onError={() => setBroken(true)}
+        />
+      )}
     </div>
   );
 }

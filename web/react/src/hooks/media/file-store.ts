@@ -1,0 +1,176 @@
+import {
+  QuorateError,
+  type Draft,
+  type FileSource,
+  type Store,
+  type UnsentFile,
+} from "@quorate/client";
+import { concat, readBytes, type FileContent } from "./content.js";
+
+/** What the store has about a pending file, besides its content. */
+export interface FileRecord extends UnsentFile {
+  id: string;
+  conversation: string;
+  thread: string;
+  kind: "photo" | "video" | "voice" | "file";
+  /** Whether a photo is sent unchanged, with its position. */
+  original: boolean;
+  /** Whether the store has all of the content, so that the file survives a reload. */
+  stored: boolean;
+  /** Set once the user has sent it. Files with the same `id` go together. */
+  message?: { id: string; draft: Draft };
+}
+
+/** A file that was sent or removed. */
+interface Tombstone {
+  id: string;
+  /** How much content is left to delete. */
+  size: number;
+  /** The unsent message that may still read the content. */
+  clientId?: string;
+}
+
+interface Index {
+  files: FileRecord[];
+  /** They tell other tabs to drop their copies. */
+  removed: Tombstone[];
+}
+
+/** Part of the stored format. In base64, a chunk fits the 2 MB that Android reads of one row. */
+const chunkBytes = 2 ** 19;
+const maxTombstones = 200;
+
+/** Returns a function that runs tasks one at a time. */
+function queue(): <T>(task: () => Promise<T>) => Promise<T> {
+  let last: Promise<unknown> = Promise.resolve();
+  return (task) => (last = last.then(task, task));
+}
+
+/**
+ * Keeps pending files in a store: one index for the user, and the content in chunks. A file is in the
+ * index before its chunks are written and until they are deleted, so a crash leaves none that cannot be found.
+ */
+export class FileStore {
+  readonly #indexTurn = queue();
+  readonly #contentTurn = queue();
+
+  /** Nothing is written after `isClosed`, when the app may have cleared the store. */
+  constructor(
+    private readonly store: Store,
+    private readonly user: string,
+    private readonly isClosed: () => boolean,
+  ) {}
+
+  /** Returns the index, with all changes that were begun before. */
+  read(): Promise<Index> {
+    return this.#indexTurn(() => this.#index());
+  }
+
+  /** Adds or replaces records. */
+  save(records: readonly FileRecord[]): Promise<void> {
+    return this.#change(({ files, removed }) => {
+      const byId = new Map([...files, ...records].map((one) => [one.id, one]));
+      for (const { id } of removed) byId.delete(id);
+      return { files: [...byId.values()], removed };
+    });
+  }
+
+  /** Removes records. `sweep` deletes their content. */
+  remove(gone: readonly Tombstone[]): Promise<void> {
+    return this.#change(({ files, removed }) => ({
+      files: files.filter(({ id }) => !gone.some((one) => one.id === id)),
+      removed: [...removed, ...gone],
+    }));
+  }
+
+  /** Writes a file's content from an offset on, for as long as it is `wanted`. */
+  write(
+    id: string,
+    content: FileContent,
+    from: number,
+    wanted: () => boolean,
+  ): Promise<void> {
+    return this.#contentTurn(async () => {
+      await this.read();
+      try {
+        const first = from - (from % chunkBytes);
+        for (let at = first; at < content.size; at += chunkBytes) {
+          const bytes = await readBytes(content, at, chunkBytes);
+          if (!wanted() || this.isClosed()) return;
+          await this.store.put("chats", this.#key(id, at), {
+            chats: [],
+            bytes,
+          });
+        }
+      } catch (error) {
+        if (from === 0) await this.#deleteChunks(id, content.size); // a full store needs the room
+        throw error;
+      }
+    });
+  }
+
+  /** Returns a file's stored content. */
+  open({ id, name, type, size }: FileRecord): FileSource {
+    const read = async (offset: number, length: number) => {
+      const skip = offset % chunkBytes;
+      const chunks = [];
+      for (let at = offset - skip; at < offset + length; at += chunkBytes) {
+        const chunk = await this.store.get("chats", this.#key(id, at));
+        if (!chunk?.bytes)
+          throw new QuorateError(
+            "not_found",
+            "the file is no longer stored: attach it again",
+          );
+        chunks.push(chunk.bytes);
+      }
+      return concat(chunks).subarray(skip, skip + length);
+    };
+    return { name, type, size, read };
+  }
+
+  /** Deletes the content of removed files that no unsent message needs. */
+  sweep(): Promise<void> {
+    return this.#contentTurn(async () => {
+      const swept = new Set<string>();
+      for (const { id, size, clientId } of (await this.read()).removed) {
+        if (!size || (clientId && (await this.store.get("unsent", clientId))))
+          continue;
+        await this.#deleteChunks(id, size + chunkBytes); // a recording may be ahead of its record
+        swept.add(id);
+      }
+      if (swept.size === 0) return;
+      await this.#change(({ files, removed }) => ({
+        files,
+        removed: removed
+          .map((one) => (swept.has(one.id) ? { id: one.id, size: 0 } : one))
+          .filter(({ size }, i) => size || i >= removed.length - maxTombstones),
+      }));
+    });
+  }
+
+  async #deleteChunks(id: string, size: number): Promise<void> {
+    for (let at = 0; at < size; at += chunkBytes)
+      await this.store.delete("chats", this.#key(id, at));
+  }
+
+  #key(id: string, offset: number): string {
+    return `kit file ${id} ${offset}`;
+  }
+
+  async #index(): Promise<Index> {
+    const record = await this.store.get("chats", `kit files ${this.user}`);
+    return (record?.kit as Index) ?? { files: [], removed: [] };
+  }
+
+  /** Reads the index again for each change, since other tabs write it too. */
+  #change(change: (index: Index) => Index): Promise<void> {
+    return this.#indexTurn(async () => {
+      const kit = change(await this.#index());
+      if (!this.isClosed())
+        await this.store.put("chats", `kit files ${this.user}`, {
+          chats: [],
+          kit,
+        });
+    });
+  }
+}
