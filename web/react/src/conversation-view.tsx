@@ -38,7 +38,7 @@ function OpenConversation({
   onBack,
   autoFocus,
 }: ConversationViewProps): ReactNode {
-  const { strings, ConversationHeader, Composer } = useConfig();
+  const { strings, ConversationHeader, Composer, PinnedBar } = useConfig();
   const [panels, setPanels] = useState<readonly SidePanel[]>([]);
   const [target, setTarget] = useState<MessageTarget>();
   const [handled, setHandled] = useState<MessageTarget>();
@@ -108,6 +108,9 @@ function OpenConversation({
               onSearch={() => toggle(searchPanel)}
               onMembers={() => toggle(membersPanel)}
             />
+          </Guard>
+          <Guard>
+            <PinnedBar conversation={conversation} />
           </Guard>
           <Guard>
             <MessageList

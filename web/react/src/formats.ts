@@ -19,7 +19,9 @@ export function duration(seconds: number): string {
 /** Returns a valid language tag. It reads POSIX names such as "zh_CN.UTF-8", and falls back on the language alone, and then on the browser's. */
 export function usableLocale(wanted = ""): string {
   for (const name of [wanted, navigator.language]) {
-    const tag = String(name).replace(/[.@].*/, "").replaceAll("_", "-");
+    const tag = String(name)
+      .replace(/[.@].*/, "")
+      .replaceAll("_", "-");
     for (const candidate of [tag, tag.split("-")[0]!])
       try {
         return Intl.getCanonicalLocales(candidate)[0]!;
@@ -45,7 +47,11 @@ export class Formats {
   > = {};
   #relative?: Intl.RelativeTimeFormat;
 
-  constructor(private readonly locale: string) {}
+  /** Times are relative to `today`. A new instance at midnight renders everything again that shows one. */
+  constructor(
+    private readonly locale: string,
+    private readonly today: number,
+  ) {}
 
   format(style: keyof typeof styles, millis: Millis): string {
     return (this.#formatters[style] ??= new Intl.DateTimeFormat(
@@ -56,7 +62,7 @@ export class Formats {
 
   /** "today", "yesterday", or the date. */
   day(millis: Millis): string {
-    const days = dayOf(millis) - dayOf(Date.now());
+    const days = dayOf(millis) - this.today;
     if (days !== 0 && days !== -1) return this.format("date", millis);
     this.#relative ??= new Intl.RelativeTimeFormat(this.locale, {
       numeric: "auto",
@@ -66,7 +72,7 @@ export class Formats {
 
   /** The time for today, the weekday within a week, and otherwise the date. */
   recent(millis: Millis): string {
-    const age = dayOf(Date.now()) - dayOf(millis);
+    const age = this.today - dayOf(millis);
     return this.format(
       age <= 0 ? "time" : age < 7 ? "weekday" : "shortDate",
       millis,

@@ -92,6 +92,8 @@ export interface MessageViewProps {
   focused?: boolean;
   onJump?: (target: TimelineTarget) => void;
   onOpenThread?: (id: string) => void;
+  /** Starts a selection of several messages. */
+  onSelect?: (message: Message) => void;
 }
 
 /** The props of `NewChat`. */

@@ -38,6 +38,7 @@ import { MessageContent } from "./message/content.js";
 import { Markdown } from "./message/markdown.js";
 import { MessageView } from "./message/view.js";
 import { NewChat } from "./new-chat.js";
+import { useToday } from "./today.js";
 
 /** The props of `ChatRoot`. Define objects and functions outside of render: a new one renders all rows again. */
 export interface ChatRootProps {
@@ -99,7 +100,8 @@ export function ChatRoot({
   const wanted = useContext(LocaleContext);
   const locale = useMemo(() => usableLocale(wanted), [wanted]);
   const chinese = /^zh\b/i.test(locale);
-  const formats = useMemo(() => new Formats(locale), [locale]);
+  const today = useToday();
+  const formats = useMemo(() => new Formats(locale, today), [locale, today]);
   const config = useMemo<Config>(
     () => ({
       ...defaults,

@@ -1,7 +1,31 @@
 // The defaults of the replaceable components for actions on messages.
 import { onDemand } from "../on-demand.js";
 
+export { Notices } from "./notices.js";
+export { PinnedBar } from "./pinned-bar.js";
+export { SelectionBar } from "./selection-bar.js";
+
+/** A dialog with the pinned messages, newest first. */
+export const PinnedList = /* @__PURE__ */ onDemand(
+  async () => (await import("./pinned-list.js")).PinnedList,
+);
+
 /** A dialog in which the user writes a poll. Closing it keeps what they have written. */
-export const PollEditor = onDemand(
+export const PollEditor = /* @__PURE__ */ onDemand(
   async () => (await import("./poll-editor.js")).PollEditor,
+);
+
+/** A dialog with who has reacted to a message, by emoji. */
+export const ReactorList = /* @__PURE__ */ onDemand(
+  async () => (await import("./user-lists.js")).ReactorList,
+);
+
+/** A dialog with who has read one of the user's messages, and who has not. */
+export const ReaderList = /* @__PURE__ */ onDemand(
+  async () => (await import("./user-lists.js")).ReaderList,
+);
+
+/** A dialog with who has voted in a poll, by option. */
+export const VoterList = /* @__PURE__ */ onDemand(
+  async () => (await import("./user-lists.js")).VoterList,
 );

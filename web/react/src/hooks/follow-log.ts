@@ -15,7 +15,7 @@ export async function followLog(
   client: Client,
   conversation: string,
   signal: AbortSignal,
-  onStart: () => void,
+  onStart: (position: bigint) => void,
   onEntry: (entry: LogEntry) => void,
 ): Promise<void> {
   while (!signal.aborted)
@@ -25,7 +25,7 @@ export async function followLog(
         { signal },
       );
       try {
-        onStart();
+        onStart(log.position);
         for (;;) onEntry(await log.next({ signal }));
       } finally {
         log.close();

@@ -14,11 +14,16 @@ export interface MessageActions {
   recall: () => void;
   /** Deletes the message for this user. */
   hide: () => void;
+  /** Pins the message for all members, or unpins it. */
+  togglePin: () => void;
   /** Replaces the user's vote in a poll. */
   vote: (options: number[]) => void;
   /** Ends a streaming message. */
   stop: () => void;
 }
+
+/** Emoji that differ only in variation selectors are one reaction. */
+const bare = (emoji: string) => emoji.replace(/\ufe0e|\ufe0f/g, "");
 
 /** Returns the actions on a message. */
 export function useMessageActions(
@@ -35,7 +40,9 @@ export function useMessageActions(
         to.call("react", {
           id,
           emoji,
-          remove: reactions.some((one) => one.own && one.emoji === emoji),
+          remove: reactions.some(
+            (one) => one.own && bare(one.emoji) === bare(emoji),
+          ),
         }),
       ),
     reply: () =>
@@ -49,6 +56,7 @@ export function useMessageActions(
       }),
     recall: () => run(to.recall(id)),
     hide: () => run(to.call("hideMessages", { ids: [id] })),
+    togglePin: () => run(to.call("pinMessage", { id, unpin: message.pinned })),
     vote: (options) => run(to.vote(id, options)),
     stop: () => run(to.stop(id)),
   };

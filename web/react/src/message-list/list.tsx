@@ -10,14 +10,21 @@ import {
   type ReactNode,
 } from "react";
 import { Virtualizer, type CustomContainerComponentProps } from "virtua";
-import { useStrings } from "../config.js";
+import { useConfig, useStrings } from "../config.js";
 import { useChatFields } from "../hooks/chats.js";
-import { useChat, useMarkRead, useMessages } from "../hooks/index.js";
+import {
+  useChat,
+  useMarkRead,
+  useMessages,
+  useNotices,
+  useSelection,
+} from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { useResource, useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
-import { moveFocus } from "../keyboard.js";
+import { moveFocus, onEscape } from "../keyboard.js";
 import { Announcer } from "./announcer.js";
+import { noticesBefore } from "./notice-runs.js";
 import { RowElements } from "./row.js";
 import { indexAt, isUnsent, messageAt } from "./rows.js";
 import { useScroll } from "./scroll.js";
@@ -90,7 +97,7 @@ const OpenList = memo(function OpenList({
   marksRead,
   direct,
 }: OpenListProps): ReactNode {
-  const strings = useStrings();
+  const { strings, Notices, SelectionBar } = useConfig();
   const timeline = useMessages(conversation, {
     thread,
     pageSize,
@@ -100,6 +107,12 @@ const OpenList = memo(function OpenList({
     timeline,
     !at && !firstUnread,
   );
+  const notices = useNotices(thread ? "" : conversation, timeline);
+  const { selected, toggle, clear } = useSelection(timeline.messages);
+  const endSelection = () => {
+    clear();
+    scroll.scroller.current?.focus();
+  };
   const markRead = useMarkRead(conversation, thread);
   const tracker = useResource(
     useCallback(() => new VisibilityTracker(markRead), [markRead]),
@@ -146,7 +159,7 @@ const OpenList = memo(function OpenList({
           ? strings.noReplies
           : strings.noMessages));
   return (
-    <div className="qr-messages">
+    <div className="qr-messages" onKeyDown={onEscape(selected && endSelection)}>
       <div
         ref={scroll.scroller}
         className="qr-scroller"
@@ -161,6 +174,9 @@ const OpenList = memo(function OpenList({
           </div>
         ) : (
           !thread && <div className="qr-spacer" />
+        )}
+        {rows.length === 0 && notices.length > 0 && (
+          <Notices notices={notices} />
         )}
         <Virtualizer
           ref={scroll.list}
@@ -178,6 +194,9 @@ const OpenList = memo(function OpenList({
               conversation,
               row,
               previous: rows[index - 1],
+              before: noticesBefore(notices, rows, index),
+              after: noticesBefore(notices, rows, index + 1),
+              selected: selected?.some(({ id }) => id === message?.id),
               quoted: messageAt(rows, message?.reply?.seq),
               receipt: message && timeline.receipt(message.id),
               direct,
@@ -190,12 +209,20 @@ const OpenList = memo(function OpenList({
               tracker: marksRead ? tracker : undefined,
               onFocus: setFocused,
               onJump: show,
+              onSelect: toggle,
               onOpenThread: onOpenThread && openThread,
             });
           }}
         </Virtualizer>
       </div>
       {rows.length > 0 && hint && <p className="qr-banner">{hint}</p>}
+      {selected && (
+        <SelectionBar
+          conversation={conversation}
+          messages={selected}
+          onDone={endSelection}
+        />
+      )}
       {!scroll.atEnd && rows.length > 0 && (
         <div className="qr-to-end">
           {!thread && <UnreadCount conversation={conversation} />}

@@ -6,13 +6,15 @@ import {
   type ReactElement,
   type ReactNode,
 } from "react";
-import { useConfig } from "../config.js";
+import { useConfig, useStrings } from "../config.js";
 import { dayOf } from "../formats.js";
-import { useUser } from "../hooks/index.js";
+import { useUser, type Notice } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "../message/boundary.js";
+import { previewOf } from "../message/preview.js";
 import { UnsentView } from "../message/unsent.js";
 import type { MessageViewProps } from "../props.js";
+import { Divider } from "./divider.js";
 import { isUnsent, keyOf, millisOf, type Row } from "./rows.js";
 import type { VisibilityTracker } from "./visibility.js";
 
@@ -22,6 +24,12 @@ const groupMillis = 5 * 60_000;
 interface ListRowProps extends Omit<MessageViewProps, "message" | "continued"> {
   row: Row;
   previous?: Row;
+  /** The notices since the previous row. That row shows them, so that they stay in place when a message follows. */
+  before?: readonly Notice[];
+  /** The notices up to the next row. */
+  after?: readonly Notice[];
+  /** Undefined while the user is not selecting messages. */
+  selected?: boolean;
   firstUnread: boolean;
   highlighted: boolean;
   tracker?: VisibilityTracker;
@@ -47,17 +55,20 @@ export class RowElements {
   }
 }
 
-/** A message in the list, with the dividers above it. */
+/** A message in the list, with the dividers above it and the notices below it. */
 const ListRow = memo(function ListRow({
   row,
   previous,
+  before,
+  after,
+  selected,
   firstUnread,
   highlighted,
   tracker,
   onFocus,
   ...view
 }: ListRowProps): ReactNode {
-  const { strings, formats, MessageView } = useConfig();
+  const { strings, formats, MessageView, Notices } = useConfig();
   const user = useUser();
   const ref = useRef<HTMLElement>(null);
   const seq = isUnsent(row) ? undefined : row.seq;
@@ -67,8 +78,8 @@ const ListRow = memo(function ListRow({
     [tracker, seq, message],
   );
   const author = (one: Row) => (isUnsent(one) ? user : one.from);
-  const newDay =
-    !previous || dayOf(millisOf(previous)) !== dayOf(millisOf(row));
+  const above = before?.at(-1)?.millis ?? (previous && millisOf(previous));
+  const newDay = above === undefined || dayOf(above) !== dayOf(millisOf(row));
   const divider = [
     newDay && formats.day(millisOf(row)),
     firstUnread && strings.newMessages,
@@ -76,25 +87,33 @@ const ListRow = memo(function ListRow({
     .filter(Boolean)
     .join(" · ");
   const continued =
+    !!previous &&
+    !before &&
     !newDay &&
     !firstUnread &&
     author(previous) === author(row) &&
     millisOf(row) - millisOf(previous) < groupMillis;
   return (
     <>
-      {divider && (
-        <div className={firstUnread ? "qr-divider qr-unread" : "qr-divider"}>
-          <span dir="auto">{divider}</span>
-        </div>
-      )}
+      {before && !previous && <Notices notices={before} />}
+      {divider && <Divider text={divider} unread={firstUnread} />}
       <article
         ref={ref}
         className="qr-item"
         tabIndex={-1}
         data-seq={seq}
         data-highlighted={highlighted || undefined}
+        data-selected={selected}
         onFocus={() => onFocus(seq)}
       >
+        {selected !== undefined && !isUnsent(row) && !row.recalled && (
+          <Checkbox
+            message={row}
+            checked={selected}
+            autoFocus={view.focused}
+            onToggle={view.onSelect}
+          />
+        )}
         <MessageBoundary
           version={row}
           fallback={<p className="qr-system">{strings.unsupported}</p>}
@@ -106,6 +125,34 @@ const ListRow = memo(function ListRow({
           )}
         </MessageBoundary>
       </article>
+      {after && <Notices notices={after} previousMillis={millisOf(row)} />}
     </>
   );
 });
+
+/** Covers its row, so that a click anywhere on the message selects it. */
+function Checkbox({
+  message,
+  checked,
+  autoFocus,
+  onToggle,
+}: {
+  message: Message;
+  checked: boolean;
+  /** Takes the focus from the toolbar, which is hidden meanwhile. */
+  autoFocus?: boolean;
+  onToggle?: (message: Message) => void;
+}): ReactNode {
+  const strings = useStrings();
+  return (
+    <label className="qr-select">
+      <input
+        type="checkbox"
+        aria-label={previewOf(message, strings, 80)}
+        checked={checked}
+        autoFocus={autoFocus}
+        onChange={() => onToggle?.(message)}
+      />
+    </label>
+  );
+}

@@ -2,6 +2,7 @@ import { readMerged, type Merged } from "@quorate/client";
 import { useCallback, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { errorText } from "../error-text.js";
 import { useClient } from "../hooks/index.js";
 import { useRequest } from "../hooks/resource.js";
 import { Icon } from "../icon.js";
@@ -44,7 +45,7 @@ export function MergedView({
       {open && (
         <Dialog label={strings.merged} onClose={() => setOpen(false)}>
           {value?.map((message) => (
-            <article key={message.seq}>
+            <article key={message.seq} className="qr-copy">
               <div className="qr-line">
                 <b dir="auto">
                   <SenderName message={message} />
@@ -56,7 +57,11 @@ export function MergedView({
               )}
               <MessageContent conversation={conversation} message={message} />
             </article>
-          )) ?? <p className="qr-hint">{error?.message ?? strings.loading}</p>}
+          )) ?? (
+            <p className="qr-hint">
+              {error ? errorText(error, strings) : strings.loading}
+            </p>
+          )}
         </Dialog>
       )}
     </>

@@ -1,7 +1,8 @@
 import type { Poll } from "@quorate/client";
-import type { ReactNode } from "react";
-import { useStrings } from "../config.js";
-import { useMessageActions } from "../hooks/index.js";
+import { useState, type ReactNode } from "react";
+import { useConfig } from "../config.js";
+import { Confirm } from "../dialog.js";
+import { usePoll } from "../hooks/index.js";
 import { Icon } from "../icon.js";
 import type { MessageContentProps } from "../props.js";
 
@@ -11,54 +12,87 @@ export function PollView({
   message,
   poll,
 }: MessageContentProps & { poll: Poll }): ReactNode {
-  const strings = useStrings();
-  const { vote } = useMessageActions(conversation, message);
-  const {
-    counts = [],
-    voters = 0,
-    closed = false,
-    own = [],
-  } = message.pollResults ?? {};
-  const toggle = (option: number) =>
-    vote(
-      own.includes(option)
-        ? own.filter((one) => one !== option)
-        : poll.multiple
-          ? [...own, option].sort((a, b) => a - b)
-          : [option],
-    );
+  const { strings, formats, VoterList } = useConfig();
+  const { own, counts, voters, closed, ...actions } = usePoll(
+    conversation,
+    message,
+  );
+  const [dialog, setDialog] = useState<"voters" | "close">();
+  const onClose = () => setDialog(undefined);
+  const link = (label: string, onClick: () => void) => (
+    <button type="button" onClick={onClick}>
+      {label}
+    </button>
+  );
   return (
-    <div className="qr-poll" role="group" aria-label={strings.poll}>
-      <b dir="auto">{poll.question}</b>
-      {poll.options.map((option, i) => (
-        <button
-          key={i}
-          type="button"
-          aria-pressed={own.includes(i)}
-          disabled={closed || !message.id}
-          onClick={() => toggle(i)}
-        >
-          <span className="qr-poll-mark">
-            {own.includes(i) && <Icon name="check" />}
-          </span>
-          <bdi>{option}</bdi> <span>{counts[i] ?? 0}</span>
-          <span className="qr-poll-bar">
-            <span
-              style={{ width: `${(100 * (counts[i] ?? 0)) / (voters || 1)}%` }}
-            />
-          </span>
-        </button>
-      ))}
-      <small dir="auto">
-        {[
-          strings.votes(voters),
-          poll.multiple && strings.multipleChoice,
-          poll.anonymous && strings.anonymous,
-          closed && strings.pollClosed,
-        ]
-          .filter(Boolean)
-          .join(" · ")}
-      </small>
+    <div className="qr-poll-card">
+      <div
+        className="qr-poll"
+        role="group"
+        aria-label={strings.poll}
+        data-multiple={poll.multiple || undefined}
+      >
+        <b dir="auto">{poll.question}</b>
+        {poll.options.map((option, i) => (
+          <button
+            key={i}
+            type="button"
+            aria-pressed={own.includes(i)}
+            disabled={!actions.mayVote}
+            onClick={() => actions.toggle(i)}
+          >
+            <span className="qr-poll-mark">
+              {own.includes(i) && <Icon name="check" />}
+            </span>
+            <bdi>{option}</bdi> <span>{counts[i] ?? 0}</span>
+            <span className="qr-poll-bar">
+              <span
+                style={{
+                  width: `${(100 * (counts[i] ?? 0)) / (voters || 1)}%`,
+                }}
+              />
+            </span>
+          </button>
+        ))}
+        <small dir="auto">
+          {[
+            strings.votes(voters),
+            poll.multiple && strings.multipleChoice,
+            poll.anonymous && strings.anonymous,
+            closed
+              ? strings.pollClosed
+              : poll.closesMillis > 0n &&
+                strings.pollCloses(formats.format("full", poll.closesMillis)),
+          ]
+            .filter(Boolean)
+            .join(" · ")}
+        </small>
+      </div>
+      <div className="qr-poll-actions">
+        {voters > 0 &&
+          !poll.anonymous &&
+          message.id &&
+          link(strings.pollShowVoters, () => setDialog("voters"))}
+        {actions.mayVote &&
+          own.length > 0 &&
+          link(strings.pollRetract, actions.retract)}
+        {actions.mayClose && link(strings.pollClose, () => setDialog("close"))}
+      </div>
+      {dialog === "voters" && (
+        <VoterList
+          conversation={conversation}
+          message={message}
+          onClose={onClose}
+        />
+      )}
+      {dialog === "close" && (
+        <Confirm
+          action={strings.pollClose}
+          question={strings.pollConfirmClose}
+          onConfirm={actions.close}
+          onClose={onClose}
+        />
+      )}
     </div>
   );
 }

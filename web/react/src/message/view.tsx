@@ -2,8 +2,10 @@ import { StreamEnd, type Message } from "@quorate/client";
 import { memo, useState, type ReactNode } from "react";
 import { hueOf } from "../avatar.js";
 import { useConfig } from "../config.js";
-import { useMessageActions, useUser } from "../hooks/index.js";
+import { useUser } from "../hooks/index.js";
 import { Icon } from "../icon.js";
+import { useNavigation } from "../navigation.js";
+import { Chips } from "./chips.js";
 import { previewOf } from "./preview.js";
 import { useAuthor, useEditorNote, useSender } from "./sender.js";
 import { Toolbar } from "./toolbar.js";
@@ -18,6 +20,7 @@ export const MessageView = memo(function MessageView(
   // A toolbar in every row would be a fifth of the cost of a new message.
   const [hovered, setHovered] = useState(false);
   const { strings, Avatar, MessageContent } = useConfig();
+  const { openProfile } = useNavigation();
   const { from, reply, recalled } = message;
   const own = from === useUser();
   const sender = useSender(message);
@@ -31,9 +34,12 @@ export const MessageView = memo(function MessageView(
       <div className="qr-system">
         {content}
         {message.editor && <EditorNote message={message} />}
-        <Footer {...props} />
+        <Chips {...props} />
       </div>
     );
+  const avatar = named && (
+    <Avatar id={from} name={sender} url={message.sender?.avatar} />
+  );
   return (
     <div
       className={own ? "qr-message qr-own" : "qr-message"}
@@ -45,13 +51,36 @@ export const MessageView = memo(function MessageView(
     >
       {!own && !direct && (
         <div className="qr-gutter">
-          {named && (
-            <Avatar id={from} name={sender} url={message.sender?.avatar} />
+          {named && openProfile ? (
+            // The name beside it does the same for keyboards and screen readers.
+            <button
+              type="button"
+              tabIndex={-1}
+              aria-hidden
+              onClick={() => openProfile(from)}
+            >
+              {avatar}
+            </button>
+          ) : (
+            avatar
           )}
         </div>
       )}
       <div className="qr-message-body">
-        {named && <bdi className={`qr-sender ${hueOf(from)}`}>{sender}</bdi>}
+        {named &&
+          (openProfile ? (
+            <button
+              type="button"
+              className={`qr-sender ${hueOf(from)}`}
+              dir="auto"
+              tabIndex={focused ? 0 : -1}
+              onClick={() => openProfile(from)}
+            >
+              {sender}
+            </button>
+          ) : (
+            <bdi className={`qr-sender ${hueOf(from)}`}>{sender}</bdi>
+          ))}
         <div className="qr-bubble-row">
           <div className="qr-bubble">
             {message.forwarded && !recalled && (
@@ -77,7 +106,7 @@ export const MessageView = memo(function MessageView(
           </div>
           {!recalled && (hovered || focused) && <Toolbar {...props} />}
         </div>
-        <Footer {...props} />
+        <Chips {...props} />
       </div>
     </div>
   );
@@ -146,47 +175,5 @@ function Meta({
         </span>
       )}
     </small>
-  );
-}
-
-function Footer({
-  conversation,
-  message,
-  onOpenThread,
-}: MessageViewProps): ReactNode {
-  const { strings } = useConfig();
-  const { toggleReaction, stop } = useMessageActions(conversation, message);
-  const replies = Number(message.threadSummary?.replies ?? 0);
-  if (message.reactions.length === 0 && replies === 0 && !message.streaming)
-    return null;
-  return (
-    <div className="qr-chips">
-      {message.reactions.map(({ emoji, count, own }) => (
-        <button
-          key={emoji}
-          type="button"
-          className="qr-chip qr-reaction"
-          aria-pressed={own}
-          onClick={() => toggleReaction(emoji)}
-        >
-          {emoji} {count}
-        </button>
-      ))}
-      {replies > 0 && onOpenThread && (
-        <button
-          type="button"
-          className="qr-chip qr-replies"
-          onClick={() => onOpenThread(message.id)}
-        >
-          <Icon name="chat" />
-          <bdi>{strings.replies(replies)}</bdi>
-        </button>
-      )}
-      {message.streaming && (
-        <button type="button" className="qr-chip" onClick={stop}>
-          {strings.stop}
-        </button>
-      )}
-    </div>
   );
 }

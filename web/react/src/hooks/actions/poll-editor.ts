@@ -1,4 +1,3 @@
-import type { Tables } from "@quorate/client";
 import { useEffect, useState } from "react";
 import { useConversationInfo } from "../chats.js";
 import { maxTextBytes } from "../composer.js";
@@ -48,30 +47,27 @@ const blank: PollDraft = {
   closesMillis: 0,
 };
 
-/** Apps' own stores have only three tables, so a draft shares that of the chat list. */
-type StoredDraft = Tables["chats"] & { poll?: PollDraft };
-
 /** Holds a new poll for a conversation or a thread. The provider's store keeps it until it is sent or discarded. */
 export function usePollEditor(
   conversation: string,
   thread = "",
 ): PollEditorState {
-  const { client, user, store, outbox, report } = useSession();
+  const { client, records, outbox, report } = useSession();
   const { info } = useConversationInfo(conversation);
-  const key = `poll ${JSON.stringify([user, conversation, thread])}`;
+  const key = `poll ${JSON.stringify([conversation, thread])}`;
   const [held, setHeld] = useState<{ key: string; draft: PollDraft }>();
   useEffect(() => {
     let current = true;
-    void store
-      .get("chats", key)
-      .then((record?: StoredDraft) => record?.poll, report)
+    void records
+      .get<PollDraft>(key)
+      .catch(report)
       .then((draft) => current && setHeld({ key, draft: draft ?? blank }));
     return () => void (current = false);
-  }, [store, key, report]);
+  }, [records, key, report]);
   const draft = held?.key === key ? held.draft : undefined;
   const discard = () => {
     setHeld({ key, draft: blank });
-    store.delete("chats", key).catch(report);
+    records.set(key, undefined).catch(report);
   };
   return {
     draft,
@@ -80,8 +76,7 @@ export function usePollEditor(
       if (!draft) return;
       const poll = { ...draft, ...change };
       setHeld({ key, draft: poll });
-      const record: StoredDraft = { chats: [], poll };
-      store.put("chats", key, record).catch(report);
+      records.set(key, poll).catch(report);
     },
     submit() {
       const { question, options, closesMillis, ...rules } = draft ?? blank;

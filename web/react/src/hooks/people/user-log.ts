@@ -20,12 +20,16 @@ export class UserLog {
       const { signal } = (this.#following = new AbortController());
       const tell: UserLogListener = (what) =>
         [...this.#listeners].forEach((listener) => listener(what));
-      followLog(this.client, "", signal, tell, ({ what }) => tell(what)).catch(
-        (error) => {
-          this.#following = undefined;
-          this.report(error);
-        },
-      );
+      followLog(
+        this.client,
+        "",
+        signal,
+        () => tell(),
+        ({ what }) => tell(what),
+      ).catch((error) => {
+        this.#following = undefined;
+        this.report(error);
+      });
     }
     return () => void this.#listeners.delete(listener);
   }

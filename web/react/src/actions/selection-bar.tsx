@@ -1,0 +1,49 @@
+import { Kind } from "@quorate/client";
+import { useState, type ReactNode } from "react";
+import { useConfig } from "../config.js";
+import { Confirm } from "../dialog.js";
+import { maxSelected, useHideMessages } from "../hooks/actions/selection.js";
+import { useRights } from "../hooks/people/rights.js";
+import { IconButton } from "../icon.js";
+import type { SelectionBarProps } from "./props.js";
+
+/** The actions on the selected messages. */
+export function SelectionBar({
+  conversation,
+  messages,
+  onDone,
+}: SelectionBarProps): ReactNode {
+  const { strings } = useConfig();
+  const hide = useHideMessages(conversation);
+  const room = useRights(conversation).info?.kind === Kind.ROOM;
+  const [open, setOpen] = useState<"forward" | "hide">();
+  const close = () => setOpen(undefined);
+  const { length } = messages;
+  return (
+    <div className="qr-selection" role="group" aria-label={strings.selection}>
+      <IconButton icon="close" label={strings.selectionEnd} onClick={onDone} />
+      <b role="status">
+        {strings.selectionCount(length, length >= maxSelected)}
+      </b>
+      {!room && (
+        <IconButton
+          icon="trash"
+          label={strings.deleteForMe}
+          disabled={length === 0}
+          onClick={() => setOpen("hide")}
+        />
+      )}
+      {open === "hide" && (
+        <Confirm
+          action={strings.deleteForMe}
+          question={strings.confirmDeleteMany(length)}
+          onConfirm={() => {
+            hide(messages);
+            onDone();
+          }}
+          onClose={close}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+import { useState, type ReactNode } from "react";
+import { useConfig, useStrings } from "../config.js";
+import { useMessageActions, useRights } from "../hooks/index.js";
+import { Icon } from "../icon.js";
+import type { MessageViewProps } from "../props.js";
+
+/** What is below a bubble: reactions, the thread, and the button that stops a stream. Only these subscribe to anything. */
+export function Chips(props: MessageViewProps): ReactNode {
+  const { conversation, message, onOpenThread } = props;
+  const strings = useStrings();
+  const { stop } = useMessageActions(conversation, message);
+  const replies = Number(message.threadSummary?.replies ?? 0);
+  if (message.reactions.length === 0 && replies === 0 && !message.streaming)
+    return null;
+  return (
+    <div className="qr-chips">
+      {message.reactions.length > 0 && <Reactions {...props} />}
+      {replies > 0 && onOpenThread && (
+        <ThreadChip {...props} replies={replies} />
+      )}
+      {message.streaming && (
+        <button type="button" className="qr-chip" onClick={stop}>
+          {strings.stop}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** A click toggles the user's reaction. A right click, or a click of a user who may not react, shows who has reacted. */
+function Reactions({ conversation, message }: MessageViewProps): ReactNode {
+  const { ReactorList } = useConfig();
+  const { toggleReaction } = useMessageActions(conversation, message);
+  const mayReact = useRights(conversation).may("react");
+  const [listed, list] = useState<string>();
+  return (
+    <>
+      {message.reactions.map(({ emoji, count, own }) => (
+        <button
+          key={emoji}
+          type="button"
+          className="qr-chip qr-reaction"
+          aria-pressed={own}
+          aria-haspopup={mayReact ? undefined : "dialog"}
+          onClick={() => (mayReact ? toggleReaction : list)(emoji)}
+          onContextMenu={(event) => {
+            event.preventDefault();
+            list(emoji);
+          }}
+        >
+          {`${emoji} ${count}`}
+        </button>
+      ))}
+      {listed && (
+        <ReactorList
+          conversation={conversation}
+          message={message}
+          emoji={listed}
+          onClose={() => list(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+function ThreadChip({
+  message,
+  replies,
+  onOpenThread,
+}: MessageViewProps & { replies: number }): ReactNode {
+  const strings = useStrings();
+  return (
+    <button
+      type="button"
+      className="qr-chip qr-replies"
+      onClick={() => onOpenThread?.(message.id)}
+    >
+      <Icon name="chat" />
+      <bdi>{strings.replies(replies)}</bdi>
+    </button>
+  );
+}
