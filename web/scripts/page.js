@@ -23,6 +23,7 @@ await build({
   alias: {
     "@quorate/client": "./client/src/index.ts",
     "@quorate/react": "./react/src/index.ts",
+    "@quorate/react/livekit": "./react/src/livekit.ts",
     "@quorate/react/style.css": "./react/src/styles/index.css",
   },
   loader: { ".html": "copy" },
@@ -33,6 +34,6 @@ await build({
   target: "es2022",
   lineLimit: 200,
   banner: {
-    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), and React, virtua, react-markdown and their dependencies (MIT and ISC).',
+    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), and React, virtua, react-markdown and their dependencies (MIT and ISC).',
   },
 });

@@ -10,6 +10,7 @@ import {
   useStrings,
   useUser,
 } from "@quorate/react";
+import { liveKit } from "@quorate/react/livekit";
 import {
   useState,
   useSyncExternalStore,
@@ -73,6 +74,7 @@ function RoutedChat(props: Props): ReactNode {
       }
       theme={props.preferences.theme}
       mediaUrl={mediaUrl}
+      callMedia={liveKit}
       footer={<AccountBar {...props} />}
     />
   );

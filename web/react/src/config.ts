@@ -1,6 +1,6 @@
 import { createContext, useContext } from "react";
 import type { ActionsComponents } from "./actions/props.js";
-import type { CallsComponents } from "./calls/props.js";
+import type { CallSettings, CallsComponents } from "./calls/props.js";
 import type { ComposeComponents } from "./compose/props.js";
 import type { FindComponents } from "./find/props.js";
 import type { MediaComponents } from "./media/props.js";
@@ -21,7 +21,7 @@ export interface Components
     Partial<PeopleComponents> {}
 
 /** What a `ChatRoot` gives to the components inside it. */
-export interface Config extends Required<Components> {
+export interface Config extends Required<Components>, CallSettings {
   strings: AllStrings;
   formats: Formats;
   reactions: readonly string[];

@@ -32,7 +32,7 @@ export function ConversationHeader({
   onSearch,
   onMembers,
 }: ConversationHeaderProps): ReactNode {
-  const { strings } = useConfig();
+  const { CallButtons, strings } = useConfig();
   const { client, report } = useSession();
   const chat = useChatFields(conversation, shownFields);
   const subtitle = useSubtitle(conversation, chat);
@@ -60,6 +60,7 @@ export function ConversationHeader({
           {subtitle}
         </small>
       </div>
+      <CallButtons conversation={conversation} />
       {onSearch && (
         <IconButton
           icon="search"

@@ -1,4 +1,5 @@
 import { useMemo, useState, type ReactNode } from "react";
+import { RoomSlot } from "./calls/room-slot.js";
 import { useConfig } from "./config.js";
 import { Guard } from "./guard.js";
 import { useStable } from "./hooks/resource.js";
@@ -112,6 +113,7 @@ function OpenConversation({
           <Guard>
             <PinnedBar conversation={conversation} />
           </Guard>
+          <RoomSlot conversation={conversation} />
           <Guard>
             <MessageList
               conversation={conversation}

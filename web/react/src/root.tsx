@@ -7,12 +7,14 @@ import {
   type ReactNode,
 } from "react";
 import * as actions from "./actions/components.js";
-import * as calls from "./calls/components.js";
+import * as callParts from "./calls/components.js";
 import * as compose from "./compose/components.js";
 import * as find from "./find/components.js";
 import * as media from "./media/components.js";
 import * as people from "./people/components.js";
 import { Avatar } from "./avatar.js";
+import { CallHost } from "./calls/host.js";
+import type { CallSettings } from "./calls/props.js";
 import { ChatRow } from "./chat-list.js";
 import { Composer } from "./composer.js";
 import {
@@ -41,7 +43,7 @@ import { NewChat } from "./new-chat.js";
 import { useToday } from "./today.js";
 
 /** The props of `ChatRoot`. Define objects and functions outside of render: a new one renders all rows again. */
-export interface ChatRootProps {
+export interface ChatRootProps extends CallSettings {
   /** Default: the system's. */
   theme?: "light" | "dark";
   /** The direction of the layout. Default: the page's. Each message has the direction of its own text. */
@@ -65,7 +67,7 @@ export interface ChatRootProps {
 
 const defaults: Required<Components> = {
   ...actions,
-  ...calls,
+  ...callParts,
   ...compose,
   ...find,
   ...media,
@@ -94,6 +96,8 @@ export function ChatRoot({
   reactions = defaultReactions,
   mediaUrl,
   backButton = true,
+  calls,
+  callMedia,
   className = "",
   children,
 }: ChatRootProps): ReactNode {
@@ -111,8 +115,10 @@ export function ChatRoot({
       reactions,
       backButton,
       mediaUrl,
+      calls,
+      callMedia,
     }),
-    [components, chinese, strings, formats, reactions, backButton, mediaUrl],
+    [components, chinese, strings, formats, reactions, backButton, mediaUrl, calls, callMedia],
   );
   useForeground();
   const hidden = isSignedOut(useConnection().error);
@@ -127,6 +133,7 @@ export function ChatRoot({
         onDrop={refuseDrop}
       >
         <ConnectionBanner />
+        {!hidden && <CallHost />}
         {!hidden && (
           <MediaProvider>
             <Guard>{children}</Guard>

@@ -18,6 +18,7 @@ export interface View {
   conversation: string;
   locale?: string;
   dir?: "rtl";
+  calls?: boolean;
   /** Shows only a message list, with this page size. */
   pageSize?: number;
   /** The name of the store, or "" for none. Default: the user. */
@@ -64,6 +65,7 @@ function App({
   options,
   locale,
   dir,
+  calls,
   pageSize,
   database = user,
   conversation: first,
@@ -88,6 +90,7 @@ function App({
           conversation={conversation}
           onConversationChange={setConversation}
           dir={dir}
+          calls={calls}
           components={components}
         />
       )}

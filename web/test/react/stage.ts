@@ -24,6 +24,7 @@ import type { View } from "./app.js";
 export const alias = {
   "@quorate/client": "./client/src/index.ts",
   "@quorate/react": "./react/src/index.ts",
+  "@quorate/react/livekit": "./react/src/livekit.ts",
 };
 
 const types: Record<string, string> = {

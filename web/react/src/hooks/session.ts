@@ -8,6 +8,7 @@ import {
   type Client,
   type Store,
 } from "@quorate/client";
+import { CallManager } from "./calls/call-manager.js";
 import { Cell } from "./cell.js";
 import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
@@ -44,6 +45,7 @@ export class Session {
   readonly people: PeopleWatcher;
   readonly userLog: UserLog;
   readonly rights: RightsCache;
+  readonly calls: CallManager;
   readonly links: LinkCache;
   readonly drafts: Drafts;
   readonly pendingFiles: PendingFiles;
@@ -84,6 +86,7 @@ export class Session {
     this.people = new PeopleWatcher(new People(client));
     this.userLog = new UserLog(client, this.report);
     this.rights = new RightsCache(this);
+    this.calls = new CallManager(this);
     this.links = new LinkCache(client);
     for (const view of [this.chats, this.outbox, this.people.view])
       view.on("error", this.report);
@@ -108,6 +111,7 @@ export class Session {
     this.#stopListening();
     this.userLog.close();
     this.rights.close();
+    this.calls.close();
     for (const view of [this.chats, this.outbox, this.people]) view.close();
   }
 }

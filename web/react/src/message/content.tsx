@@ -1,10 +1,8 @@
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { isMarkdown, sourceOf } from "../hooks/index.js";
-import { Icon } from "../icon.js";
 import { albumOf } from "../media/album.js";
 import { PollView } from "./poll.js";
-import { callSummary } from "./preview.js";
 import { PlainText } from "./text.js";
 import type { MessageContentProps } from "../props.js";
 
@@ -13,15 +11,10 @@ export function MessageContent({
   conversation,
   message,
 }: MessageContentProps): ReactNode {
-  const { strings, Album, Attachment, Markdown } = useConfig();
+  const { strings, CallRecord, Album, Attachment, Markdown } = useConfig();
   if (message.recalled) return <p className="qr-note">{strings.recalled}</p>;
   if (message.call)
-    return (
-      <p className="qr-card">
-        <Icon name="call" />
-        {callSummary(message.call, strings)}
-      </p>
-    );
+    return <CallRecord conversation={conversation} call={message.call} />;
   if (message.poll)
     return (
       <PollView

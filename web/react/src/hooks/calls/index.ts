@@ -1,1 +1,11 @@
-export {};
+export type {
+  CallEnd,
+  CallPeer,
+  CurrentCall,
+  SavedCall,
+} from "./active-call.js";
+export type { CallActions, CallsState } from "./call-manager.js";
+export { useCallMedia, useCalls, useStartCall } from "./calls.js";
+export { useLiveRoom, useViewers, type LiveRoomState } from "./live-room.js";
+export type * from "./media.js";
+export { callSignalType } from "./presence.js";

@@ -1,0 +1,102 @@
+import { useEffect } from "react";
+
+/** The frequencies in Hz, and the start and length in seconds of each beep. A pattern repeats after `period` seconds. */
+const tones = {
+  incoming: { hz: [660, 880], beeps: [0, 0.6], length: 0.4, period: 3 },
+  outgoing: { hz: [425], beeps: [0], length: 1, period: 4 },
+  waiting: { hz: [425], beeps: [0, 0.4], length: 0.2, period: 5 },
+};
+
+const volume = 0.12;
+/** A beep that starts or stops at once would click. */
+const fadeSeconds = 0.02;
+
+/** Plays a tone while it is named. It is one looped buffer, which needs no timer in a hidden tab. */
+export function useTone(name: keyof typeof tones | undefined): void {
+  useEffect(() => {
+    if (!name || typeof AudioContext === "undefined") return;
+    const { hz, beeps, length, period } = tones[name];
+    const context = new AudioContext();
+    const rate = context.sampleRate;
+    const buffer = context.createBuffer(1, period * rate, rate);
+    const beep = Float32Array.from({ length: length * rate }, (_, i) => {
+      const t = i / rate;
+      const fade = Math.min(1, t / fadeSeconds, (length - t) / fadeSeconds);
+      const wave = hz.reduce((sum, f) => sum + Math.sin(2 * Math.PI * f * t), 0);
+      return wave * fade * volume;
+    });
+    for (const start of beeps)
+      buffer.copyToChannel(beep, 0, Math.round(start * rate));
+    const source = new AudioBufferSourceNode(context, { buffer, loop: true });
+    source.connect(context.destination);
+    source.start();
+    // Browsers keep a page silent until the user has interacted with it.
+    const resume = () => void context.resume().catch(() => {});
+    addEventListener("click", resume);
+    return () => {
+      removeEventListener("click", resume);
+      void context.close();
+    };
+  }, [name]);
+}
+
+const flashMillis = 1000;
+
+/** While the page is hidden, flashes its title, and shows a notification if the app has that permission. */
+export function useHiddenAlert(
+  title: string | undefined,
+  body: string,
+  tag: string,
+): void {
+  useEffect(() => {
+    if (!title) return;
+    let own = "";
+    let flashed: string | undefined;
+    let notification: Notification | undefined;
+    // The app may set its title at any time, and that one stays.
+    const restore = () => {
+      if (document.title === flashed) document.title = own;
+      flashed = undefined;
+    };
+    const flash = () => {
+      if (flashed !== undefined || !document.hidden) return restore();
+      own = document.title;
+      document.title = `📞 ${title}`;
+      flashed = document.title;
+    };
+    const update = () => {
+      flash();
+      notification?.close();
+      notification = document.hidden ? notify(title, body, tag) : undefined;
+    };
+    update();
+    const timer = setInterval(flash, flashMillis);
+    document.addEventListener("visibilitychange", update);
+    return () => {
+      document.removeEventListener("visibilitychange", update);
+      clearInterval(timer);
+      restore();
+      notification?.close();
+    };
+  }, [title, body, tag]);
+}
+
+/** Several tabs show one notification, because they use the same tag. */
+function notify(
+  title: string,
+  body: string,
+  tag: string,
+): Notification | undefined {
+  try {
+    if (Notification.permission !== "granted") return undefined;
+    const shown = new Notification(title, {
+      body,
+      tag,
+      requireInteraction: true,
+    });
+    shown.onclick = () => focus();
+    return shown;
+  } catch {
+    return undefined; // phones have notifications only in a service worker
+  }
+}
