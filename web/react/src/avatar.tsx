@@ -7,6 +7,18 @@ export function hueOf(id: string): string {
   return `qr-hue-${[...id].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)!) % 997, 0) % 6}`;
 }
 
+let graphemes: Intl.Segmenter | undefined;
+
+/** Returns a name's first character as a reader sees it, which may be several code points, like a flag. */
+function initialOf(name: string): string {
+  const text = name.trim().slice(0, 32);
+  // Most names need no segmenter, and Firefox has had one only since 125.
+  if (/^[ -~]{2}/.test(text) || !("Segmenter" in Intl))
+    return /^(?:\p{RI}{2}|.\p{M}*)/u.exec(text)?.[0] ?? "";
+  graphemes ??= new Intl.Segmenter();
+  return graphemes.segment(text).containing(0)?.segment ?? "";
+}
+
 /** The picture or the initial of a user or a group. */
 export function Avatar({
   id,
@@ -28,7 +40,7 @@ export function Avatar({
           onError={() => setBroken(src)}
         />
       ) : (
-        <span aria-hidden>{[...name.trim()][0]}</span>
+        <span aria-hidden>{initialOf(name)}</span>
       )}
       {online && (
         <span className="qr-online" role="img" aria-label={strings.online} />

@@ -1,6 +1,12 @@
-import { Notify, Online, type Chat } from "@quorate/client";
+import { Notify, Online, Preset, type Chat, type Message } from "@quorate/client";
 import { memo, useEffect, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
+import { UnreadMarks } from "./find/unread-marks.js";
+import { Guard } from "./guard.js";
+import { useFolderChats } from "./hooks/find/folders.js";
+import { mentionCount } from "./hooks/find/inbox.js";
+import { useLatestTopic } from "./hooks/find/topics.js";
+import { isMarkedUnread } from "./hooks/find/unread-mark.js";
 import {
   useChats,
   useConnection,
@@ -8,11 +14,13 @@ import {
   usePerson,
   useUser,
 } from "./hooks/index.js";
+import type { Pages } from "./hooks/pages.js";
 import { useStable } from "./hooks/resource.js";
-import { Icon } from "./icon.js";
+import { Icon, IconButton } from "./icon.js";
 import type { Strings } from "./locales/en.js";
 import { previewOf } from "./message/preview.js";
 import { useEditorNote, useSender } from "./message/sender.js";
+import { useNavigation } from "./navigation.js";
 import { PagedList } from "./paged-list.js";
 import type { ChatRowProps } from "./props.js";
 
@@ -21,34 +29,110 @@ export interface ChatListProps {
   /** The id of the open conversation. */
   selected?: string;
   onSelect: (conversation: string) => void;
+  /** Shows only the chats in this folder. */
+  folder?: string;
 }
 
-/** The user's chats, with previews, presence and unread counts. */
-export function ChatList({ selected, onSelect }: ChatListProps): ReactNode {
-  const { strings, ChatRow } = useConfig();
-  const { chats, current, more, loadMore } = useChats();
-  const ended = useConnection().status === "ended";
-  const select = useStable(onSelect);
-  return (
-    <PagedList
-      label={strings.chats}
-      items={chats}
-      loading={!current && !ended}
-      more={more && !ended}
-      loadMore={loadMore}
-      empty={ended ? undefined : strings.noChats}
-      keyOf={(chat) => chat.conversation}
-    >
-      {(chat) => (
-        <ChatRow
-          chat={chat}
-          selected={chat.conversation === selected}
-          onSelect={select}
-        />
-      )}
-    </PagedList>
+/** The user's chats, with previews, presence, unread counts and a menu. */
+export function ChatList(props: ChatListProps): ReactNode {
+  return props.folder ? (
+    <FolderChats key={props.folder} {...props} />
+  ) : (
+    <AllChats {...props} />
   );
 }
+
+function AllChats(props: ChatListProps): ReactNode {
+  const { chats, current, more, loadMore } = useChats();
+  return (
+    <Rows {...props} pages={{ items: chats, loading: !current, more, loadMore }} />
+  );
+}
+
+function FolderChats(props: ChatListProps): ReactNode {
+  return <Rows {...props} pages={useFolderChats(props.folder!)} />;
+}
+
+function Rows({
+  selected,
+  onSelect,
+  folder,
+  pages,
+}: ChatListProps & { pages: Omit<Pages<Chat>, "reload"> }): ReactNode {
+  const { strings, ChatMenu } = useConfig();
+  const { openChat } = useNavigation();
+  const ended = useConnection().status === "ended";
+  const select = useStable(onSelect);
+  // The menu is not part of its row, which may scroll out or leave the folder meanwhile.
+  const [menu, setMenu] = useState<OpenMenu>();
+  const menuFor = menu?.chat.conversation;
+  const onDeleted = useStable((id?: string) => id === selected && openChat?.(""));
+  return (
+    <>
+      <PagedList
+        {...pages}
+        label={strings.chats}
+        loading={pages.loading && !ended}
+        more={pages.more && !ended}
+        empty={ended ? undefined : folder ? strings.emptyFolder : strings.noChats}
+        keyOf={(chat) => chat.conversation}
+      >
+        {(chat) => (
+          <Entry
+            chat={chat}
+            selected={chat.conversation === selected}
+            onSelect={select}
+            onMenu={setMenu}
+          />
+        )}
+      </PagedList>
+      {menu && (
+        <Guard version={menu}>
+          <ChatMenu
+            key={menuFor}
+            chat={pages.items.find((one) => one.conversation === menuFor) ?? menu.chat}
+            anchor={menu.anchor}
+            onDeleted={() => onDeleted(menuFor)}
+            onClose={() => setMenu(undefined)}
+          />
+        </Guard>
+      )}
+    </>
+  );
+}
+
+interface OpenMenu {
+  chat: Chat;
+  anchor: HTMLElement;
+}
+
+/** A row with the button of its menu. A right click or a long press opens that too. */
+const Entry = memo(function Entry({
+  onMenu,
+  ...row
+}: ChatRowProps & { onMenu: (menu: OpenMenu) => void }): ReactNode {
+  const { strings, ChatRow } = useConfig();
+  const open = (anchor: Element | null) =>
+    onMenu({ chat: row.chat, anchor: anchor as HTMLElement });
+  return (
+    <div
+      className="qr-chat-entry"
+      onContextMenu={(event) => {
+        event.preventDefault();
+        open(event.currentTarget.lastElementChild);
+      }}
+    >
+      <ChatRow {...row} />
+      <IconButton
+        icon="more"
+        className="qr-row-menu"
+        label={strings.chatMenu}
+        aria-haspopup="dialog"
+        onClick={({ currentTarget }) => open(currentTarget)}
+      />
+    </div>
+  );
+});
 
 /** Reports whether the user has turned a chat's notifications off. */
 export function isMuted({ notify }: Pick<Chat, "notify">): boolean {
@@ -90,7 +174,7 @@ const badgeDelayMillis = 2000;
 const previewLength = 120;
 
 /** Returns the unread count to show. In the open chat it appears only once the user has stopped reading along. */
-function useBadge({ unread, readSeq }: Chat, selected: boolean): number {
+export function useBadge({ unread, readSeq }: Pick<Chat, "unread" | "readSeq">, selected: boolean): number {
   const [stalled, setStalled] = useState(false);
   const behind = unread > 0n;
   useEffect(() => {
@@ -109,12 +193,7 @@ export const ChatRow = memo(function ChatRow({
 }: ChatRowProps): ReactNode {
   const { strings, formats } = useConfig();
   const { conversation, last } = chat;
-  const user = useUser();
   const draft = useDraft(conversation).text.trim();
-  const name = useSender(last);
-  const sender =
-    useEditorNote(last) ||
-    (last?.from === user ? strings.you : !chat.peer && name);
   const unread = useBadge(chat, selected);
   return (
     <button
@@ -139,44 +218,81 @@ export const ChatRow = memo(function ChatRow({
         <span className="qr-line">
           <span className="qr-preview" dir="auto">
             {draft && !selected ? (
-              <>
-                <bdi className="qr-danger">{strings.draft}</bdi>:{" "}
-                {draft.slice(0, previewLength)}
-              </>
+              <Preview label={strings.draft} danger text={draft.slice(0, previewLength)} />
+            ) : chat.unreadTopics > 0 || (!last && chat.preset === Preset.COMMUNITY) ? (
+              <CommunityPreview chat={chat} />
             ) : (
-              <>
-                {sender && (
-                  <>
-                    <bdi>{sender}</bdi>:{" "}
-                  </>
-                )}
-                {last
-                  ? previewOf(last, strings, previewLength)
-                  : strings.noMessages}
-              </>
+              <MessagePreview message={last} direct={!!chat.peer} />
             )}
           </span>
-          {chat.mentions.length > 0 && (
-            <span
-              className="qr-mention"
-              role="img"
-              aria-label={strings.mentioned}
-            >
-              @
-            </span>
-          )}
-          {unread > 0 && (
-            <span
-              className="qr-badge"
-              data-muted={isMuted(chat) || undefined}
-              role="img"
-              aria-label={strings.unread(unread)}
-            >
-              {unread > 999 ? "999+" : unread}
-            </span>
-          )}
+          <UnreadMarks
+            unread={unread}
+            mentioned={mentionCount(chat) > 0}
+            threads={chat.unreadThreads}
+            topics={chat.unreadTopics}
+            marked={isMarkedUnread(chat)}
+            muted={isMuted(chat)}
+          />
         </span>
       </span>
     </button>
   );
 });
+
+/** Each text that changes has its own element, because a page translator replaces text nodes. */
+function Preview({
+  label,
+  danger,
+  text,
+}: {
+  label: string;
+  danger?: boolean;
+  text: string;
+}): ReactNode {
+  return (
+    <>
+      {label && (
+        <span>
+          <bdi className={danger ? "qr-danger" : undefined}>{label}</bdi>
+          {": "}
+        </span>
+      )}
+      <span>{text}</span>
+    </>
+  );
+}
+
+function MessagePreview({
+  message,
+  direct,
+  topic,
+}: {
+  message?: Message;
+  direct?: boolean;
+  topic?: string;
+}): ReactNode {
+  const { strings } = useConfig();
+  const user = useUser();
+  const name = useSender(message);
+  const sender =
+    useEditorNote(message) ||
+    (message?.from === user ? strings.you : direct ? "" : name);
+  return (
+    <Preview
+      label={[topic, sender].filter(Boolean).join(" · ")}
+      text={message ? previewOf(message, strings, previewLength) : strings.noMessages}
+    />
+  );
+}
+
+/** A chat's last message is never that of a topic. */
+function CommunityPreview({ chat }: { chat: Chat }): ReactNode {
+  const topic = useLatestTopic(chat.conversation);
+  if (topic === undefined && !chat.last) return null;
+  return topic?.last &&
+    topic.last.timestampMillis >= (chat.last?.timestampMillis ?? 0n) ? (
+    <MessagePreview message={topic.last} topic={`# ${topic.conversation!.name}`} />
+  ) : (
+    <MessagePreview message={chat.last} />
+  );
+}

@@ -1,8 +1,8 @@
 import { communityOf } from "@quorate/client";
 import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
-import { ChatList } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { ConversationView } from "./conversation-view.js";
+import { useFindViews } from "./find/views.js";
 import { Guard } from "./guard.js";
 import { useChatHistory } from "./history.js";
 import { useStable } from "./hooks/resource.js";
@@ -14,7 +14,6 @@ import {
   type Navigation,
 } from "./navigation.js";
 import { ChatRoot, type ChatRootProps } from "./root.js";
-import { Search } from "./search.js";
 import { SidebarViews, type SidebarView } from "./sidebar.js";
 
 /** The props of `Chat`. */
@@ -43,7 +42,7 @@ function Layout({
   header,
   footer,
 }: ChatProps): ReactNode {
-  const { strings, NewChat } = useConfig();
+  const { strings } = useConfig();
   const [chosen, setChosen] = useState<{ id: string; at?: MessageTarget }>({
     id: "",
   });
@@ -70,25 +69,16 @@ function Layout({
     const left = previous.current;
     previous.current = open;
     if (open || !left) return;
-    const find = (selector: string) =>
-      sidebar.current?.querySelector<HTMLElement>(selector);
-    (
-      find(`[data-conversation="${CSS.escape(communityOf(left) ?? left)}"]`) ??
-      find(".qr-list")
-    )?.focus();
+    const row = `[data-conversation="${CSS.escape(communityOf(left) ?? left)}"]`;
+    // A covered element does not take the focus.
+    for (const selector of [row, ".qr-list"])
+      for (const element of sidebar.current!.querySelectorAll<HTMLElement>(selector)) {
+        element.focus({ preventScroll: true });
+        if (element === document.activeElement) return;
+      }
   }, [open]);
   const views: SidebarView[] = [
-    {
-      key: "chats",
-      icon: "chat",
-      title: strings.chats,
-      actions: <NewChat onCreated={select} />,
-      content: (
-        <Search onSelect={(message) => select(message.conversation, message)}>
-          <ChatList selected={communityOf(open) ?? open} onSelect={select} />
-        </Search>
-      ),
-    },
+    ...useFindViews(communityOf(open) ?? open, select),
   ];
   return (
     <NavigationContext.Provider value={navigation}>

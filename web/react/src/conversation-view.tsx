@@ -1,8 +1,11 @@
-import { useMemo, useState, type ReactNode } from "react";
+import { useCallback, useMemo, useState, type ReactNode } from "react";
 import { RoomSlot } from "./calls/room-slot.js";
 import { useConfig } from "./config.js";
+import { TopicBarIfAny } from "./find/topic-gate.js";
 import { Guard } from "./guard.js";
-import { useStable } from "./hooks/resource.js";
+import { useClearUnreadMark } from "./hooks/find/unread-mark.js";
+import { useClient } from "./hooks/provider.js";
+import { useRequest, useStable } from "./hooks/resource.js";
 import { onEscape } from "./keyboard.js";
 import { Members } from "./members.js";
 import { MessageList } from "./message-list/list.js";
@@ -28,6 +31,8 @@ export interface ConversationViewProps {
   autoFocus?: boolean;
 }
 
+const threadKey = "thread ";
+
 /** One conversation: header, messages and composer, and side panels such as a thread, the members or a search. */
 export function ConversationView(props: ConversationViewProps): ReactNode {
   return <OpenConversation key={props.conversation} {...props} />;
@@ -39,10 +44,12 @@ function OpenConversation({
   onBack,
   autoFocus,
 }: ConversationViewProps): ReactNode {
-  const { strings, ConversationHeader, Composer, PinnedBar } = useConfig();
+  const { strings, ConversationHeader, ThreadNotice, Composer, PinnedBar } = useConfig();
   const [panels, setPanels] = useState<readonly SidePanel[]>([]);
   const [target, setTarget] = useState<MessageTarget>();
   const [handled, setHandled] = useState<MessageTarget>();
+  const shown = useReadable(conversation, target);
+  useClearUnreadMark(conversation);
 
   /** Keeps the lowest `kept` panels, and puts another on them. */
   const stack = (kept: number, panel?: SidePanel) =>
@@ -53,7 +60,7 @@ function OpenConversation({
   const toggle = (panel: SidePanel) =>
     stack(0, panels.at(-1)?.key === panel.key ? undefined : panel);
   const threadPanel = (thread: string, reply?: string): SidePanel => ({
-    key: `thread ${thread}`,
+    key: threadKey + thread,
     title: strings.thread,
     content: (
       <Thread
@@ -64,7 +71,7 @@ function OpenConversation({
     ),
   });
   const show = ({ id, thread }: MessageTarget, kept = 0) => {
-    setTarget({ id: thread || id });
+    setTarget({ id, thread });
     stack(kept, thread ? threadPanel(thread, id) : undefined);
   };
   if (at !== handled) {
@@ -111,13 +118,22 @@ function OpenConversation({
             />
           </Guard>
           <Guard>
+            <TopicBarIfAny conversation={conversation} />
+          </Guard>
+          <Guard>
             <PinnedBar conversation={conversation} />
           </Guard>
           <RoomSlot conversation={conversation} />
           <Guard>
+            <ThreadNotice
+              conversation={conversation}
+              except={panels.find(({ key }) => key.startsWith(threadKey))?.key.slice(threadKey.length)}
+            />
+          </Guard>
+          <Guard>
             <MessageList
               conversation={conversation}
-              at={target}
+              at={shown}
               onOpenThread={openThread}
             />
           </Guard>
@@ -140,4 +156,24 @@ function OpenConversation({
       </div>
     </NavigationContext.Provider>
   );
+}
+
+/** Returns what the main list shows for a target. For a thread that is its root, unless the user cannot read it. */
+function useReadable(
+  conversation: string,
+  target: MessageTarget | undefined,
+): MessageTarget | undefined {
+  const client = useClient();
+  const { value } = useRequest(
+    useCallback(
+      (signal: AbortSignal) =>
+        target?.thread
+          ? client
+              .call("getMessages", { conversation, ids: [target.thread] }, { signal })
+              .then(({ messages: [root] }) => root && { id: root.id })
+          : undefined,
+      [client, conversation, target],
+    ),
+  );
+  return target?.thread ? value : target;
 }

@@ -2,17 +2,24 @@ import { useEffect, useRef, type ReactNode } from "react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
 import { useStrings } from "./config.js";
 import { errorText } from "./error-text.js";
+import { Guard } from "./guard.js";
 import { moveFocus } from "./keyboard.js";
 
 interface PagedListProps<T> {
   label: string;
   items: readonly T[];
-  loading: boolean;
-  more: boolean;
+  loading?: boolean;
+  more?: boolean;
   error?: Error;
-  loadMore: () => void;
+  loadMore?: () => void;
+  /** With it, an error comes with a button to try again. */
+  reload?: () => void;
   /** Shown when there are no items. */
   empty?: string;
+  /** Shown below the items. */
+  note?: string;
+  /** The index of an item to scroll into view, whenever it changes. */
+  reveal?: number;
   keyOf: (item: T) => string;
   children: (item: T) => ReactNode;
 }
@@ -27,7 +34,10 @@ export function PagedList<T>({
   more,
   error,
   loadMore,
+  reload,
   empty,
+  note,
+  reveal = -1,
   keyOf,
   children,
 }: PagedListProps<T>): ReactNode {
@@ -43,22 +53,26 @@ export function PagedList<T>({
     if (
       !more ||
       loading ||
+      error ||
       !viewportSize ||
       requestedFor.current === items ||
       scrollSize - scrollOffset - viewportSize > preloadPixels
     )
       return;
     requestedFor.current = items;
-    loadMore();
+    loadMore?.();
   };
   useEffect(loadNearEnd);
+  useEffect(() => {
+    if (reveal >= 0) list.current?.scrollToIndex(reveal, { align: "nearest" });
+  }, [reveal]);
   return (
     <div
       className="qr-list"
       role="group"
       aria-label={label}
       tabIndex={0}
-      onKeyDown={(event) => moveFocus(event, "button")}
+      onKeyDown={(event) => moveFocus(event, "button:enabled:not(.qr-row-menu)")}
     >
       <Virtualizer
         ref={list}
@@ -68,13 +82,20 @@ export function PagedList<T>({
         onScroll={loadNearEnd}
         onResize={loadNearEnd}
       >
-        {(item) => <div key={keyOf(item)}>{children(item)}</div>}
+        {(item) => (<div key={keyOf(item)}><Guard version={item}>{children(item)}</Guard></div>)}
       </Virtualizer>
       <p className="qr-hint" role="status">
         {error
           ? errorText(error, strings)
-          : items.length === 0 && (loading ? strings.loading : empty)}
+          : items.length > 0 ? note : loading ? strings.loading : (note ?? empty)}
       </p>
+      {error && reload && (
+        <div className="qr-failure">
+          <button type="button" className="qr-button" onClick={reload}>
+            {strings.retry}
+          </button>
+        </div>
+      )}
     </div>
   );
 }

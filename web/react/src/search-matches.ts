@@ -15,17 +15,35 @@ const queryPart = /"([^"]*)"?|['‘’‚]([^"]+?)['‘’](?: |$)|([^ "]+)/g;
 const cluster =
   /.(?:[\p{M}\p{Cf}]|[\u0640\u06e5\u06e6\u1160-\u11ff]|[\uff9e\uff9f])*/gsu;
 
-/** Returns the folded spellings of a query's words and phrases. */
-export function spellingsOf(query: string): string[] {
+/** Returns a query's words and phrases, each in its folded spellings. */
+function termsOf(query: string): string[][] {
   const plain = query
     .replace(/\p{White_Space}/gu, " ")
     .replace(doubleQuote, '"')
     .replace(hebrewAcronym, "$1\u05f4$2");
-  const spellings = [...plain.matchAll(queryPart)]
+  return [...plain.matchAll(queryPart)]
     .map((groups) => groups.slice(1).join(""))
-    .flatMap((term) => [term, term.replaceAll("\u200c", " ")])
-    .map((term) => fold(term).trim());
-  return [...new Set(spellings)].filter(Boolean);
+    .map((term) =>
+      [term, term.replaceAll("\u200c", " ")]
+        .map((spelling) => fold(spelling).trim())
+        .filter(Boolean),
+    )
+    .filter((spellings) => spellings.length > 0);
+}
+
+/** Returns the folded spellings of a query's words and phrases. */
+export function spellingsOf(query: string): string[] {
+  return [...new Set(termsOf(query).flat())];
+}
+
+/** Returns a test of whether a text has all of a query's words and phrases. A query without any matches nothing. */
+export function matcherOf(query: string): (text: string) => boolean {
+  const terms = termsOf(query);
+  if (terms.length === 0) return () => false;
+  return (text) => {
+    const folded = fold(text);
+    return terms.every((term) => term.some((one) => folded.includes(one)));
+  };
 }
 
 /** Returns the parts of a text that match a query, in order. None touches another, or separates a letter from its marks. */

@@ -8,14 +8,14 @@ export interface SidebarView {
   key: string;
   icon: IconName;
   title: string;
-  /** Shown on its tab. Give an element that follows its own count, so that a change renders nothing else. */
+  /** Shown on its tab, for the first view only while another is shown. Give an element that follows its own count, so that a change renders nothing else. */
   badge?: ReactNode;
   /** Shown beside its title. */
   actions?: ReactNode;
   content: ReactNode;
 }
 
-/** Shows one of several views, and tabs to switch. A view that was shown stays mounted, and so keeps its scroll position. */
+/** Shows one of several views, and tabs to switch. The first stays mounted, and so keeps its scroll position. */
 export function SidebarViews({
   views,
 }: {
@@ -23,10 +23,8 @@ export function SidebarViews({
 }): ReactNode {
   const strings = useStrings();
   const id = useId();
-  const [visited, setVisited] = useState([views[0]!.key]);
-  const current = views.find(({ key }) => key === visited[0]) ?? views[0]!;
-  const select = (key: string) =>
-    setVisited([key, ...visited.filter((other) => other !== key)]);
+  const [chosen, select] = useState<string>();
+  const current = views.find(({ key }) => key === chosen) ?? views[0]!;
   return (
     <>
       <div className="qr-sidebar-header">
@@ -35,8 +33,8 @@ export function SidebarViews({
       </div>
       <div className="qr-column">
         {views.map(
-          ({ key, content }) =>
-            visited.includes(key) && (
+          ({ key, content }, index) =>
+            (index === 0 || key === current.key) && (
               <div
                 key={key}
                 className="qr-column"
@@ -56,7 +54,7 @@ export function SidebarViews({
           aria-label={strings.sidebarViews}
           onKeyDown={moveTab}
         >
-          {views.map(({ key, icon, title, badge }) => (
+          {views.map(({ key, icon, title, badge }, index) => (
             <button
               key={key}
               id={id + key}
@@ -68,7 +66,7 @@ export function SidebarViews({
             >
               <Icon name={icon} />
               <span>{title}</span>
-              {badge}
+              {(index > 0 || key !== current.key) && badge}
             </button>
           ))}
         </div>

@@ -1,7 +1,10 @@
 import type { TimelineTarget } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "./config.js";
+import { Guard } from "./guard.js";
+import { useFollowThread, useThread } from "./hooks/find/threads.js";
 import { useMessage } from "./hooks/index.js";
+import { useRights } from "./hooks/people/rights.js";
 import { MessageBoundary } from "./message/boundary.js";
 import { SenderName } from "./message/sender.js";
 import { MessageList } from "./message-list/list.js";
@@ -19,23 +22,45 @@ export interface ThreadProps {
 export function Thread({ conversation, thread, at }: ThreadProps): ReactNode {
   const { strings, formats, MessageContent, Composer } = useConfig();
   const root = useMessage(conversation, thread);
+  const state = useThread(conversation, thread);
+  const follow = useFollowThread();
+  const member = !!useRights(conversation).member;
   return (
     <div className="qr-column">
-      {root && (
+      {(root ?? state?.rootUnavailable) && (
         <article className="qr-thread-root" tabIndex={0}>
           <div className="qr-line">
-            <b dir="auto">
-              <SenderName message={root} />
-            </b>
-            <small>{formats.recent(root.timestampMillis)}</small>
+            {root ? (
+              <b dir="auto">
+                <SenderName message={root} />
+              </b>
+            ) : (
+              <span className="qr-preview">{strings.rootUnavailable}</span>
+            )}
+            {root && <small>{formats.recent(root.timestampMillis)}</small>}
+            {state && member && (
+              <button
+                type="button"
+                className="qr-button qr-follow"
+                onClick={() => void follow(conversation, thread, !state.following)}
+              >
+                {state.following ? strings.unfollowThread : strings.followThread}
+              </button>
+            )}
           </div>
-          <MessageBoundary version={root} fallback={strings.unsupported}>
-            <MessageContent conversation={conversation} message={root} />
-          </MessageBoundary>
+          {root && (
+            <MessageBoundary version={root} fallback={strings.unsupported}>
+              <MessageContent conversation={conversation} message={root} />
+            </MessageBoundary>
+          )}
         </article>
       )}
-      <MessageList conversation={conversation} thread={thread} at={at} />
-      <Composer key={thread} conversation={conversation} thread={thread} />
+      <Guard>
+        <MessageList conversation={conversation} thread={thread} at={at} />
+      </Guard>
+      <Guard>
+        <Composer key={thread} conversation={conversation} thread={thread} />
+      </Guard>
     </div>
   );
 }

@@ -52,6 +52,8 @@ export class Session {
   readonly writes = new PendingWrites();
   /** The latest failure of an action or of background work. */
   readonly error = new Cell<Error | undefined>(undefined);
+  /** The id of the thread that the user has last followed or unfollowed on this device. */
+  readonly threadFollowed = new Cell("");
   /** The `clientId` of the message that the user has discarded last. */
   discarded = "";
   readonly #stopWarning: () => void;

@@ -1,4 +1,4 @@
-import type { Chat, TimelineTarget } from "@quorate/client";
+import { Preset, type Chat, type TimelineTarget } from "@quorate/client";
 import {
   memo,
   useCallback,
@@ -25,6 +25,7 @@ import { IconButton } from "../icon.js";
 import { moveFocus, onEscape } from "../keyboard.js";
 import { Announcer } from "./announcer.js";
 import { noticesBefore } from "./notice-runs.js";
+import { usePosition } from "./positions.js";
 import { RowElements } from "./row.js";
 import { indexAt, isUnsent, messageAt } from "./rows.js";
 import { useScroll } from "./scroll.js";
@@ -35,7 +36,7 @@ export interface MessageListProps {
   conversation: string;
   /** Shows the replies to the message with this id. */
   thread?: string;
-  /** A message to scroll to. Each new object scrolls there again. Default: the first unread message, or the end. */
+  /** A message to scroll to. Each new object scrolls there again. Default: where the user has left it, the first unread message, or the end. */
   at?: TimelineTarget;
   /** How many messages are loaded at a time, at most 999. Default: 50. */
   pageSize?: number;
@@ -46,7 +47,7 @@ export interface MessageListProps {
 const highlightMillis = 2500;
 const bufferPixels = 600;
 const maxKeptRows = 60;
-const fieldsAfterStart = ["peer"] as const;
+const fieldsAfterStart = ["peer", "preset"] as const;
 
 /** A virtualised list of messages. It loads pages as the user scrolls, and marks as read what was on screen. */
 export function MessageList(props: MessageListProps): ReactNode {
@@ -77,6 +78,7 @@ function FromFirstUnread(props: MessageListProps): ReactNode {
       firstUnread={start?.unread}
       marksRead={!!start}
       direct={!!chat?.peer}
+      community={chat?.preset === Preset.COMMUNITY}
     />
   );
 }
@@ -85,6 +87,7 @@ interface OpenListProps extends MessageListProps {
   firstUnread?: { seq: bigint };
   marksRead: boolean;
   direct: boolean;
+  community: boolean;
 }
 
 const OpenList = memo(function OpenList({
@@ -96,16 +99,20 @@ const OpenList = memo(function OpenList({
   firstUnread,
   marksRead,
   direct,
+  community,
 }: OpenListProps): ReactNode {
   const { strings, Notices, SelectionBar } = useConfig();
+  const position = usePosition(conversation, thread);
+  const [left] = useState(() => (at ? undefined : position.get()));
   const timeline = useMessages(conversation, {
     thread,
     pageSize,
-    at: at ?? firstUnread,
+    at: at ?? (left && { seq: left.seq }) ?? firstUnread,
   });
   const { rows, jumpTo, jumpToEnd, ...scroll } = useScroll(
     timeline,
-    !at && !firstUnread,
+    !at && !left && !firstUnread,
+    position.set,
   );
   const notices = useNotices(thread ? "" : conversation, timeline);
   const { selected, toggle, clear } = useSelection(timeline.messages);
@@ -125,11 +132,17 @@ const OpenList = memo(function OpenList({
     (target: TimelineTarget) =>
       void jumpTo(target).then((found) => setHighlighted(found?.seq)),
   );
+  // Stored messages are enough to go back to, also offline.
+  const ready = timeline.loaded || !!messageAt(rows, left?.seq);
+  const placed = useRef(false);
   useEffect(() => {
-    if (!timeline.loaded) return;
+    if (!ready) return;
     if (at) show(at);
+    else if (placed.current) return;
+    else if (left) void jumpTo({ seq: left.seq }, "start", left.offset);
     else if (firstUnread) void jumpTo(firstUnread, "start");
-  }, [timeline.loaded, at, firstUnread, show, jumpTo]);
+    placed.current = true;
+  }, [ready, at, left, firstUnread, show, jumpTo]);
   useEffect(() => {
     const timer = setTimeout(() => setHighlighted(undefined), highlightMillis);
     return () => clearTimeout(timer);
@@ -157,7 +170,7 @@ const OpenList = memo(function OpenList({
         ? strings.loading
         : thread
           ? strings.noReplies
-          : strings.noMessages));
+          : community ? strings.emptyCommunity : strings.noMessages));
   return (
     <div className="qr-messages" onKeyDown={onEscape(selected && endSelection)}>
       <div

@@ -12,7 +12,8 @@ import type { VirtualizerHandle } from "virtua";
 import type { Messages } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
 import { useAbsence } from "./absence.js";
-import { indexAt, nextStage, type Row } from "./rows.js";
+import type { Position } from "./positions.js";
+import { indexAt, isUnsent, nextStage, type Row } from "./rows.js";
 
 /** Within this distance of the end, the list follows new messages. */
 const endPixels = 8;
@@ -23,10 +24,23 @@ const preloadPixels = 1200;
 interface Goal {
   seq: bigint;
   align: "start" | "center";
+  offset: number;
+}
+
+function positionOf(
+  list: VirtualizerHandle,
+  rows: readonly Row[],
+  scrollTop: number,
+): Position | undefined {
+  const index = list.findItemIndex(scrollTop);
+  const row = rows[index];
+  return row && !isUnsent(row)
+    ? { seq: row.seq, offset: scrollTop - list.getItemOffset(index) }
+    : undefined;
 }
 
 /** Keeps the message list's scroll position: it follows the end, holds still while rows change, loads pages, and jumps. */
-export function useScroll(timeline: Messages, startsAtEnd: boolean) {
+export function useScroll(timeline: Messages, startsAtEnd: boolean, onMove: (position: Position | undefined) => void) {
   const { messages, unsent, moreNewer } = timeline;
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
@@ -86,6 +100,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     state.following = !moreNewer && (state.following || distance <= endPixels);
     if (!state.following) absence.current = undefined;
     setAtEnd(state.following);
+    onMove(state.following ? undefined : positionOf(list.current, wanted, state.offset));
     if (timeline.more && state.offset < preloadPixels)
       void timeline.loadOlder();
     if (moreNewer && distance < preloadPixels) void timeline.loadNewer();
@@ -117,6 +132,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
     else if (goal) {
       list.current?.scrollToIndex(indexAt(wanted, goal.seq), {
         align: goal.align,
+        offset: goal.offset,
       });
       setGoal(undefined);
     }
@@ -147,7 +163,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
 
   /** Loads and shows a message, and returns it. */
   const jumpTo = useStable(
-    async (target: TimelineTarget, align: Goal["align"] = "center") => {
+    async (target: TimelineTarget, align: Goal["align"] = "center", offset = 0) => {
       const jump = ++state.jumps;
       const wasPlaced = !state.jumping;
       state.jumping = true;
@@ -155,7 +171,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean) {
       if (jump !== state.jumps) return undefined;
       state.jumping = false;
       state.following = !found && (state.following || !wasPlaced);
-      if (found) setGoal({ seq: found.seq, align });
+      if (found) setGoal({ seq: found.seq, align, offset });
       else settle(true);
       return found;
     },

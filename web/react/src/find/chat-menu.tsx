@@ -1,0 +1,85 @@
+import { useState, type ReactNode } from "react";
+import { isMuted, titleOf } from "../chat-list.js";
+import { useConfig } from "../config.js";
+import { Confirm, Dialog, MenuItem } from "../dialog.js";
+import { useChatActions } from "../hooks/find/chat-actions.js";
+import { isMarkedUnread } from "../hooks/find/unread-mark.js";
+import type { ChatMenuProps } from "./props.js";
+
+/** The menu of a row in the chat list, and the dialogs that it leads to. */
+export function ChatMenu({
+  chat,
+  anchor,
+  onDeleted,
+  onClose,
+}: ChatMenuProps): ReactNode {
+  const { strings, FolderEditor } = useConfig();
+  const actions = useChatActions(chat.conversation);
+  const [next, setNext] = useState<"folders" | "clear" | "delete">();
+  const title = titleOf(chat, strings);
+  if (next === "folders")
+    return <FolderEditor conversation={chat.conversation} onClose={onClose} />;
+  if (next === "clear")
+    return (
+      <Confirm
+        action={strings.clearChat}
+        question={strings.confirmClearChat(title)}
+        onConfirm={() => void actions.clearHistory()}
+        onClose={onClose}
+      />
+    );
+  if (next === "delete")
+    return (
+      <Confirm
+        action={strings.deleteChat}
+        question={strings.confirmDeleteChat(title, !chat.peer)}
+        onConfirm={() =>
+          void actions.deleteChat().then((done) => done && onDeleted?.())
+        }
+        onClose={onClose}
+      />
+    );
+  const muted = isMuted(chat);
+  const unread =
+    chat.unread > 0n ||
+    chat.unreadThreads + chat.unreadTopics > 0 ||
+    isMarkedUnread(chat);
+  return (
+    <Dialog label={title} anchor={anchor} onClose={onClose}>
+      <MenuItem
+        icon="pin"
+        label={chat.pinned ? strings.unpin : strings.pin}
+        onClick={() => void actions.setPinned(!chat.pinned)}
+      />
+      <MenuItem
+        icon={muted ? "bell" : "muted"}
+        label={muted ? strings.unmute : strings.mute}
+        onClick={() => void actions.setMuted(!muted)}
+      />
+      <MenuItem
+        icon={unread ? "checks" : "markUnread"}
+        label={unread ? strings.markRead : strings.markUnread}
+        onClick={() => void (unread ? actions.markRead : actions.markUnread)()}
+      />
+      {/* These lead to another dialog, so their clicks must not close the menu. */}
+      <div className="qr-menu-group" onClick={(event) => event.stopPropagation()}>
+        <MenuItem
+          icon="folder"
+          label={strings.folders}
+          onClick={() => setNext("folders")}
+        />
+        <MenuItem
+          icon="clearChat"
+          label={strings.clearChat}
+          onClick={() => setNext("clear")}
+        />
+        <MenuItem
+          icon="trash"
+          label={strings.deleteChat}
+          danger
+          onClick={() => setNext("delete")}
+        />
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,93 @@
+import { Online, type Chat, type Person } from "@quorate/client";
+import type { ReactNode } from "react";
+import { ChatAvatar, titleOf } from "../chat-list.js";
+import { useConfig } from "../config.js";
+import { findMatches } from "../search-matches.js";
+
+/** How much of a text is shown before its first match, and from there on, in characters. */
+const [beforeMatch, fromMatch] = [20, 200];
+
+/** The part of a text around its first match, with the matches marked. */
+export function Highlight({
+  text,
+  query,
+}: {
+  text: string;
+  query: string;
+}): ReactNode {
+  const matches = query ? findMatches(text, query) : [];
+  let at = matches[0]?.start ?? 0;
+  const before = [...text.slice(0, at)];
+  const limit = at + [...text.slice(at)].slice(0, fromMatch).join("").length;
+  const parts: ReactNode[] = [
+    (before.length > beforeMatch ? "…" : "") +
+      before.slice(-beforeMatch).join(""),
+  ];
+  for (const { start, end } of matches) {
+    if (start >= limit) break;
+    parts.push(
+      text.slice(at, start),
+      <mark key={start}>{text.slice(start, Math.min(end, limit))}</mark>,
+    );
+    at = end;
+  }
+  // The key replaces the whole element, because a page translator may have replaced its text nodes.
+  return <span key={query + text}>{[...parts, text.slice(at, limit)]}</span>;
+}
+
+/** Returns the name under which the user knows somebody. */
+export function nameOf({ user, profile, contact }: Person): string {
+  return contact?.remark || profile?.name || user;
+}
+
+/** The avatar and the name of a chat, for the inside of a row. */
+export function ChatLabel({
+  chat,
+  query,
+}: {
+  chat: Chat;
+  query: string;
+}): ReactNode {
+  const { strings } = useConfig();
+  return (
+    <>
+      <ChatAvatar chat={chat} />
+      <span className="qr-row-body">
+        <b dir="auto">
+          <Highlight text={titleOf(chat, strings)} query={query} />
+        </b>
+        <small dir="auto">
+          {chat.peer ? strings.directChat : strings.memberCount(chat.memberCount)}
+        </small>
+      </span>
+    </>
+  );
+}
+
+/** The avatar, the name and the id of a person, for the inside of a row. */
+export function PersonLabel({
+  person,
+  query,
+}: {
+  person: Person;
+  query: string;
+}): ReactNode {
+  const { Avatar } = useConfig();
+  const name = nameOf(person);
+  return (
+    <>
+      <Avatar
+        id={person.user}
+        name={name}
+        url={person.profile?.avatar}
+        online={person.presence?.online === Online.YES}
+      />
+      <span className="qr-row-body">
+        <b dir="auto">
+          <Highlight text={name} query={query} />
+        </b>
+        {name !== person.user && <small dir="auto">{person.user}</small>}
+      </span>
+    </>
+  );
+}

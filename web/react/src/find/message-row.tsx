@@ -1,0 +1,77 @@
+import { communityOf, type Message } from "@quorate/client";
+import type { ReactNode } from "react";
+import { ChatAvatar, titleOf } from "../chat-list.js";
+import { useConfig } from "../config.js";
+import { useChatFields, useConversationInfo } from "../hooks/chats.js";
+import { previewOf } from "../message/preview.js";
+import { useAuthor } from "../message/sender.js";
+import { Highlight } from "./found-row.js";
+
+const shownFields = ["conversation", "peer", "title", "avatar"] as const;
+
+interface MessageRowProps {
+  /** It must name its conversation. */
+  message: Message;
+  /** Shown instead of the message's text. */
+  text?: string;
+  /** Shown instead of the message's time. */
+  millis?: bigint;
+  query?: string;
+  current?: boolean;
+  onClick: () => void;
+  /** A further line. */
+  children?: ReactNode;
+}
+
+/** A message in a list of search results, threads or mentions, with its chat and its topic. */
+export function MessageRow({
+  message,
+  text,
+  millis = message.timestampMillis,
+  query = "",
+  current,
+  onClick,
+  children,
+}: MessageRowProps): ReactNode {
+  const { strings, formats } = useConfig();
+  const { conversation } = message;
+  const community = communityOf(conversation);
+  const chat = useChatFields(community ?? conversation, shownFields);
+  const author = useAuthor(message);
+  return (
+    <button
+      type="button"
+      className="qr-row qr-result"
+      aria-current={current}
+      onClick={onClick}
+    >
+      {chat && <ChatAvatar chat={chat} />}
+      <span className="qr-row-body">
+        <span className="qr-line">
+          <b dir="auto">
+            <span>{chat && titleOf(chat, strings)}</span>
+            {community && <TopicName topic={conversation} />}
+          </b>
+          <small>{formats.recent(millis)}</small>
+        </span>
+        <span className="qr-snippet" dir="auto">
+          {message.from && (
+            <span>
+              <bdi>{author}</bdi>:{" "}
+            </span>
+          )}
+          <Highlight
+            text={text ?? previewOf(message, strings, Infinity)}
+            query={query}
+          />
+        </span>
+        {children}
+      </span>
+    </button>
+  );
+}
+
+function TopicName({ topic }: { topic: string }): ReactNode {
+  const name = useConversationInfo(topic).info?.name;
+  return <span>{name && ` › ${name}`}</span>;
+}

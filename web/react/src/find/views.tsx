@@ -1,0 +1,129 @@
+import { useState, useSyncExternalStore, type ReactNode } from "react";
+import { ChatList, type ChatListProps } from "../chat-list.js";
+import { useConfig } from "../config.js";
+import { Menu, MenuItem } from "../dialog.js";
+import { Guard } from "../guard.js";
+import { useMarkAllRead, type ReadScope } from "../hooks/find/chat-actions.js";
+import { useFolders } from "../hooks/find/folders.js";
+import { mentionCount } from "../hooks/find/inbox.js";
+import { useSession } from "../hooks/provider.js";
+import type { MessageTarget } from "../navigation.js";
+import { Search } from "../search.js";
+import { TabBadge, type SidebarView } from "../sidebar.js";
+
+/** Returns the sidebar's views of chats, threads and mentions. */
+export function useFindViews(
+  selected: string,
+  open: (conversation: string, at?: MessageTarget) => void,
+): SidebarView[] {
+  const { strings, NewChat, ThreadList, MentionList } = useConfig();
+  return [
+    {
+      key: "chats",
+      icon: "chat",
+      title: strings.chats,
+      badge: <Count of="chats" />,
+      actions: (
+        <>
+          <ListMenu scope="all" withFolders />
+          <NewChat onCreated={open} />
+        </>
+      ),
+      content: (
+        <Search
+          onSelect={(message) => open(message.conversation, message)}
+          onSelectChat={open}
+        >
+          <FilteredChats selected={selected} onSelect={open} />
+        </Search>
+      ),
+    },
+    {
+      key: "threads",
+      icon: "threads",
+      title: strings.threads,
+      badge: <Count of="threads" />,
+      actions: <ListMenu scope="threads" />,
+      content: <ThreadList onSelect={open} />,
+    },
+    {
+      key: "mentions",
+      icon: "mentionList",
+      title: strings.mentionList,
+      badge: <Count of="mentions" />,
+      actions: <ListMenu scope="all" />,
+      content: <MentionList onSelect={open} />,
+    },
+  ];
+}
+
+function Count({ of }: { of: "chats" | "threads" | "mentions" }): ReactNode {
+  const { chats: list } = useSession();
+  const count = useSyncExternalStore(list.subscribe, () =>
+    of === "mentions"
+      ? list.chats.reduce((sum, chat) => sum + mentionCount(chat), 0)
+      : Number(list.totals?.[of === "chats" ? "loud" : "unreadThreads"] ?? 0),
+  );
+  return <TabBadge count={count} />;
+}
+
+function ListMenu({
+  scope,
+  withFolders,
+}: {
+  scope: ReadScope;
+  withFolders?: boolean;
+}): ReactNode {
+  const { strings, FolderEditor } = useConfig();
+  const markAllRead = useMarkAllRead();
+  const [editing, setEditing] = useState(false);
+  return (
+    <>
+      <Menu icon="more" label={strings.listOptions}>
+        <MenuItem
+          icon="checks"
+          label={scope === "all" ? strings.markAllRead : strings.markThreadsRead}
+          onClick={() => void markAllRead(scope)}
+        />
+        {withFolders && (
+          <MenuItem
+            icon="folder"
+            label={strings.folders}
+            onClick={() => setEditing(true)}
+          />
+        )}
+      </Menu>
+      {editing && <FolderEditor onClose={() => setEditing(false)} />}
+    </>
+  );
+}
+
+/** The chat list, with a filter for each folder. */
+function FilteredChats(props: ChatListProps): ReactNode {
+  const { strings } = useConfig();
+  const { folders } = useFolders();
+  const [chosen, setChosen] = useState("");
+  const folder = folders.includes(chosen) ? chosen : "";
+  return (
+    <>
+      {folders.length > 0 && (
+        <div className="qr-filters" role="group" aria-label={strings.folders}>
+          {["", ...folders].map((name) => (
+            <button
+              key={name}
+              type="button"
+              className="qr-filter"
+              aria-pressed={name === folder}
+              onClick={() => setChosen(name)}
+            >
+              <bdi>{name || strings.filterAll}</bdi>
+            </button>
+          ))}
+        </div>
+      )}
+      <Guard version={folder}>
+        <ChatList {...props} folder={folder} />
+      </Guard>
+    </>
+  );
+}

@@ -1,0 +1,126 @@
+import { Notify, errorOf, type Client, type Done } from "@quorate/client";
+import { useCallback, useMemo } from "react";
+import { useSession } from "../provider.js";
+import { readPages } from "./read-pages.js";
+import { unreadMark } from "./unread-mark.js";
+
+/** What a user can do with a chat in their list. Each returns whether it has succeeded; failures go to the provider's `onError`. */
+export interface ChatActions {
+  setPinned: (pinned: boolean) => Promise<boolean>;
+  setMuted: (muted: boolean) => Promise<boolean>;
+  /** Marks it until the user opens it again. */
+  markUnread: () => Promise<boolean>;
+  /** Marks its messages, threads and topics as read. */
+  markRead: () => Promise<boolean>;
+  /** Deletes its messages for the user alone. */
+  clearHistory: () => Promise<boolean>;
+  /** Also removes it from the list until its next message. The user stays a member. */
+  deleteChat: () => Promise<boolean>;
+}
+
+const maxPages = 50;
+
+async function requireDone(call: Promise<Done>): Promise<void> {
+  const error = (await call).skipped[0]?.error;
+  if (error) throw errorOf(error);
+}
+
+/** Marks the messages and the threads of one conversation or topic as read. */
+async function readAll(
+  client: Client,
+  conversation: string,
+  { unread, unreadThreads }: { unread: bigint; unreadThreads: number },
+): Promise<void> {
+  const talk = client.conversation(conversation);
+  if (unread > 0n) await talk.markRead((await talk.info()).lastSeq);
+  if (unreadThreads === 0) return;
+  const { items } = await readPages(maxPages, async (after) => {
+    const query = { followed: true, unread: true, after, limit: 100 };
+    const { threads, next } = await talk.call("listThreads", query);
+    return [threads, next];
+  });
+  await Promise.all(
+    items.map(({ root }) => talk.call("markThreadRead", { thread: root!.id })),
+  );
+}
+
+async function markChatRead(
+  client: Client,
+  conversation: string,
+): Promise<void> {
+  const conversations = [conversation];
+  await requireDone(
+    client.call("setChats", { conversations, unmark: unreadMark }),
+  );
+  const [chat] = (await client.call("listChats", { conversations })).chats;
+  if (!chat) return;
+  await readAll(client, conversation, chat);
+  if (chat.peer || chat.unreadTopics + chat.unreadThreads === 0) return;
+  const { items } = await readPages(maxPages, async (after) => {
+    const page = await client.call("listTopics", { conversation, after });
+    return [page.topics, page.next];
+  });
+  await Promise.all(
+    items.map((topic) => readAll(client, topic.conversation!.id, topic)),
+  );
+}
+
+/** Returns the actions of a chat's menu. */
+export function useChatActions(conversation: string): ChatActions {
+  const { client, report } = useSession();
+  return useMemo(() => {
+    const conversations = [conversation];
+    const attempt = (work: Promise<void>) =>
+      work.then(
+        () => true,
+        (error) => {
+          report(error);
+          return false;
+        },
+      );
+    const run = (call: Promise<Done>) => attempt(requireDone(call));
+    return {
+      setPinned: (pinned) =>
+        run(client.call("setChats", { conversations, pinned })),
+      setMuted: (muted) =>
+        run(
+          client.call("setNotify", {
+            conversations,
+            notify: muted ? Notify.QUIET : Notify.ALL,
+          }),
+        ),
+      markUnread: () =>
+        run(client.call("setChats", { conversations, mark: unreadMark })),
+      markRead: () => attempt(markChatRead(client, conversation)),
+      clearHistory: () => run(client.call("clearHistory", { conversation })),
+      deleteChat: () =>
+        run(client.call("clearHistory", { conversation, deleteChat: true })),
+    };
+  }, [client, report, conversation]);
+}
+
+/** What `useMarkAllRead` marks. "all" is every chat, thread, topic and mention. */
+export type ReadScope = "all" | "threads";
+
+async function markAllRead(client: Client, scope: ReadScope): Promise<void> {
+  const all = scope === "all";
+  await client.call("markAllRead", { chats: all, threads: true, topics: all });
+  if (!all) return;
+  await readPages(maxPages, async (after) => {
+    const query = { marks: unreadMark, after, limit: 100 };
+    const { chats, next } = await client.call("listChats", query);
+    const conversations = chats.map(({ conversation }) => conversation);
+    if (chats.length > 0)
+      await client.call("setChats", { conversations, unmark: unreadMark });
+    return [[], next];
+  });
+}
+
+/** Returns a function that marks everything as read, or only the threads. Failures go to the provider's `onError`. */
+export function useMarkAllRead(): (scope?: ReadScope) => Promise<void> {
+  const { client, report } = useSession();
+  return useCallback(
+    (scope = "all") => markAllRead(client, scope).catch(report),
+    [client, report],
+  );
+}

@@ -1,0 +1,31 @@
+import type { Chat } from "@quorate/client";
+import { useEffect } from "react";
+import { useSession } from "../provider.js";
+
+/** The bit of `Chat.marks` that says "marked as unread". */
+export const unreadMark = 2n;
+
+export const isMarkedUnread = ({ marks }: Pick<Chat, "marks">): boolean =>
+  (marks & unreadMark) !== 0n;
+
+/** Removes a chat's unread mark when the user opens it. A mark that is set while it is open stays. */
+export function useClearUnreadMark(conversation: string): void {
+  const { client, chats, report } = useSession();
+  useEffect(() => {
+    const opened = new AbortController();
+    const { signal } = opened;
+    const conversations = [conversation];
+    const clear = async () => {
+      const chat =
+        (chats.current && chats.get(conversation)) ||
+        (await client.call("listChats", { conversations }, { signal }).then(
+          (page) => page.chats[0],
+          () => undefined, // the header reports a chat that cannot be read
+        ));
+      if (chat && isMarkedUnread(chat))
+        await client.call("setChats", { conversations, unmark: unreadMark });
+    };
+    clear().catch(report);
+    return () => opened.abort();
+  }, [client, chats, report, conversation]);
+}
