@@ -136,6 +136,7 @@ describe.runIf(runs)("the tutorial", () => {
     await ann
       .locator(".qr-composer input[type=file]")
       .setInputFiles(path.join(web, "../cmd/quorate/dev_sample.jpg"));
+    await click(ann, "Send");
     await expect
       .poll(() =>
         bob
@@ -255,7 +256,7 @@ describe.runIf(runs)("the tutorial", () => {
     await ann.locator(".qr-chat-row", { hasText: "喝茶吗" }).waitFor();
   });
 
-  test("an unsent message survives a reload", async () => {
+  test("fault 2: an unsent message survives a reload", async () => {
     await ann.locator(".qr-chat-row").click();
     await setOffline(ann, true);
     await say(ann, "Written offline");
@@ -265,7 +266,7 @@ describe.runIf(runs)("the tutorial", () => {
     await shows(bob, stored).toContain("Written offline");
   });
 
-  test("a tab does not act as the user who signs in at another tab", async () => {
+  test("fault 1: a tab does not act as the user who signs in at another tab", async () => {
     const { id } = (
       await post<{ id: string }>(cluster, "open_pair", { user: "bob" }, "ann")
     ).body;

@@ -38,7 +38,7 @@ export function accountTests(stage: Stage): void {
   }
 
   test.for(["token", "store"])(
-    "another user's %s sends and shows nothing, and loses nothing",
+    "fault 1: another user's %s sends and shows nothing, and loses nothing",
     async (wrong) => {
       const [ann, bob] = await stage.group();
       const { user } = ann.client;
@@ -70,7 +70,7 @@ export function accountTests(stage: Stage): void {
     },
   );
 
-  test("a renewed token keeps the open chat and its unsent messages", async () => {
+  test("fault 7: a renewed token keeps the open chat and its unsent messages", async () => {
     const [ann] = await stage.group();
     const page = await stage.show(ann, { database: "" });
     const input = await page.locator("textarea").elementHandle();
@@ -83,7 +83,7 @@ export function accountTests(stage: Stage): void {
     expect(await input.evaluate((input) => input.isConnected)).toBe(true);
   });
 
-  test("a token string of another user ends the chat, and the user's own brings it back", async () => {
+  test("faults 1 and 7: a token string of another user ends the chat, and the user's own brings it back", async () => {
     const [ann, bob] = await stage.group();
     const page = await stage.show(ann, { database: "" });
     const options = await stage.options(bob.client.user);
@@ -102,7 +102,23 @@ export function accountTests(stage: Stage): void {
       .toEqual([[ann.client.user, "Only in memory"]]);
   });
 
-  test("the page warns before a reload only if that would lose a message", async () => {
+  test("fault 2: with a store, an unsent message survives a reload and is sent once", async () => {
+    const [ann, bob] = await stage.group();
+    const { user } = ann.client;
+    const page = await stage.show(ann);
+    await sendOffline("Written offline");
+    await expect
+      .poll(() => page.evaluate((user) => window.countUnsent(user), user))
+      .toBe(1);
+    await page.reload();
+    await render(ann, {});
+    await shows(page, ".qr-unsent .qr-text").toEqual(["Written offline"]);
+    await setOffline(false);
+    await shows(page, ".qr-unsent").toEqual([]);
+    expect(await history(bob)).toEqual([[user, "Written offline"]]);
+  });
+
+  test("fault 2: the page warns before a reload only if that would lose a message", async () => {
     const { page } = stage;
     const warns = () =>
       page.evaluate(

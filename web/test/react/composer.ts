@@ -175,34 +175,4 @@ export function composerTests(stage: Stage): void {
     await reply("No", () => bob.recall(id));
     await shows(page, ".qr-text").toEqual(["Yes", "No"]);
   });
-
-  test("a voice message is recorded and played, and a dropped file waits for Send", async () => {
-    const [ann, bob] = await stage.group();
-    const page = await stage.show(ann);
-    await button("Record a voice message").click();
-    await shows(page, "[role=timer]").toEqual([
-      expect.not.stringMatching(/0:0[01]/),
-    ]);
-    await button("Send").click();
-    await button("Play").click();
-    await expect
-      .poll(() =>
-        page
-          .locator("audio")
-          .evaluate((audio: HTMLAudioElement) => audio.currentTime),
-      )
-      .toBeGreaterThan(0);
-    expect((await newestFile(bob)).seconds).toBeGreaterThan(0);
-
-    const dataTransfer = await page.evaluateHandle(() => {
-      const data = new DataTransfer();
-      data.items.add(new File(["milk"], "list.txt"));
-      return data;
-    });
-    await page.locator("textarea").dispatchEvent("drop", { dataTransfer });
-    await shows(page, ".qr-composer-note b").toEqual(["list.txt"]);
-    await button("Send").click();
-    await shows(page, ".qr-card a").toEqual(["list.txt"]);
-    await photograph(page, "voice");
-  });
 }

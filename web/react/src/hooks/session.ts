@@ -75,6 +75,7 @@ export class Session {
     this.outbox = new Outbox(client, store);
     this.pendingFiles = new PendingFiles(
       store,
+      this.records,
       user,
       this.outbox,
       isClosed,

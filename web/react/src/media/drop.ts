@@ -37,7 +37,7 @@ export function useDrop(
         thread ? ".qr-column" : ".qr-conversation",
       ) ?? composer.parentElement!;
     const mounted = new AbortController();
-    const unmark = () => delete zone.dataset.drop;
+    const unmark = () => delete zone.dataset.qrDrop;
     const on = (
       type: "dragenter" | "dragover" | "drop",
       take: (data: DataTransfer) => void,
@@ -58,7 +58,7 @@ export function useDrop(
         mounted,
       );
     for (const type of ["dragenter", "dragover"] as const)
-      on(type, () => (zone.dataset.drop = dropFiles));
+      on(type, () => (zone.dataset.qrDrop = dropFiles));
     zone.addEventListener(
       "dragleave",
       ({ relatedTarget }) => zone.contains(relatedTarget as Node) || unmark(),

@@ -94,7 +94,7 @@ export class Playback {
       renewedAt = position;
       const src = again ? undefined : await track.renew?.().catch(() => "");
       if (!isCurrent()) return;
-      if (!src) return this.stop({ failed: audio.src });
+      if (!src) return this.stop({ failed: track.src });
       audio.src = src;
       audio.currentTime = position;
       if (playing) play(audio);

@@ -2,9 +2,9 @@ import {
   QuorateError,
   type Draft,
   type FileSource,
-  type Store,
   type UnsentFile,
 } from "@quorate/client";
+import type { LocalRecords } from "../local-records.js";
 import { concat, readBytes, type FileContent } from "./content.js";
 
 /** What the store has about a pending file, besides its content. */
@@ -40,6 +40,9 @@ interface Index {
 const chunkBytes = 2 ** 19;
 const maxTombstones = 200;
 
+const indexKey = "files";
+const chunkKey = (id: string, offset: number) => `file ${id} ${offset}`;
+
 /** Returns a function that runs tasks one at a time. */
 function queue(): <T>(task: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
@@ -47,18 +50,17 @@ function queue(): <T>(task: () => Promise<T>) => Promise<T> {
 }
 
 /**
- * Keeps pending files in a store: one index for the user, and the content in chunks. A file is in the
+ * Keeps pending files in a store: one index, and the content in chunks. A file is in the
  * index before its chunks are written and until they are deleted, so a crash leaves none that cannot be found.
  */
 export class FileStore {
   readonly #indexTurn = queue();
   readonly #contentTurn = queue();
 
-  /** Nothing is written after `isClosed`, when the app may have cleared the store. */
   constructor(
-    private readonly store: Store,
-    private readonly user: string,
-    private readonly isClosed: () => boolean,
+    private readonly records: LocalRecords,
+    /** Reports whether any tab's outbox has a message. */
+    private readonly isUnsent: (clientId: string) => Promise<unknown>,
   ) {}
 
   /** Returns the index, with all changes that were begun before. */
@@ -96,11 +98,8 @@ export class FileStore {
         const first = from - (from % chunkBytes);
         for (let at = first; at < content.size; at += chunkBytes) {
           const bytes = await readBytes(content, at, chunkBytes);
-          if (!wanted() || this.isClosed()) return;
-          await this.store.put("chats", this.#key(id, at), {
-            chats: [],
-            bytes,
-          });
+          if (!wanted()) return;
+          await this.records.set(chunkKey(id, at), bytes);
         }
       } catch (error) {
         if (from === 0) await this.#deleteChunks(id, content.size); // a full store needs the room
@@ -115,13 +114,13 @@ export class FileStore {
       const skip = offset % chunkBytes;
       const chunks = [];
       for (let at = offset - skip; at < offset + length; at += chunkBytes) {
-        const chunk = await this.store.get("chats", this.#key(id, at));
-        if (!chunk?.bytes)
+        const chunk = await this.records.get<Uint8Array>(chunkKey(id, at));
+        if (!chunk)
           throw new QuorateError(
             "not_found",
             "the file is no longer stored: attach it again",
           );
-        chunks.push(chunk.bytes);
+        chunks.push(chunk);
       }
       return concat(chunks).subarray(skip, skip + length);
     };
@@ -133,7 +132,7 @@ export class FileStore {
     return this.#contentTurn(async () => {
       const swept = new Set<string>();
       for (const { id, size, clientId } of (await this.read()).removed) {
-        if (!size || (clientId && (await this.store.get("unsent", clientId))))
+        if (!size || (clientId && (await this.isUnsent(clientId))))
           continue;
         await this.#deleteChunks(id, size + chunkBytes); // a recording may be ahead of its record
         swept.add(id);
@@ -150,27 +149,18 @@ export class FileStore {
 
   async #deleteChunks(id: string, size: number): Promise<void> {
     for (let at = 0; at < size; at += chunkBytes)
-      await this.store.delete("chats", this.#key(id, at));
-  }
-
-  #key(id: string, offset: number): string {
-    return `kit file ${id} ${offset}`;
+      await this.records.set(chunkKey(id, at), undefined);
   }
 
   async #index(): Promise<Index> {
-    const record = await this.store.get("chats", `kit files ${this.user}`);
-    return (record?.kit as Index) ?? { files: [], removed: [] };
+    const index = await this.records.get<Index>(indexKey);
+    return index ?? { files: [], removed: [] };
   }
 
   /** Reads the index again for each change, since other tabs write it too. */
   #change(change: (index: Index) => Index): Promise<void> {
-    return this.#indexTurn(async () => {
-      const kit = change(await this.#index());
-      if (!this.isClosed())
-        await this.store.put("chats", `kit files ${this.user}`, {
-          chats: [],
-          kit,
-        });
-    });
+    return this.#indexTurn(async () =>
+      this.records.set(indexKey, change(await this.#index())),
+    );
   }
 }

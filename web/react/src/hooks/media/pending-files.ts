@@ -7,6 +7,7 @@ import {
   type Store,
 } from "@quorate/client";
 import { Cell } from "../cell.js";
+import type { LocalRecords } from "../local-records.js";
 import { readBytes, type FileContent } from "./content.js";
 import { FileStore, type FileRecord } from "./file-store.js";
 import { headBytes, looksLikePhoto } from "./metadata.js";
@@ -83,16 +84,28 @@ export class PendingFiles {
 
   constructor(
     store: Store,
+    records: LocalRecords,
     user: string,
     private readonly outbox: Outbox,
     private readonly isClosed: () => boolean,
     private readonly report: (cause: unknown) => void,
   ) {
+    if (!(store instanceof MemoryStore)) {
+      this.#files = new FileStore(records, (id) => store.get("unsent", id));
+      return;
+    }
     const [owner, left = []] = leftInMemory.get(store) ?? [];
-    if (owner === user) this.all.set(left);
-    if (store instanceof MemoryStore)
-      this.all.subscribe(() => leftInMemory.set(store, [user, this.all.get()]));
-    else this.#files = new FileStore(store, user, isClosed);
+    if (owner === user)
+      this.all.set(
+        left.map((one) =>
+          one.status === "recording"
+            ? { ...one, status: one.size ? "ready" : "lost" }
+            : one,
+        ),
+      );
+    this.all.subscribe(
+      () => isClosed() || leftInMemory.set(store, [user, this.all.get()]),
+    );
   }
 
   /** Returns the files of a draft, without those that the user has sent. */

@@ -65,7 +65,8 @@ class PhotoMessages extends Cell<{ messages: Message[]; error?: Error }> {
 
   /** Reads until it has found a photo, since a page may be empty although more follow. */
   async load(direction: Direction): Promise<void> {
-    if (this.#busy.has(direction)) return;
+    // A message inside a merged forward has no id, and no place in this conversation.
+    if (this.#busy.has(direction) || !this.start.id) return;
     this.#busy.add(direction);
     try {
       for (let found = false; !found;) {
@@ -97,6 +98,7 @@ class PhotoMessages extends Cell<{ messages: Message[]; error?: Error }> {
 
   /** Drops what was recalled, deleted or cleared. */
   apply({ what }: LogEntry): void {
+    if (!this.start.id) return;
     const { messages } = this.get();
     const left = messages.filter(
       ({ id, seq }) =>
