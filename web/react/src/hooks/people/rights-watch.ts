@@ -205,7 +205,10 @@ class RightsWatch extends Cell<Rights> {
     if (client.error) this.#standing.excluded = "signedOut";
     const rights = new Rights(user, this.#standing, () => client.serverMillis);
     const { info, mutedUntil = 0, lastSent = 0 } = this.#standing;
-    const waits = [mutedUntil, lastSent + (info?.policy?.slowSeconds ?? 0) * 1000]
+    const waits = [
+      mutedUntil,
+      lastSent + (info?.policy?.slowSeconds ?? 0) * 1000,
+    ]
       .map((end) => end - client.serverMillis)
       .filter((wait) => wait > 0);
     clearTimeout(this.#timer);

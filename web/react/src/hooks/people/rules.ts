@@ -107,7 +107,8 @@ export class Rights {
     this.loaded = !!(info ?? excluded);
     this.info = info;
     this.member = member;
-    this.role = !info || excluded ? Role.UNSPECIFIED : this.rankOf(user, member);
+    this.role =
+      !info || excluded ? Role.UNSPECIFIED : this.rankOf(user, member);
   }
 
   may(action: Action): boolean {
@@ -135,7 +136,9 @@ export class Rights {
       case "pin":
         return unless(this.#has("pin")) ?? this.denial("react");
       case "call":
-        return unless(member && info.kind !== Kind.SYSTEM) ?? this.denial("send");
+        return (
+          unless(member && info.kind !== Kind.SYSTEM) ?? this.denial("send")
+        );
       case "disappear":
         return unless(direct || this.#has("change")) ?? this.denial("speak");
       case "change":
@@ -164,7 +167,12 @@ export class Rights {
 
   mayEdit(message: MessageFacts): boolean {
     return (
-      !(message.recalled || message.streaming || message.poll || message.call) &&
+      !(
+        message.recalled ||
+        message.streaming ||
+        message.poll ||
+        message.call
+      ) &&
       (message.from === this.#user || this.may("edit")) &&
       this.may("speak")
     );
