@@ -60,12 +60,19 @@ export function errorText(error: unknown, strings: AllStrings): string {
     message = String(error),
     ended = EndReason.UNSPECIFIED,
     retryAfterMillis,
+    skipped,
   } = Object(error) as {
     code?: Code;
     message?: string;
     ended?: EndReason;
     retryAfterMillis?: number;
+    /** The users for whom a request was refused. */
+    skipped?: [string, Error][];
   };
+  if (skipped)
+    return skipped
+      .map(([user, error]) => `${user}: ${errorText(error, strings)}`)
+      .join(" ");
   if (!code || !(code in byCode)) return message;
   const cause =
     byEndReason[ended] ??

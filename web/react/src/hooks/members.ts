@@ -14,12 +14,23 @@ const memberChanges = [
   "banned",
 ];
 
-/** Follows the members of a conversation, in the order of their ids. */
-export function useMembers(conversation: string): Pages<Member> {
+const debounceMillis = 250;
+
+/** Follows the members of a conversation, in the order of their ids. A text selects them by name, nickname or id. */
+export function useMembers(conversation: string, text = ""): Pages<Member> {
   const client = useClient();
+  const query = text.trim();
   const pages = usePages(
     useCallback(
       async (after: string, signal: AbortSignal) => {
+        if (query) {
+          const { members, next } = await client.call(
+            "searchMembers",
+            { conversation, query, after },
+            { signal },
+          );
+          return { items: members.flatMap(({ member }) => member ?? []), next };
+        }
         const { members, next } = await client.call(
           "listMembers",
           { conversation, after, limit: 100 },
@@ -27,8 +38,9 @@ export function useMembers(conversation: string): Pages<Member> {
         );
         return { items: members, next };
       },
-      [client, conversation],
+      [client, conversation, query],
     ),
+    query ? debounceMillis : 0,
   );
   useLogEntries(conversation, ({ what }) => {
     if (memberChanges.includes(what.case ?? "")) pages.reload();

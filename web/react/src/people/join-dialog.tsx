@@ -1,0 +1,85 @@
+import { Join, Kind, type Info } from "@quorate/client";
+import { useState, type ReactNode } from "react";
+import { useStrings } from "../config.js";
+import { Dialog } from "../dialog.js";
+import { useFindGroup, useGroupActions } from "../hooks/people/group.js";
+import { useRights } from "../hooks/people/rights.js";
+import { Button, FormDialog, TextField } from "./form.js";
+import { GroupCard } from "./group-card.js";
+import type { JoinDialogProps } from "./props.js";
+
+export function JoinDialog({
+  conversation = "",
+  ...props
+}: JoinDialogProps): ReactNode {
+  const strings = useStrings();
+  const find = useFindGroup();
+  const [found, setFound] = useState<Info>();
+  const info = useRights(conversation).info ?? found;
+  if (info) return <JoinForm info={info} {...props} />;
+  return (
+    <FormDialog
+      label={strings.findGroup}
+      action={strings.lookUp}
+      onSubmit={async (field) => {
+        const info = await find(field("id"));
+        if (!info) throw new Error(strings.noSuchGroup);
+        setFound(info);
+      }}
+      onDone={() => {}}
+      onClose={props.onClose}
+    >
+      <TextField
+        label={strings.groupId}
+        name="id"
+        defaultValue={conversation}
+        required
+        autoCapitalize="none"
+      />
+      <small>{strings.groupIdHint}</small>
+    </FormDialog>
+  );
+}
+
+function JoinForm({
+  info,
+  onJoined,
+  onClose,
+}: { info: Info } & JoinDialogProps): ReactNode {
+  const strings = useStrings();
+  const { join } = useGroupActions(info.id);
+  const [pending, setPending] = useState(false);
+  const inside = !!useRights(info.id).member || info.kind === Kind.ROOM;
+  const asks = !inside && info.policy?.join === Join.APPROVAL;
+  const closed = !inside && !asks && info.policy?.join !== Join.ANYONE;
+  if (closed || (pending && !inside))
+    return (
+      <Dialog label={strings.findGroup} onClose={onClose}>
+        <GroupCard info={info} />
+        <p role="status">{closed ? strings.errorInvitationOnly : strings.joinPending}</p>
+        <div className="qr-buttons">
+          <Button className="qr-primary" onClick={onClose}>
+            {strings.acknowledge}
+          </Button>
+        </div>
+      </Dialog>
+    );
+  return (
+    <FormDialog
+      label={strings.findGroup}
+      action={inside ? strings.openGroup : asks ? strings.askToJoin : strings.joinGroup}
+      onSubmit={async (field) => {
+        if (!inside && (await join(field("note"))).pending) return setPending(true);
+        onClose();
+        onJoined?.(info.id);
+      }}
+      onDone={() => {}}
+      onClose={onClose}
+    >
+      <GroupCard info={info} />
+      {asks && (
+        <TextField label={strings.requestNote} name="note" placeholder={strings.optional} />
+      )}
+    </FormDialog>
+  );
+}
