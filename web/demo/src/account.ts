@@ -14,7 +14,10 @@ export const needsLink = location.pathname.startsWith("/chat/");
 async function backend<T>(path: string, body?: object): Promise<T> {
   const response = await fetch(
     path,
-    body && { method: "POST", body: JSON.stringify(body) },
+    body && {
+      method: "POST",
+      body: body instanceof Blob ? body : JSON.stringify(body),
+    },
   );
   if (!response.ok) throw new Error(await response.text());
   return (await response.json()) as T;
@@ -26,7 +29,22 @@ export async function signIn(user: string): Promise<Account> {
   sessionStorage.setItem("user", user);
   const token = async () =>
     (await backend<{ token: string }>("/token", { user })).token;
-  return { user, options: { ...cluster, token, platform: "web" } };
+  const options = { ...cluster, token, device: browserName(), platform: "web" };
+  return { user, options };
+}
+
+/** The tabs of a browser are one device, so a sign-out in one of them ends all that have the same user. */
+function browserName(): string {
+  const name =
+    localStorage.getItem("device") ??
+    `browser-${crypto.randomUUID().slice(0, 6)}`;
+  localStorage.setItem("device", name);
+  return name;
+}
+
+/** Stores a profile or group photo with the app's own server, and returns its path. */
+export async function uploadAvatar(photo: Blob): Promise<string> {
+  return (await backend<{ path: string }>("/files", photo)).path;
 }
 
 /** Reports whether the page's address is a sign-in link. */
@@ -80,18 +98,49 @@ function deviceOf(token: string): string | undefined {
 /** How long a sign-out waits for a node. */
 const signOutMillis = 5000;
 
-/** Revokes the sign-in link, which stays in the browser's history, and deletes what the browser has stored. */
-export async function signOut(client: Client, store: Store): Promise<void> {
-  if (needsLink)
-    await client
-      .signOut({}, { signal: AbortSignal.timeout(signOutMillis) })
-      .catch(() => sessionStorage.setItem("link-still-works", "yes"));
+/** Tells the user's other tabs of a sign-out that no node could. */
+const tabs = new BroadcastChannel("quorate sign-out");
+
+/** Signs this device out, which revokes a sign-in link, and deletes what the browser has stored. */
+export async function signOut(
+  user: string,
+  client: Client,
+  store: Store,
+): Promise<void> {
+  await client
+    .signOut({}, { signal: AbortSignal.timeout(signOutMillis) })
+    .catch(() => {
+      tabs.postMessage(user);
+      if (needsLink) sessionStorage.setItem("link-still-works", "yes");
+    });
+  await leave(client, store);
+}
+
+/** Follows a sign-out in another tab, until the returned function is called. */
+export function followSignOut(
+  user: string,
+  client: Client,
+  store: Store,
+): () => void {
+  const listener = ({ data }: MessageEvent) => {
+    if (data === user) void leave(client, store);
+  };
+  tabs.addEventListener("message", listener);
+  return () => tabs.removeEventListener("message", listener);
+}
+
+/** Deletes the stored chats, and keeps a reload from signing in again. A link stays, because a node refuses it with the reason. */
+export async function forget(store: Store): Promise<void> {
+  sessionStorage.removeItem("user");
+  await store.clear();
+}
+
+async function leave(client: Client, store: Store): Promise<void> {
+  sessionStorage.removeItem("link");
   try {
     await client.close();
-    await store.clear();
+    await forget(store);
   } finally {
-    sessionStorage.removeItem("user");
-    sessionStorage.removeItem("link");
     location.replace(location.pathname);
   }
 }

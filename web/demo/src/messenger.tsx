@@ -6,7 +6,7 @@ import {
   useChats,
   useClient,
   useConnection,
-  useName,
+  usePerson,
   useStrings,
   useUser,
 } from "@quorate/react";
@@ -17,7 +17,7 @@ import {
   useEffect,
   type ReactNode,
 } from "react";
-import { needsLink, signOut, type Account } from "./account.js";
+import { followSignOut, forget, needsLink, signOut, uploadAvatar, type Account } from "./account.js";
 import type { Preferences } from "./preferences.js";
 import { SignIn } from "./sign-in.js";
 
@@ -49,9 +49,9 @@ function onHashChange(listener: () => void): () => void {
   return () => removeEventListener("hashchange", listener);
 }
 
-/** Allows the app's LeanCloud files. Only the path counts, so no other host learns who reads a message. */
+/** Allows the app's own files, such as photos of users. Only the path counts, so no other host learns who reads a message. */
 function mediaUrl(url: string): string | undefined {
-  const path = URL.canParse(url) ? new URL(url).pathname : "";
+  const path = URL.canParse(url, location.href) ? new URL(url, location.href).pathname : "";
   return path.startsWith("/files/") ? path : undefined;
 }
 
@@ -61,11 +61,13 @@ function RoutedChat(props: Props): ReactNode {
   const { status, error } = useConnection();
   const signedOut = error instanceof QuorateError && !!error.ended;
   useEffect(() => {
-    // The link was ended elsewhere, and must not open the stored chats either.
-    if (needsLink && signedOut) void props.store.clear();
+    if (signedOut) void forget(props.store);
   }, [signedOut, props.store]);
-  if (needsLink && status === "ended")
-    return <SignIn preferences={props.preferences} error={error} />;
+  const client = useClient();
+  const user = useUser();
+  useEffect(() => followSignOut(user, client, props.store), [user, client, props.store]);
+  if (needsLink ? status === "ended" : signedOut)
+    return <SignIn preferences={props.preferences} error={error} onSignedIn={() => location.replace(location.pathname)} />;
   return (
     <Chat
       conversation={new URLSearchParams(hash.slice(1)).get("chat") ?? ""}
@@ -75,6 +77,7 @@ function RoutedChat(props: Props): ReactNode {
       theme={props.preferences.theme}
       mediaUrl={mediaUrl}
       callMedia={liveKit}
+      uploadAvatar={needsLink ? undefined : uploadAvatar}
       footer={<AccountBar {...props} />}
     />
   );
@@ -87,7 +90,8 @@ function AccountBar({
   const strings = useStrings();
   const client = useClient();
   const user = useUser();
-  const name = useName(user);
+  const profile = usePerson(user)?.profile;
+  const name = profile?.name || user;
   const { node, status } = useConnection();
   const unread = useChats().totals?.loud;
   useEffect(() => {
@@ -110,7 +114,7 @@ function AccountBar({
   );
   return (
     <div className="account">
-      <Avatar id={user} name={name} online={!!node} />
+      <Avatar id={user} name={name} url={profile?.avatar} online={!!node} />
       <div className="qr-row-body">
         <h1 dir="auto">{name}</h1>
         <small id="connection">
@@ -129,7 +133,7 @@ function AccountBar({
       )}
       {button(
         texts.signOut,
-        () => void signOut(client, store),
+        () => void signOut(user, client, store),
         icon("M10 4H5v16h5M10 12h10M16 8l4 4-4 4"),
       )}
     </div>

@@ -1,4 +1,6 @@
-import { useState, type ReactNode } from "react";
+import { QuorateError } from "@quorate/client";
+import { en, errorText, zh } from "@quorate/react";
+import { useEffect, useState, type ReactNode } from "react";
 import { linkStillWorks, needsLink, signIn, type Account } from "./account.js";
 import type { Preferences } from "./preferences.js";
 
@@ -14,9 +16,12 @@ export function SignIn({
   error: initialError,
   onSignedIn,
 }: Props): ReactNode {
-  const { texts, theme, switchLanguage } = preferences;
+  const { texts, locale, theme, switchLanguage } = preferences;
   const [name, setName] = useState("");
   const [error, setError] = useState(initialError);
+  useEffect(() => {
+    document.title = "Quorate chat"; // without the name and the unread count of who was signed in
+  }, []);
   return (
     <div className="qr-root sign-in" data-theme={theme}>
       <form
@@ -62,7 +67,9 @@ export function SignIn({
         )}
         {error && (
           <div className="qr-danger" role="alert">
-            {error.message}
+            {error instanceof QuorateError && error.ended
+              ? texts.signedOut
+              : errorText(error, locale.startsWith("zh") ? zh : en)}
           </div>
         )}
       </form>

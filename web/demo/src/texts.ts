@@ -6,6 +6,7 @@ const en = {
   nameRule: "A name without commas",
   signIn: "Sign in",
   signOut: "Sign out",
+  signedOut: "You were signed out.",
   askForLink: "Ask for a new link:",
   linkStillWorks:
     "The server did not confirm the sign-out, so your link may still work. When you are online, open it and sign out again.",
@@ -24,6 +25,7 @@ const zh: typeof en = {
   nameRule: "名字不能包含逗号",
   signIn: "登录",
   signOut: "退出登录",
+  signedOut: "你已退出登录。",
   askForLink: "请索取新的登录链接：",
   linkStillWorks:
     "服务器未确认退出，登录链接可能仍然有效。请联网后打开该链接，再退出一次。",
