@@ -13,6 +13,8 @@ import {
   type MessageTarget,
   type Navigation,
 } from "./navigation.js";
+import { RequestBadge } from "./people/badges.js";
+import { Profiles } from "./people/profiles.js";
 import { ChatRoot, type ChatRootProps } from "./root.js";
 import { SidebarViews, type SidebarView } from "./sidebar.js";
 
@@ -42,7 +44,7 @@ function Layout({
   header,
   footer,
 }: ChatProps): ReactNode {
-  const { strings } = useConfig();
+  const { strings, Contacts, AccountSettings } = useConfig();
   const [chosen, setChosen] = useState<{ id: string; at?: MessageTarget }>({
     id: "",
   });
@@ -79,9 +81,23 @@ function Layout({
   }, [open]);
   const views: SidebarView[] = [
     ...useFindViews(communityOf(open) ?? open, select),
+    {
+      key: "contacts",
+      icon: "members",
+      title: strings.contacts,
+      badge: <RequestBadge />,
+      content: <Contacts />,
+    },
+    {
+      key: "settings",
+      icon: "settings",
+      title: strings.accountSettings,
+      content: <AccountSettings />,
+    },
   ];
   return (
     <NavigationContext.Provider value={navigation}>
+<Profiles>
       <div className="qr-layout" data-open={open !== ""}>
         <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>
           <Guard>{header}</Guard>
@@ -104,6 +120,7 @@ function Layout({
           </div>
         )}
       </div>
+</Profiles>
     </NavigationContext.Provider>
   );
 }

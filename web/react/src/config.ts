@@ -27,6 +27,7 @@ export interface Config extends Required<Components>, CallSettings {
   reactions: readonly string[];
   backButton: boolean;
   mediaUrl?: (url: string) => string | undefined;
+  uploadAvatar?: (photo: Blob) => Promise<string>;
 }
 
 export const ConfigContext = createContext<Config | undefined>(undefined);

@@ -1,4 +1,4 @@
-import { Notify, Online, type Chat } from "@quorate/client";
+import { Join, Notify, Role, type Chat } from "@quorate/client";
 import type { ReactNode } from "react";
 import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
@@ -6,13 +6,17 @@ import { Menu, MenuItem } from "./dialog.js";
 import { useChatFields } from "./hooks/chats.js";
 import {
   useConnection,
-  useConversationInfo,
   useName,
   usePerson,
+  useRights,
   useTyping,
 } from "./hooks/index.js";
 import { useSession } from "./hooks/provider.js";
 import { IconButton } from "./icon.js";
+import { useNavigation } from "./navigation.js";
+import { JoinRequestCount } from "./people/badges.js";
+import { GroupBars } from "./people/group-bars.js";
+import { presenceText } from "./people/presence.js";
 import type { ConversationHeaderProps } from "./props.js";
 
 const shownFields = [
@@ -35,9 +39,13 @@ export function ConversationHeader({
   const { CallButtons, strings } = useConfig();
   const { client, report } = useSession();
   const chat = useChatFields(conversation, shownFields);
+  const rights = useRights(conversation);
+  const { openProfile } = useNavigation();
+  const showPeer = chat?.peer && openProfile && (() => openProfile(chat.peer));
   const subtitle = useSubtitle(conversation, chat);
   const conversations = [conversation];
   return (
+<>
     <div className="qr-header">
       {onBack && (
         <IconButton
@@ -47,14 +55,15 @@ export function ConversationHeader({
           onClick={onBack}
         />
       )}
-      {chat && <ChatAvatar chat={chat} />}
+      {showPeer ? (
+<button type="button" className="qr-header-profile" aria-label={strings.profile} title={strings.profile} onClick={showPeer}>
+<ChatAvatar chat={chat} />
+</button>
+) : (chat && <ChatAvatar chat={chat} />)}
       <div className="qr-row-body">
         <h2 className="qr-title" dir="auto">
-          {chat === null ? (
-            <UnlistedName conversation={conversation} />
-          ) : (
-            chat && titleOf(chat, strings)
-          )}
+          {/* Rooms and topics are not in the chat list. */}
+{chat ? titleOf(chat, strings) : chat === null && rights.info?.name}
         </h2>
         <small className="qr-subtitle" dir="auto">
           {subtitle}
@@ -68,15 +77,19 @@ export function ConversationHeader({
           onClick={onSearch}
         />
       )}
-      {onMembers && chat && !chat.peer && (
+      {onMembers && (chat ? !chat.peer : chat === null && rights.role !== Role.UNSPECIFIED) && (
+<span className="qr-with-badge">
         <IconButton
           icon="members"
           label={strings.members}
           onClick={onMembers}
         />
+{rights.may("approve") && rights.info?.policy?.join === Join.APPROVAL && <JoinRequestCount conversation={conversation} />}
+</span>
       )}
       {chat && (
         <Menu icon="more" label={strings.chatOptions}>
+{showPeer && <MenuItem icon="person" label={strings.viewProfile} onClick={showPeer} />}
           <MenuItem
             icon="pin"
             label={chat.pinned ? strings.unpin : strings.pin}
@@ -101,12 +114,9 @@ export function ConversationHeader({
         </Menu>
       )}
     </div>
+<GroupBars conversation={conversation} />
+</>
   );
-}
-
-/** Rooms and topics are not in the chat list. */
-function UnlistedName({ conversation }: { conversation: string }): ReactNode {
-  return useConversationInfo(conversation).info?.name;
 }
 
 function useSubtitle(
@@ -122,9 +132,5 @@ function useSubtitle(
     return status === "connecting" ? strings.connecting : "";
   if (typist) return strings.typing(typist, typists.length - 1);
   if (!chat?.peer) return chat ? strings.memberCount(chat.memberCount) : "";
-  if (!presence?.online) return "";
-  if (presence.online === Online.YES) return strings.online;
-  return presence.seenMillis
-    ? strings.lastSeen(formats.recent(presence.seenMillis))
-    : strings.offline;
+  return presenceText(presence, strings, formats);
 }

@@ -7,7 +7,6 @@ import { useClearUnreadMark } from "./hooks/find/unread-mark.js";
 import { useClient } from "./hooks/provider.js";
 import { useRequest, useStable } from "./hooks/resource.js";
 import { onEscape } from "./keyboard.js";
-import { Members } from "./members.js";
 import { MessageList } from "./message-list/list.js";
 import {
   NavigationContext,
@@ -44,7 +43,7 @@ function OpenConversation({
   onBack,
   autoFocus,
 }: ConversationViewProps): ReactNode {
-  const { strings, ConversationHeader, ThreadNotice, Composer, PinnedBar } = useConfig();
+  const { strings, ConversationHeader, Members, ThreadNotice, Composer, PinnedBar } = useConfig();
   const [panels, setPanels] = useState<readonly SidePanel[]>([]);
   const [target, setTarget] = useState<MessageTarget>();
   const [handled, setHandled] = useState<MessageTarget>();

@@ -45,7 +45,8 @@ export function Dialog({
       aria-label={label}
       onCancel={(event) => {
         event.stopPropagation();
-        onClose();
+        // A file input sends this event too, when its chooser is dismissed.
+        if (event.target === ref.current) onClose();
       }}
       onKeyDown={(event) => {
         event.stopPropagation();

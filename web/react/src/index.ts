@@ -15,7 +15,6 @@ export {
 export { denialText, errorText } from "./error-text.js";
 export { en, type Strings } from "./locales/en.js";
 export { zh } from "./locales/zh.js";
-export { Members, type MembersProps } from "./members.js";
 export { Attachment } from "./message/attachment.js";
 export { MessageContent } from "./message/content.js";
 export { Markdown } from "./message/markdown.js";

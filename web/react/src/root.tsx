@@ -40,6 +40,7 @@ import { MessageContent } from "./message/content.js";
 import { Markdown } from "./message/markdown.js";
 import { MessageView } from "./message/view.js";
 import { NewChat } from "./new-chat.js";
+import { Profiles } from "./people/profiles.js";
 import { useToday } from "./today.js";
 
 /** The props of `ChatRoot`. Define objects and functions outside of render: a new one renders all rows again. */
@@ -59,6 +60,11 @@ export interface ChatRootProps extends CallSettings {
    * By default none is loaded, because its host would learn who reads it. Uploaded files do not need this.
    */
   mediaUrl?: (url: string) => string | undefined;
+  /**
+   * Stores a user's or a group's photo, a small JPEG, and returns a URL of at most 512 bytes that `mediaUrl` allows.
+   * The cluster keeps only that URL. Without this function, users cannot choose photos.
+   */
+  uploadAvatar?: (photo: Blob) => Promise<string>;
   /** Whether the browser's Back button closes dialogs, panels and the chat. Turn it off in an embedded widget. Default: true. */
   backButton?: boolean;
   className?: string;
@@ -95,6 +101,7 @@ export function ChatRoot({
   components,
   reactions = defaultReactions,
   mediaUrl,
+  uploadAvatar,
   backButton = true,
   calls,
   callMedia,
@@ -115,10 +122,11 @@ export function ChatRoot({
       reactions,
       backButton,
       mediaUrl,
+      uploadAvatar,
       calls,
       callMedia,
     }),
-    [components, chinese, strings, formats, reactions, backButton, mediaUrl, calls, callMedia],
+    [components, chinese, strings, formats, reactions, backButton, mediaUrl, uploadAvatar, calls, callMedia],
   );
   useForeground();
   const hidden = isSignedOut(useConnection().error);
@@ -136,7 +144,7 @@ export function ChatRoot({
         {!hidden && <CallHost />}
         {!hidden && (
           <MediaProvider>
-            <Guard>{children}</Guard>
+            <Profiles><Guard>{children}</Guard></Profiles>
           </MediaProvider>
         )}
         <ErrorToast />

@@ -65,7 +65,7 @@ function Actions({
   contact: ReturnType<typeof useContact>["contact"];
   takesRequests: boolean;
 }): ReactNode {
-  const { strings, ReportDialog } = useConfig();
+  const { strings, CallButtons, ReportDialog } = useConfig();
   const { openChat } = useNavigation();
   const actions = useContactActions(user);
   const { error, run } = useAction();
@@ -98,6 +98,7 @@ function Actions({
             {strings.sendMessageTo}
           </Button>
         )}
+        {!blocked && <CallButtons user={user} onCall={onClose} />}
         {stranger && takesRequests && (
           <Button onClick={() => ask("add")}>{strings.addFriend}</Button>
         )}
