@@ -123,9 +123,10 @@ class BackStack {
     if (depth > wanted) return this.#goBack(depth - wanted);
     if (!this.#changed) return;
     this.#changed = false;
-    if (wanted < this.#layers.length && !routed)
-      this.#write("replaceState", { routed: true });
-    else if (depth > 0 && depth < wanted) this.#write("replaceState", {});
+    const byRouter = wanted < this.#layers.length;
+    // Writing it again restores a mark that the router has replaced.
+    if (byRouter !== !!routed || (depth > 0 && depth < wanted))
+      this.#write("replaceState", { routed: byRouter });
     for (let next = depth + 1; next <= wanted; next++)
       this.#write("pushState", { depth: next });
   }

@@ -10,6 +10,7 @@ import {
 } from "@quorate/react";
 import { StrictMode, useState } from "react";
 import { createRoot } from "react-dom/client";
+import { ChatWithSetup, type Setup } from "./find-app.js";
 
 /** What the page shows. */
 export interface View {
@@ -19,6 +20,8 @@ export interface View {
   locale?: string;
   dir?: "rtl";
   calls?: boolean;
+  /** Shows `Chat` as this says, and ignores `conversation`. */
+  setup?: Setup;
   /** Shows only a message list, with this page size. */
   pageSize?: number;
   /** The name of the store, or "" for none. Default: the user. */
@@ -66,6 +69,7 @@ function App({
   locale,
   dir,
   calls,
+  setup,
   pageSize,
   database = user,
   conversation: first,
@@ -81,7 +85,9 @@ function App({
       store={store}
       locale={locale}
     >
-      {pageSize ? (
+      {setup ? (
+        <ChatWithSetup {...setup} />
+      ) : pageSize ? (
         <ChatRoot>
           <MessageList conversation={conversation} pageSize={pageSize} />
         </ChatRoot>
