@@ -72,7 +72,7 @@ function Hearts({ total }: { total: number }): ReactNode {
 
 /** A dialog with a live room's viewers. */
 export function Viewers({ conversation, onClose }: ViewersProps): ReactNode {
-  const { strings, Avatar } = useConfig();
+  const { strings, Avatar, MemberMenu } = useConfig();
   const { openProfile } = useNavigation();
   const viewers = useViewers(conversation);
   return (
@@ -96,7 +96,7 @@ export function Viewers({ conversation, onClose }: ViewersProps): ReactNode {
               </span>
             </>
           );
-          return openProfile ? (
+          const row = openProfile ? (
             <button
               type="button"
               className="qr-row"
@@ -109,6 +109,12 @@ export function Viewers({ conversation, onClose }: ViewersProps): ReactNode {
             </button>
           ) : (
             <div className="qr-row">{content}</div>
+          );
+          return (
+            <div className="qr-person">
+              {row}
+              <MemberMenu conversation={conversation} user={user} />
+            </div>
           );
         }}
       </PagedList>
