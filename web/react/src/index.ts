@@ -25,7 +25,13 @@ export { ChatRoot, type ChatRootProps } from "./root.js";
 export { Search, type SearchProps } from "./search.js";
 export { Thread, type ThreadProps } from "./thread.js";
 export type * from "./props.js";
-export { useNavigation, type Navigation } from "./navigation.js";
+export { useCloseOnBack } from "./history.js";
+export {
+  useNavigation,
+  type MessageTarget,
+  type Navigation,
+  type SidePanel,
+} from "./navigation.js";
 
 export * from "./actions/components.js";
 export type * from "./actions/props.js";

@@ -163,7 +163,7 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean, onMove: (pos
 
   /** Loads and shows a message, and returns it. */
   const jumpTo = useStable(
-    async (target: TimelineTarget, align: Goal["align"] = "center", offset = 0) => {
+    async (target: TimelineTarget, align: Goal["align"] = "center", offset: number = 0) => {
       const jump = ++state.jumps;
       const wasPlaced = !state.jumping;
       state.jumping = true;
