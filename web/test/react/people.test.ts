@@ -66,7 +66,7 @@ describe.runIf(hasChromium)("people and groups", () => {
     await inspect("profile");
     await press("Send message");
     await shows(page, ".qr-title").toEqual(["Bobby"]);
-    await page.keyboard.press("Escape");
+    await page.locator("textarea").press("Escape");
     await shows(page, ".qr-request > p").toEqual(["We met at the lake"]);
     await inspect("contacts");
 
@@ -113,7 +113,7 @@ describe.runIf(hasChromium)("people and groups", () => {
       { profile: { name: "Ann Lee", befriend: Befriend.NOBODY }, presence: { status: "Hiking" } },
     ]);
     await shows(page, ".qr-device b").toEqual(["laptop", "phone"]);
-    await page.keyboard.press("Escape");
+    await page.locator("textarea").press("Escape");
     await inspect("settings");
     await button("Sign out phone").click();
     await press("Sign out");
@@ -121,7 +121,7 @@ describe.runIf(hasChromium)("people and groups", () => {
     await expect.poll(() => phone.error).toBeDefined();
 
     await stage.page.evaluate((view) => window.show(view), { user, options, conversation: ann.id, locale: "zh-CN" });
-    await page.getByText("A secret").first().waitFor();
+    await page.getByText("A secret").first().waitFor({ state: "attached" });
     await ann.client.signOut({ device: "laptop" });
     await shows(page, "main").toEqual([expect.stringMatching(/^[^a-z]*你已结束本次登录。$/i)]);
   });

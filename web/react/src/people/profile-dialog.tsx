@@ -5,6 +5,7 @@ import { Dialog } from "../dialog.js";
 import { usePerson } from "../hooks/people.js";
 import { useAction } from "../hooks/people/action.js";
 import { useContact, useContactActions } from "../hooks/people/contact.js";
+import { isKnown } from "../hooks/people/suggestions.js";
 import { useUser } from "../hooks/provider.js";
 import { useNavigation } from "../navigation.js";
 import { CopyableId } from "./copyable-id.js";
@@ -14,7 +15,8 @@ import type { ProfileDialogProps } from "./props.js";
 
 export function ProfileDialog({ user, onClose }: ProfileDialogProps): ReactNode {
   const { strings, formats, Avatar, AccountSettings } = useConfig();
-  const { profile, presence } = usePerson(user) ?? {};
+  const person = usePerson(user);
+  const { profile, presence } = person ?? {};
   const { contact, loaded, error } = useContact(user);
   const own = useUser() === user;
   const name = profile?.name || user;
@@ -34,7 +36,9 @@ export function ProfileDialog({ user, onClose }: ProfileDialogProps): ReactNode 
             <div className="qr-row-body">
               <b dir="auto">{contact?.remark ? `${contact.remark} (${name})` : name}</b>
               <CopyableId id={user} />
-              <small>{presenceText(presence, strings, formats)}</small>
+              <small>
+{/* Every id has a profile, so this is the only sign of a typing error. */}
+{presence?.online && !isKnown(person!) ? strings.neverSignedIn : presenceText(presence, strings, formats)}</small>
             </div>
           </div>
           {presence?.status && <p dir="auto">{presence.status}</p>}

@@ -92,9 +92,9 @@ export function UserPicker({
             add(parts.slice(0, -1), parts.at(-1));
           }}
           onKeyDown={onKeyDown}
-          onBlur={() => {
-            // A typed id counts without Enter. The beginning of somebody's name does not.
-            if (document.hasFocus() && options[0]?.user === query) add([query]);
+          onBlur={({ target }) => {
+            // In a form, a typed id counts without Enter. The beginning of somebody's name does not.
+            if (target.form && document.hasFocus() && options[0]?.user === query) add([query]);
           }}
         />
       </div>
