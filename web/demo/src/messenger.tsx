@@ -17,7 +17,14 @@ import {
   useEffect,
   type ReactNode,
 } from "react";
-import { followSignOut, forget, needsLink, signOut, uploadAvatar, type Account } from "./account.js";
+import {
+  followSignOut,
+  forget,
+  needsLink,
+  signOut,
+  uploadAvatar,
+  type Account,
+} from "./account.js";
 import type { Preferences } from "./preferences.js";
 import { SignIn } from "./sign-in.js";
 
@@ -51,7 +58,9 @@ function onHashChange(listener: () => void): () => void {
 
 /** Allows the app's own files, such as photos of users. Only the path counts, so no other host learns who reads a message. */
 function mediaUrl(url: string): string | undefined {
-  const path = URL.canParse(url, location.href) ? new URL(url, location.href).pathname : "";
+  const path = URL.canParse(url, location.href)
+    ? new URL(url, location.href).pathname
+    : "";
   return path.startsWith("/files/") ? path : undefined;
 }
 
@@ -65,9 +74,18 @@ function RoutedChat(props: Props): ReactNode {
   }, [signedOut, props.store]);
   const client = useClient();
   const user = useUser();
-  useEffect(() => followSignOut(user, client, props.store), [user, client, props.store]);
+  useEffect(
+    () => followSignOut(user, client, props.store),
+    [user, client, props.store],
+  );
   if (needsLink ? status === "ended" : signedOut)
-    return <SignIn preferences={props.preferences} error={error} onSignedIn={() => location.replace(location.pathname)} />;
+    return (
+      <SignIn
+        preferences={props.preferences}
+        error={error}
+        onSignedIn={() => location.replace(location.pathname)}
+      />
+    );
   return (
     <Chat
       conversation={new URLSearchParams(hash.slice(1)).get("chat") ?? ""}

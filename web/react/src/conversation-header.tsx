@@ -45,77 +45,97 @@ export function ConversationHeader({
   const subtitle = useSubtitle(conversation, chat);
   const conversations = [conversation];
   return (
-<>
-    <div className="qr-header">
-      {onBack && (
-        <IconButton
-          icon="back"
-          className="qr-back"
-          label={strings.back}
-          onClick={onBack}
-        />
-      )}
-      {showPeer ? (
-<button type="button" className="qr-header-profile" aria-label={strings.profile} title={strings.profile} onClick={showPeer}>
-<ChatAvatar chat={chat} />
-</button>
-) : (chat && <ChatAvatar chat={chat} />)}
-      <div className="qr-row-body">
-        <h2 className="qr-title" dir="auto">
-          {/* Rooms and topics are not in the chat list. */}
-{chat ? titleOf(chat, strings) : chat === null && rights.info?.name}
-        </h2>
-        <small className="qr-subtitle" dir="auto">
-          {subtitle}
-        </small>
+    <>
+      <div className="qr-header">
+        {onBack && (
+          <IconButton
+            icon="back"
+            className="qr-back"
+            label={strings.back}
+            onClick={onBack}
+          />
+        )}
+        {showPeer ? (
+          <button
+            type="button"
+            className="qr-header-profile"
+            aria-label={strings.profile}
+            title={strings.profile}
+            onClick={showPeer}
+          >
+            <ChatAvatar chat={chat} />
+          </button>
+        ) : (
+          chat && <ChatAvatar chat={chat} />
+        )}
+        <div className="qr-row-body">
+          <h2 className="qr-title" dir="auto">
+            {/* Rooms and topics are not in the chat list. */}
+            {chat ? titleOf(chat, strings) : chat === null && rights.info?.name}
+          </h2>
+          <small className="qr-subtitle" dir="auto">
+            {subtitle}
+          </small>
+        </div>
+        <CallButtons conversation={conversation} />
+        {onSearch && (
+          <IconButton
+            icon="search"
+            label={strings.searchChat}
+            onClick={onSearch}
+          />
+        )}
+        {onMembers &&
+          (chat
+            ? !chat.peer
+            : chat === null && rights.role !== Role.UNSPECIFIED) && (
+            <span className="qr-with-badge">
+              <IconButton
+                icon="members"
+                label={strings.members}
+                onClick={onMembers}
+              />
+              {rights.may("approve") &&
+                rights.info?.policy?.join === Join.APPROVAL && (
+                  <JoinRequestCount conversation={conversation} />
+                )}
+            </span>
+          )}
+        {chat && (
+          <Menu icon="more" label={strings.chatOptions}>
+            {showPeer && (
+              <MenuItem
+                icon="person"
+                label={strings.viewProfile}
+                onClick={showPeer}
+              />
+            )}
+            <MenuItem
+              icon="pin"
+              label={chat.pinned ? strings.unpin : strings.pin}
+              onClick={() =>
+                void client
+                  .call("setChats", { conversations, pinned: !chat.pinned })
+                  .catch(report)
+              }
+            />
+            <MenuItem
+              icon={isMuted(chat) ? "bell" : "muted"}
+              label={isMuted(chat) ? strings.unmute : strings.mute}
+              onClick={() =>
+                void client
+                  .call("setNotify", {
+                    conversations,
+                    notify: isMuted(chat) ? Notify.ALL : Notify.QUIET,
+                  })
+                  .catch(report)
+              }
+            />
+          </Menu>
+        )}
       </div>
-      <CallButtons conversation={conversation} />
-      {onSearch && (
-        <IconButton
-          icon="search"
-          label={strings.searchChat}
-          onClick={onSearch}
-        />
-      )}
-      {onMembers && (chat ? !chat.peer : chat === null && rights.role !== Role.UNSPECIFIED) && (
-<span className="qr-with-badge">
-        <IconButton
-          icon="members"
-          label={strings.members}
-          onClick={onMembers}
-        />
-{rights.may("approve") && rights.info?.policy?.join === Join.APPROVAL && <JoinRequestCount conversation={conversation} />}
-</span>
-      )}
-      {chat && (
-        <Menu icon="more" label={strings.chatOptions}>
-{showPeer && <MenuItem icon="person" label={strings.viewProfile} onClick={showPeer} />}
-          <MenuItem
-            icon="pin"
-            label={chat.pinned ? strings.unpin : strings.pin}
-            onClick={() =>
-              void client
-                .call("setChats", { conversations, pinned: !chat.pinned })
-                .catch(report)
-            }
-          />
-          <MenuItem
-            icon={isMuted(chat) ? "bell" : "muted"}
-            label={isMuted(chat) ? strings.unmute : strings.mute}
-            onClick={() =>
-              void client
-                .call("setNotify", {
-                  conversations,
-                  notify: isMuted(chat) ? Notify.ALL : Notify.QUIET,
-                })
-                .catch(report)
-            }
-          />
-        </Menu>
-      )}
-    </div>
-<GroupBars conversation={conversation} />
-</>
+      <GroupBars conversation={conversation} />
+    </>
   );
 }
 

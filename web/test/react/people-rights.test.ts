@@ -26,7 +26,8 @@ import { Cluster } from "../lib/cluster.js";
 
 const zh = { ...en, ...chinese };
 const cluster = Cluster.forTests({ args: ["--nodes=1"] });
-const api = (route: string, body: unknown) => cluster.admin("POST", route, body);
+const api = (route: string, body: unknown) =>
+  cluster.admin("POST", route, body);
 let ann: Client;
 let bob: Client;
 let cache: RightsCache;
@@ -35,7 +36,12 @@ beforeAll(async () => {
   const { id: app, key } = cluster.app;
   const { servers } = cluster;
   const signIn = async (user: string) =>
-    connect({ servers, app, token: await signToken({ app, key, user }), WebSocket });
+    connect({
+      servers,
+      app,
+      token: await signToken({ app, key, user }),
+      WebSocket,
+    });
   [ann, bob] = await Promise.all([signIn("ann"), signIn("bob")]);
   const errors: unknown[] = [];
   const report = (error: unknown) => void errors.push(error);
@@ -56,8 +62,27 @@ async function follow(conversation: string): Promise<() => Rights> {
   return () => cache.get(conversation);
 }
 
-const kinds = ["basic", "work", "public", "meeting", "community", "topic", "live"];
-const standings = ["owner", "manager", "muted manager", "member", "role", "muted", "all muted", "read-only", "stranger", "banned"];
+const kinds = [
+  "basic",
+  "work",
+  "public",
+  "meeting",
+  "community",
+  "topic",
+  "live",
+];
+const standings = [
+  "owner",
+  "manager",
+  "muted manager",
+  "member",
+  "role",
+  "muted",
+  "all muted",
+  "read-only",
+  "stranger",
+  "banned",
+];
 const targets = ["removed", "muted", "banned", "appointed"];
 
 /** Creates a conversation in which Ann has a standing, with one message of Bob's. */
@@ -69,58 +94,127 @@ async function arrange(kind: string, standing: string) {
     id: group,
     preset: kind === "basic" ? undefined : `PRESET_${preset.toUpperCase()}`,
     owner: standing === "owner" ? "ann" : "boss",
-    members: kind === "live" ? [] : ["bob", ...targets, ...(standing === "stranger" ? [] : ["ann"])],
+    members:
+      kind === "live"
+        ? []
+        : ["bob", ...targets, ...(standing === "stranger" ? [] : ["ann"])],
     managers: manager ? ["ann"] : [],
     policy: manager ? { managers: true } : {},
   });
   let id = group;
   if (kind === "topic") {
     await api("create_topic", { conversation: group });
-    id = (await bob.call("listTopics", { conversation: group })).topics[0]!.conversation!.id;
+    id = (await bob.call("listTopics", { conversation: group })).topics[0]!
+      .conversation!.id;
   }
   const message = await bob.conversation(id).send("hello");
   const [conversation, users] = [group, ["ann"]];
   if (standing === "role") {
-    const permissions = ["REMOVE", "MUTE", "RECALL", "EDIT", "PIN", "SPEAK"].map((name) => `PERMISSION_${name}`);
-    await api("set_policy", { conversation, policy: { speak: "WHO_OWNER", roles: { helper: { permissions } } } });
+    const permissions = [
+      "REMOVE",
+      "MUTE",
+      "RECALL",
+      "EDIT",
+      "PIN",
+      "SPEAK",
+    ].map((name) => `PERMISSION_${name}`);
+    await api("set_policy", {
+      conversation,
+      policy: { speak: "WHO_OWNER", roles: { helper: { permissions } } },
+    });
     await api("set_member", { conversation, user: "ann", title: "helper" });
   }
   if (standing.startsWith("muted")) await api("mute", { conversation, users });
-  if (standing === "all muted") await api("update_conversation", { conversation: id, muted: true });
-  if (standing === "read-only") await api("set_policy", { conversation, policy: { speak: "WHO_MANAGER" } });
+  if (standing === "all muted")
+    await api("update_conversation", { conversation: id, muted: true });
+  if (standing === "read-only")
+    await api("set_policy", { conversation, policy: { speak: "WHO_MANAGER" } });
   if (standing === "banned") await api("ban", { conversation, users });
   return { id, message: message.id };
 }
 
 /** Tries everything as Ann, and returns where the rights have promised something else. */
-async function compare(conversation: string, id: string, skip: string[] = []): Promise<string[]> {
+async function compare(
+  conversation: string,
+  id: string,
+  skip: string[] = [],
+): Promise<string[]> {
   const rights = (await follow(conversation))();
   const talk = ann.conversation(conversation);
   const may = (action: Action) => rights.may(action);
-  const [theirs] = (await bob.call("getMessages", { conversation, ids: [id] })).messages;
-  const [target] = (await bob.call("getMembers", { conversation, users: ["muted"] })).members;
+  const [theirs] = (await bob.call("getMessages", { conversation, ids: [id] }))
+    .messages;
+  const [target] = (
+    await bob.call("getMembers", { conversation, users: ["muted"] })
+  ).members;
   const above = rights.outranks("muted", target);
   const attempts: [string, boolean, () => Promise<unknown>][] = [
     ["send", may("send"), () => talk.send("hi")],
-    ["mentionAll", may("mentionAll") && may("speak"), () => talk.send({ ...text("all"), mentionAll: true })],
+    [
+      "mentionAll",
+      may("mentionAll") && may("speak"),
+      () => talk.send({ ...text("all"), mentionAll: true }),
+    ],
     ["react", may("react"), () => talk.call("react", { id, emoji: "👍" })],
     ["pin", may("pin"), () => talk.call("pinMessage", { id })],
-    ["call", may("call"), () => talk.call("startCall", { users: ["bob"], onlineOnly: true, timeoutSeconds: 1 })],
-    ["disappear", may("disappear"), () => talk.call("setDisappearing", { seconds: 3600 })],
-    ["change", may("change"), () => talk.call("updateConversation", { name: "New" })],
-    ["nickname", may("nickname"), () => talk.call("setMember", { nickname: "Annie" })],
+    [
+      "call",
+      may("call"),
+      () =>
+        talk.call("startCall", {
+          users: ["bob"],
+          onlineOnly: true,
+          timeoutSeconds: 1,
+        }),
+    ],
+    [
+      "disappear",
+      may("disappear"),
+      () => talk.call("setDisappearing", { seconds: 3600 }),
+    ],
+    [
+      "change",
+      may("change"),
+      () => talk.call("updateConversation", { name: "New" }),
+    ],
+    [
+      "nickname",
+      may("nickname"),
+      () => talk.call("setMember", { nickname: "Annie" }),
+    ],
     ["topics", may("topics"), () => talk.call("createTopic", {})],
-    ["invite", may("invite"), () => talk.call("addMembers", { users: ["new"] })],
+    [
+      "invite",
+      may("invite"),
+      () => talk.call("addMembers", { users: ["new"] }),
+    ],
     ["approve", may("approve"), () => talk.call("listJoinRequests", {})],
-    ["remove", may("remove") && above, () => talk.call("removeMembers", { users: ["removed"] })],
-    ["mute", may("mute") && above, () => talk.call("mute", { users: ["muted"] }).then(requireAll)],
+    [
+      "remove",
+      may("remove") && above,
+      () => talk.call("removeMembers", { users: ["removed"] }),
+    ],
+    [
+      "mute",
+      may("mute") && above,
+      () => talk.call("mute", { users: ["muted"] }).then(requireAll),
+    ],
     ["ban", may("ban") && above, () => talk.call("ban", { users: ["banned"] })],
-    ["appoint", may("appoint") && above, () => talk.call("setRole", { user: "appointed", role: Role.MEMBER })],
-    ["configure", may("configure"), () => talk.call("setPolicy", { policy: { recallSeconds: 60 } })],
+    [
+      "appoint",
+      may("appoint") && above,
+      () => talk.call("setRole", { user: "appointed", role: Role.MEMBER }),
+    ],
+    [
+      "configure",
+      may("configure"),
+      () => talk.call("setPolicy", { policy: { recallSeconds: 60 } }),
+    ],
     ["edit", rights.mayEdit(theirs!), () => talk.edit(theirs!, "changed")],
     ["recall", rights.mayRecall(theirs!), () => talk.recall(id)],
   ];
-  const leave = () => talk.call("removeMembers", { users: ["ann"] }).then(requireAll);
+  const leave = () =>
+    talk.call("removeMembers", { users: ["ann"] }).then(requireAll);
   const destroy = () => talk.call("destroyConversation", {});
   // After either of these, nothing else can be tried.
   if (!may("leave")) attempts.push(["leave", false, leave]);
@@ -133,24 +227,35 @@ async function compare(conversation: string, id: string, skip: string[] = []): P
       () => "allowed",
       (error: Error) => `refused: ${error.message}`,
     );
-    if (promised !== (outcome === "allowed")) differences.push(`${name} is ${outcome}`);
+    if (promised !== (outcome === "allowed"))
+      differences.push(`${name} is ${outcome}`);
   }
   return differences;
 }
 
-test.for(kinds)("fault 12: in a %s conversation, each rank is offered exactly what the cluster allows", async (kind) => {
-  const differences = await Promise.all(
-    standings
-      .filter((standing) => kind !== "live" || !/manager|role|stranger/.test(standing))
-      .map(async (standing) => {
-        const { id, message } = await arrange(kind, standing);
-        // Rooms and topics get no requests to join, though their empty list can be read.
-        const found = await compare(id, message, /live|topic/.test(kind) ? ["approve"] : []);
-        return found.map((difference) => `${standing}: ${difference}`);
-      }),
-  );
-  expect(differences.flat()).toEqual([]);
-});
+test.for(kinds)(
+  "fault 12: in a %s conversation, each rank is offered exactly what the cluster allows",
+  async (kind) => {
+    const differences = await Promise.all(
+      standings
+        .filter(
+          (standing) =>
+            kind !== "live" || !/manager|role|stranger/.test(standing),
+        )
+        .map(async (standing) => {
+          const { id, message } = await arrange(kind, standing);
+          // Rooms and topics get no requests to join, though their empty list can be read.
+          const found = await compare(
+            id,
+            message,
+            /live|topic/.test(kind) ? ["approve"] : [],
+          );
+          return found.map((difference) => `${standing}: ${difference}`);
+        }),
+    );
+    expect(differences.flat()).toEqual([]);
+  },
+);
 
 test("fault 12: a direct chat, before and after a block", async () => {
   const { id } = await bob.call("openPair", { user: "ann" });
@@ -159,35 +264,49 @@ test("fault 12: a direct chat, before and after a block", async () => {
   expect(await compare(id, first, ["nickname"])).toEqual([]); // the kit has remarks instead
   const rights = await follow(id);
   await ann.call("blockUsers", { users: ["bob"] });
-  await expect.poll(() => rights().denial("send")).toEqual({ reason: "blocked" });
+  await expect
+    .poll(() => rights().denial("send"))
+    .toEqual({ reason: "blocked" });
   expect(await compare(id, second)).toEqual([]);
   await ann.call("blockUsers", { users: ["bob"], unblock: true });
   await expect.poll(() => rights().may("send")).toBe(true);
 });
 
 test("fault 12: rights follow mutes, slow mode, removal and the time to recall", async () => {
-  const { id: conversation } = await bob.call("createConversation", { members: ["ann"], policy: { recallSeconds: 1 } });
+  const { id: conversation } = await bob.call("createConversation", {
+    members: ["ann"],
+    policy: { recallSeconds: 1 },
+  });
   const topic = (await bob.call("createTopic", { conversation })).id;
   const talk = ann.conversation(conversation);
   const [rights, inTopic] = [await follow(conversation), await follow(topic)];
-  const reasons = () => expect.poll(() => [rights, inTopic].map((one) => one().denial("send")?.reason));
+  const reasons = () =>
+    expect.poll(() =>
+      [rights, inTopic].map((one) => one().denial("send")?.reason),
+    );
   const users = ["ann"];
 
   await talk.send("oops");
   const [own] = (await talk.history()).messages;
-  expect(Math.abs(rights().recallUntil(own!) - Number(own!.timestampMillis) - 1000)).toBeLessThan(500);
+  expect(
+    Math.abs(rights().recallUntil(own!) - Number(own!.timestampMillis) - 1000),
+  ).toBeLessThan(500);
 
   const before = rights();
   await api("mute", { conversation, users, seconds: 2 });
   await reasons().toEqual(["muted", "muted"]);
   const muted = rights();
   expect(muted).not.toBe(before);
-  expect(denialText(muted.denial("send")!, zh, new Formats("zh"))).toMatch(/^你已被禁言至 \d/);
+  expect(denialText(muted.denial("send")!, zh, new Formats("zh"))).toMatch(
+    /^你已被禁言至 \d/,
+  );
   await expect.poll(() => rights() !== muted).toBe(true); // so components render again
   await reasons().toEqual([undefined, undefined]);
 
   await expect.poll(() => rights().mayRecall(own!)).toBe(false);
-  await expect(talk.recall(own!.id).catch((error) => errorText(error, zh))).resolves.toBe("已超过可撤回的时间。");
+  await expect(
+    talk.recall(own!.id).catch((error) => errorText(error, zh)),
+  ).resolves.toBe("已超过可撤回的时间。");
 
   await api("set_policy", { conversation, policy: { slow_seconds: 3600 } });
   await expect.poll(() => rights().info?.policy?.slowSeconds).toBe(3600);
@@ -207,9 +326,15 @@ test("fault 12: rights follow mutes, slow mode, removal and the time to recall",
 });
 
 test("slow mode is known after a reload, and nothing is locked before the load", async () => {
-  const { id } = await bob.call("createConversation", { members: ["ann"], policy: { slowSeconds: 3600 } });
+  const { id } = await bob.call("createConversation", {
+    members: ["ann"],
+    policy: { slowSeconds: 3600 },
+  });
   await ann.conversation(id).send("one");
-  expect([cache.get(id).may("send"), cache.get(id).may("pin")]).toEqual([true, false]);
+  expect([cache.get(id).may("send"), cache.get(id).may("pin")]).toEqual([
+    true,
+    false,
+  ]);
   const denial = (await follow(id))().denial("send");
   expect(denial?.reason).toBe("slowMode");
   expect(denial!.until! - Date.now()).toBeGreaterThan(3_500_000);
@@ -222,13 +347,16 @@ test("fault 12: the cluster's refusals are told apart, and every code has a Chin
   });
   await bob.call("setProfile", { befriend: Befriend.NOBODY });
   await bob.call("ban", { conversation: id, users: ["eve"] });
-  const closed = (await bob.call("createConversation", { join: Join.INVITED })).id;
+  const closed = (await bob.call("createConversation", { join: Join.INVITED }))
+    .id;
   const refusals = await Promise.all(
     [
       ann.conversation(id).send("hi"),
       bob.conversation(id).remove(["bob"]),
       bob.conversation(id).add(["eve"]),
-      bob.call("addMembers", { conversation: id, users: ["eve", "ann", "cat"] }).then(requireAll),
+      bob
+        .call("addMembers", { conversation: id, users: ["eve", "ann", "cat"] })
+        .then(requireAll),
       ann.call("addFriend", { user: "bob" }),
       ann.call("requestJoin", { conversation: closed }),
     ].map((request) => request.catch((error) => errorText(error, en))),
@@ -245,6 +373,9 @@ test("fault 12: the cluster's refusals are told apart, and every code has a Chin
     const error = errorOf({ code, text: "refused by the app: " } as never);
     expect(errorText(error, zh), codeOf(error)).toMatch(/^[^a-z]{4,}$/i);
   }
-  const own = new QuorateError("refused", "refused by the app with code 7: 请勿刷屏");
+  const own = new QuorateError(
+    "refused",
+    "refused by the app with code 7: 请勿刷屏",
+  );
   expect(errorText(own, zh)).toBe("应用拒绝了此操作。 请勿刷屏");
 });

@@ -17,16 +17,25 @@ import { Stage } from "./stage.js";
 
 describe.runIf(hasChromium)("people and groups", () => {
   const stage = new Stage("development");
-  const button = (name: string) => stage.page.getByRole("button", { name, exact: true });
+  const button = (name: string) =>
+    stage.page.getByRole("button", { name, exact: true });
   const dialog = () => stage.page.getByRole("dialog").last();
-  const press = (name: string) => dialog().getByRole("button", { name, exact: true }).click();
-  const field = (name: string) => dialog().getByRole("textbox", { name, exact: true });
+  const press = (name: string) =>
+    dialog().getByRole("button", { name, exact: true }).click();
+  const field = (name: string) =>
+    dialog().getByRole("textbox", { name, exact: true });
   const select = (name: string, label: string) =>
-    stage.page.getByRole("combobox", { name, exact: true }).selectOption({ label });
+    stage.page
+      .getByRole("combobox", { name, exact: true })
+      .selectOption({ label });
   const tab = (name: string) => stage.page.getByRole("tab", { name }).click();
-  const closed = () => expect.poll(() => stage.page.getByRole("dialog").count()).toBe(0);
+  const closed = () =>
+    expect.poll(() => stage.page.getByRole("dialog").count()).toBe(0);
   const contactOf = (client: Client, user: string) =>
-    expect.poll(async () => (await client.call("getPeople", { users: [user] })).people[0]!.contact);
+    expect.poll(
+      async () =>
+        (await client.call("getPeople", { users: [user] })).people[0]!.contact,
+    );
 
   async function inspect(name: string): Promise<void> {
     expect(await violations(stage.page)).toEqual([]);
@@ -35,7 +44,10 @@ describe.runIf(hasChromium)("people and groups", () => {
 
   async function pick(text: string, name: string): Promise<void> {
     await dialog().getByRole("combobox", { name: "People" }).fill(text);
-    await dialog().getByRole("option", { name }).filter({ hasNotText: "Use as an ID" }).click();
+    await dialog()
+      .getByRole("option", { name })
+      .filter({ hasNotText: "Use as an ID" })
+      .click();
   }
 
   test("friends: a request with a note, a badge, a remark, a report and a block", async () => {
@@ -86,7 +98,9 @@ describe.runIf(hasChromium)("people and groups", () => {
     await press("Block");
     await dialog().getByText("This ends your friendship").waitFor();
     await press("Block");
-    await shows(page, ".qr-profile-note").toEqual(["You have blocked this user."]);
+    await shows(page, ".qr-profile-note").toEqual([
+      "You have blocked this user.",
+    ]);
     await press("Close");
     await shows(page, ".qr-friend b").toEqual(["Bobby"]);
     await button("Blocked").click();
@@ -97,8 +111,16 @@ describe.runIf(hasChromium)("people and groups", () => {
   test("fault 12: the user edits their profile and signs out a device, and a sign-out elsewhere hides the chats", async () => {
     const [ann, bob] = await stage.group();
     const { user } = ann.client;
-    const on = async (device: string) => ({ ...(await stage.options(user)), device, platform: "web" });
-    const phone = await connect({ ...(await on("phone")), platform: "ios", WebSocket });
+    const on = async (device: string) => ({
+      ...(await stage.options(user)),
+      device,
+      platform: "web",
+    });
+    const phone = await connect({
+      ...(await on("phone")),
+      platform: "ios",
+      WebSocket,
+    });
     onTestFinished(() => phone.close());
     await bob.send("A secret");
     const options = await on("laptop");
@@ -109,8 +131,13 @@ describe.runIf(hasChromium)("people and groups", () => {
     await select("Who can add me as a friend", "Nobody");
     await button("Save").click();
     await page.getByText("Saved", { exact: true }).waitFor();
-    expect((await bob.client.call("getPeople", { users: [user] })).people).toMatchObject([
-      { profile: { name: "Ann Lee", befriend: Befriend.NOBODY }, presence: { status: "Hiking" } },
+    expect(
+      (await bob.client.call("getPeople", { users: [user] })).people,
+    ).toMatchObject([
+      {
+        profile: { name: "Ann Lee", befriend: Befriend.NOBODY },
+        presence: { status: "Hiking" },
+      },
     ]);
     await shows(page, ".qr-device b").toEqual(["laptop", "phone"]);
     await page.locator("textarea").press("Escape");
@@ -120,10 +147,17 @@ describe.runIf(hasChromium)("people and groups", () => {
     await shows(page, ".qr-device b").toEqual(["laptop"]);
     await expect.poll(() => phone.error).toBeDefined();
 
-    await stage.page.evaluate((view) => window.show(view), { user, options, conversation: ann.id, locale: "zh-CN" });
+    await stage.page.evaluate((view) => window.show(view), {
+      user,
+      options,
+      conversation: ann.id,
+      locale: "zh-CN",
+    });
     await page.getByText("A secret").first().waitFor({ state: "attached" });
     await ann.client.signOut({ device: "laptop" });
-    await shows(page, "main").toEqual([expect.stringMatching(/^[^a-z]*你已结束本次登录。$/i)]);
+    await shows(page, "main").toEqual([
+      expect.stringMatching(/^[^a-z]*你已结束本次登录。$/i),
+    ]);
   });
 
   test("a group is made with the picker, and its settings survive a refusal", async () => {
@@ -131,7 +165,9 @@ describe.runIf(hasChromium)("people and groups", () => {
     const page = await stage.show(ann);
     await button("New chat").click();
     await press("Start");
-    await shows(page, "dialog [role=alert]").toEqual(["Choose at least one person."]);
+    await shows(page, "dialog [role=alert]").toEqual([
+      "Choose at least one person.",
+    ]);
     await pick("BO", "Bob");
     await page.keyboard.type("eve, mallory,");
     await page.keyboard.press("Backspace");
@@ -161,7 +197,9 @@ describe.runIf(hasChromium)("people and groups", () => {
     await inspect("group-settings");
     await press("Save");
     await closed();
-    await shows(page, ".qr-announcement").toEqual(["Sunday at nine.\nBring boots."]);
+    await shows(page, ".qr-announcement").toEqual([
+      "Sunday at nine.\nBring boots.",
+    ]);
     expect(await bob.conversation("hikers").info()).toMatchObject({
       name: "Sunday hikers",
       policy: {
@@ -176,7 +214,9 @@ describe.runIf(hasChromium)("people and groups", () => {
     await button("Dissolve group").click();
     await press("Dissolve group");
     await shows(page, ".qr-title").toEqual([]);
-    await expect(bob.conversation("hikers").info()).rejects.toMatchObject({ code: "gone" });
+    await expect(bob.conversation("hikers").info()).rejects.toMatchObject({
+      code: "gone",
+    });
   });
 
   test("the owner appoints, mutes and bans, hands the group over, and is then offered less", async () => {
@@ -194,9 +234,12 @@ describe.runIf(hasChromium)("people and groups", () => {
       await button(`Manage ${name}`).click();
       await press(action);
     };
-    const standing = (name: string) => shows(page, `.qr-member:has(b:text-is("${name}")) small`);
+    const standing = (name: string) =>
+      shows(page, `.qr-member:has(b:text-is("${name}")) small`);
     await button("Members").click();
-    await shows(page, ".qr-group-exits").toEqual(["Make another member the owner before you leave."]);
+    await shows(page, ".qr-group-exits").toEqual([
+      "Make another member the owner before you leave.",
+    ]);
     await manage("Bob", "Make manager");
     await standing("Bob").toEqual(["Manager"]);
     await manage("Cat", "Assign role");
@@ -214,7 +257,9 @@ describe.runIf(hasChromium)("people and groups", () => {
     await press("Ban");
     await shows(page, ".qr-member b").toEqual(["Ann", "Bob"]);
     await button("Banned users").click();
-    await shows(page, "dialog .qr-person small").toEqual([expect.stringMatching(/^Until .* · Spam$/)]);
+    await shows(page, "dialog .qr-person small").toEqual([
+      expect.stringMatching(/^Until .* · Spam$/),
+    ]);
     await inspect("bans");
     await press("Lift ban");
     await page.getByText("Nobody is banned").waitFor();
@@ -223,7 +268,12 @@ describe.runIf(hasChromium)("people and groups", () => {
     await press("Transfer ownership");
     await standing("Bob").toEqual(["Owner"]);
     await bob.call("setRole", { user: ann.client.user, role: Role.MEMBER });
-    await shows(page, ".qr-members button:not(.qr-row)").toEqual(["Add people", "Group settings", "My nickname", "Leave group"]);
+    await shows(page, ".qr-members button:not(.qr-row)").toEqual([
+      "Add people",
+      "Group settings",
+      "My nickname",
+      "Leave group",
+    ]);
     await button("My nickname").click();
     await field("Your name in this group").fill("Annie");
     await press("Save");
@@ -231,10 +281,16 @@ describe.runIf(hasChromium)("people and groups", () => {
   });
 
   test("a public group is found by its id, and requests to join are decided", async () => {
-    const [ann, { client: bob }] = await stage.group({ policy: { join: Join.APPROVAL } });
+    const [ann, { client: bob }] = await stage.group({
+      policy: { join: Join.APPROVAL },
+    });
     const { user } = ann.client;
     const [cat, chess] = [await stage.user("Cat"), bob.conversation("chess")];
-    await bob.call("createConversation", { id: "chess", name: "Chess club", preset: Preset.PUBLIC });
+    await bob.call("createConversation", {
+      id: "chess",
+      name: "Chess club",
+      preset: Preset.PUBLIC,
+    });
     const page = await stage.show(ann);
     await cat.call("requestJoin", { conversation: ann.id, text: "I like tea" });
     await shows(page, ".qr-tab-badge").toEqual(["1", "1"]);
@@ -252,22 +308,34 @@ describe.runIf(hasChromium)("people and groups", () => {
     await press("Join a group");
     await field("Group ID").fill("chest");
     await press("Find");
-    await shows(page, "dialog [role=alert]").toEqual(["No public group has this ID."]);
+    await shows(page, "dialog [role=alert]").toEqual([
+      "No public group has this ID.",
+    ]);
     await field("Group ID").fill("chess");
     await press("Find");
     await field("Note").fill("Rated 1200");
     await inspect("join");
     await press("Ask to join");
     await press("OK");
-    expect((await chess.call("listJoinRequests", {})).requests).toMatchObject([{ user, text: "Rated 1200" }]);
+    expect((await chess.call("listJoinRequests", {})).requests).toMatchObject([
+      { user, text: "Rated 1200" },
+    ]);
     await chess.call("decideJoin", { user, reason: "We are full." });
-    await shows(page, ".qr-toast").toEqual(["Your request to join Chess club was declined. We are full."]);
+    await shows(page, ".qr-toast").toEqual([
+      "Your request to join Chess club was declined. We are full.",
+    ]);
 
     // A link leads a stranger to the group.
-    await chess.call("setPolicy", { policy: { join: Join.ANYONE, past: true } });
+    await chess.call("setPolicy", {
+      policy: { join: Join.ANYONE, past: true },
+    });
     await chess.send("Welcome");
     await page.reload();
-    await page.evaluate((view) => window.show(view), { user, options: await stage.options(user), conversation: "chess" });
+    await page.evaluate((view) => window.show(view), {
+      user,
+      options: await stage.options(user),
+      conversation: "chess",
+    });
     await button("Join").click();
     await press("Join");
     await shows(page, stored).toEqual(["Welcome"]);

@@ -52,7 +52,8 @@ export const peopleEn = {
   nameOrId: "Name or ID",
   useAsId: "Use as an ID",
   suggestedUsers: "Suggestions",
-  findUsersHint: "Search your friends and groups by name, or enter anyone's exact ID.",
+  findUsersHint:
+    "Search your friends and groups by name, or enter anyone's exact ID.",
   chooseSomeone: "Choose at least one person.",
   acknowledge: "OK",
   sendMessageTo: "Send message",
@@ -72,7 +73,8 @@ export const peopleEn = {
   confirmUnfriend: (name: string) => `Remove ${name} from your friends?`,
   block: "Block",
   unblock: "Unblock",
-  confirmBlock: "This ends your friendship and stops direct messages. You still see each other in groups.",
+  confirmBlock:
+    "This ends your friendship and stops direct messages. You still see each other in groups.",
   blockedUsers: "Blocked",
   noBlockedUsers: "You have blocked nobody",
   reportUserAction: "Report",
@@ -109,13 +111,15 @@ export const peopleEn = {
   // Creating and joining groups
   groupKind: "Type",
   kindWork: "Private",
-  kindWorkHint: "A direct chat with one person, or a group whose members invite others.",
+  kindWorkHint:
+    "A direct chat with one person, or a group whose members invite others.",
   kindPublic: "Public group",
   kindPublicHint: "Anyone with its ID can ask to join, and managers decide.",
   kindCommunity: "Community",
   kindCommunityHint: "Anyone with its ID can join. It can have topics.",
   kindLive: "Live room",
-  kindLiveHint: "Anyone with its ID can watch and write. It is not in the chat list, so keep the ID.",
+  kindLiveHint:
+    "Anyone with its ID can watch and write. It is not in the chat list, so keep the ID.",
   groupId: "Group ID",
   groupIdHint: "Members find it in the group's member list.",
   findGroup: "Join a group",
@@ -124,8 +128,10 @@ export const peopleEn = {
   joinGroup: "Join",
   askToJoin: "Ask to join",
   openGroup: "Open",
-  joinPending: "Your request was sent. The group appears in your chats when it is accepted.",
-  joinDeclined: (group: string) => `Your request to join ${group} was declined.`,
+  joinPending:
+    "Your request was sent. The group appears in your chats when it is accepted.",
+  joinDeclined: (group: string) =>
+    `Your request to join ${group} was declined.`,
   joinRequests: "Join requests",
   wantsToJoin: (group: string) => `Wants to join ${group}`,
   noRequests: "No requests",
@@ -140,7 +146,8 @@ export const peopleEn = {
   makeManager: "Make manager",
   dismissManager: "Dismiss as manager",
   makeOwner: "Transfer ownership",
-  confirmTransfer: (name: string) => `${name} will own this group. You cannot undo this.`,
+  confirmTransfer: (name: string) =>
+    `${name} will own this group. You cannot undo this.`,
   assignRole: "Assign role",
   customRole: "Role",
   noRole: "None",
@@ -148,10 +155,17 @@ export const peopleEn = {
   unmuteMember: "Unmute",
   memberMuted: "Muted",
   banMember: "Ban",
-  confirmBan: (name: string) => `${name} will be removed, and cannot come back during the ban.`,
+  confirmBan: (name: string) =>
+    `${name} will be removed, and cannot come back during the ban.`,
   howLong: "Duration",
   timeSpan: (seconds: number) =>
-    seconds % 86_400 === 0 ? count(seconds / 86_400, "day") : seconds % 3600 === 0 ? count(seconds / 3600, "hour") : seconds % 60 === 0 ? count(seconds / 60, "minute") : count(seconds, "second"),
+    seconds % 86_400 === 0
+      ? count(seconds / 86_400, "day")
+      : seconds % 3600 === 0
+        ? count(seconds / 3600, "hour")
+        : seconds % 60 === 0
+          ? count(seconds / 60, "minute")
+          : count(seconds, "second"),
   untilLifted: "Until lifted",
   bannedUsers: "Banned users",
   bannedUntil: (time: string) => `Until ${time}`,
@@ -304,7 +318,8 @@ export const peopleZh: typeof peopleEn = {
   kindCommunity: "社群",
   kindCommunityHint: "知道群 ID 的人都可以加入，可以创建话题。",
   kindLive: "直播间",
-  kindLiveHint: "知道 ID 的人都可以观看和发言。它不会出现在会话列表中，请记下 ID。",
+  kindLiveHint:
+    "知道 ID 的人都可以观看和发言。它不会出现在会话列表中，请记下 ID。",
   groupId: "群 ID",
   groupIdHint: "群成员可以在成员列表中找到它。",
   findGroup: "加入群聊",
@@ -339,7 +354,13 @@ export const peopleZh: typeof peopleEn = {
   confirmBan: (name) => `${name} 将被移出，封禁期间无法再加入。`,
   howLong: "时长",
   timeSpan: (seconds) =>
-    seconds % 86_400 === 0 ? `${seconds / 86_400} 天` : seconds % 3600 === 0 ? `${seconds / 3600} 小时` : seconds % 60 === 0 ? `${seconds / 60} 分钟` : `${seconds} 秒`,
+    seconds % 86_400 === 0
+      ? `${seconds / 86_400} 天`
+      : seconds % 3600 === 0
+        ? `${seconds / 3600} 小时`
+        : seconds % 60 === 0
+          ? `${seconds / 60} 分钟`
+          : `${seconds} 秒`,
   untilLifted: "直到解除",
   bannedUsers: "封禁名单",
   bannedUntil: (time) => `至 ${time}`,

@@ -8,7 +8,13 @@ import {
 } from "../hooks/people/account.js";
 import { useAction } from "../hooks/people/action.js";
 import { Icon, IconButton } from "../icon.js";
-import { Button, ErrorNote, FormDialog, SelectField, TextField } from "./form.js";
+import {
+  Button,
+  ErrorNote,
+  FormDialog,
+  SelectField,
+  TextField,
+} from "./form.js";
 import { CopyableId } from "./copyable-id.js";
 import { PhotoField } from "./photo-field.js";
 
@@ -118,7 +124,11 @@ function DeviceList(): ReactNode {
     <section aria-label={strings.devices}>
       <div className="qr-section-header">
         <h2>{strings.devices}</h2>
-        <IconButton icon="recall" label={strings.refreshDevices} onClick={reload} />
+        <IconButton
+          icon="recall"
+          label={strings.refreshDevices}
+          onClick={reload}
+        />
       </div>
       {items.map((device) => (
         <div key={device.name} className="qr-row qr-device">
@@ -137,9 +147,14 @@ function DeviceList(): ReactNode {
         </div>
       ))}
       <ErrorNote error={error} />
-      {items.length === 0 && !loading && !error && <small>{strings.noDevices}</small>}
+      {items.length === 0 && !loading && !error && (
+        <small>{strings.noDevices}</small>
+      )}
       {items.length > 1 && items.some(({ current }) => current) && (
-        <Button className="qr-danger" onClick={() => setEnding({ others: true })}>
+        <Button
+          className="qr-danger"
+          onClick={() => setEnding({ others: true })}
+        >
           {strings.signOutOthers}
         </Button>
       )}

@@ -1,6 +1,10 @@
 import type { ReactNode } from "react";
 import { useStrings } from "../config.js";
-import { useJoinRequests, useRequestCount, useUserLog } from "../hooks/people/requests.js";
+import {
+  useJoinRequests,
+  useRequestCount,
+  useUserLog,
+} from "../hooks/people/requests.js";
 import { useSession } from "../hooks/provider.js";
 import { TabBadge } from "../sidebar.js";
 
@@ -17,7 +21,9 @@ export function RequestBadge(): ReactNode {
       .catch(() => undefined) // the user may be banned from it
       .then((info) =>
         error.set(
-          new Error(`${strings.joinDeclined(info?.name || conversation)} ${reason}`.trim()),
+          new Error(
+            `${strings.joinDeclined(info?.name || conversation)} ${reason}`.trim(),
+          ),
         ),
       );
   });
@@ -25,7 +31,11 @@ export function RequestBadge(): ReactNode {
 }
 
 /** Counts the requests to join one group. The user must be allowed to decide on them. */
-export function JoinRequestCount({ conversation }: { conversation: string }): ReactNode {
+export function JoinRequestCount({
+  conversation,
+}: {
+  conversation: string;
+}): ReactNode {
   const { items } = useJoinRequests(conversation);
   return <TabBadge count={items.length} />;
 }

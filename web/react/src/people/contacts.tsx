@@ -20,12 +20,24 @@ export function Contacts(): ReactNode {
   return (
     <div className="qr-column">
       <div className="qr-commands">
-        <MenuItem icon="addPerson" label={strings.addFriend} onClick={() => setDialog("friend")} />
-        <MenuItem icon="members" label={strings.findGroup} onClick={() => setDialog("group")} />
+        <MenuItem
+          icon="addPerson"
+          label={strings.addFriend}
+          onClick={() => setDialog("friend")}
+        />
+        <MenuItem
+          icon="members"
+          label={strings.findGroup}
+          onClick={() => setDialog("group")}
+        />
       </div>
       <div className="qr-segments">
-        <Button aria-pressed={!blocked} onClick={() => setBlocked(false)}>{strings.friends}</Button>
-        <Button aria-pressed={blocked} onClick={() => setBlocked(true)}>{strings.blockedUsers}</Button>
+        <Button aria-pressed={!blocked} onClick={() => setBlocked(false)}>
+          {strings.friends}
+        </Button>
+        <Button aria-pressed={blocked} onClick={() => setBlocked(true)}>
+          {strings.blockedUsers}
+        </Button>
       </div>
       {blocked ? <BlockList /> : <FriendList />}
       {dialog === "friend" && (
@@ -61,12 +73,23 @@ function FriendList(): ReactNode {
   const items = useMemo(
     () =>
       [
-        ...requests.items.map((request) => ({ key: `request ${request.user}`, request })),
-        ...joins.items.map((join) => ({ key: `join ${join.conversation}\n${join.user}`, join })),
+        ...requests.items.map((request) => ({
+          key: `request ${request.user}`,
+          request,
+        })),
+        ...joins.items.map((join) => ({
+          key: `join ${join.conversation}\n${join.user}`,
+          join,
+        })),
         ...[...friends.items]
           .sort((a, b) => nameOf(a).localeCompare(nameOf(b)))
           .map((friend) => ({ key: `friend ${friend.user}`, friend })),
-      ] as { key: string; request?: Person; join?: JoinRequest; friend?: Person }[],
+      ] as {
+        key: string;
+        request?: Person;
+        join?: JoinRequest;
+        friend?: Person;
+      }[],
     [requests.items, joins.items, friends.items],
   );
   const lists = [requests, joins, friends];
@@ -87,7 +110,12 @@ function FriendList(): ReactNode {
         ) : join ? (
           <JoinRequestRow request={join} />
         ) : (
-          <PersonRow className="qr-friend" user={friend!.user} person={friend} name={friend!.contact?.remark} />
+          <PersonRow
+            className="qr-friend"
+            user={friend!.user}
+            person={friend}
+            name={friend!.contact?.remark}
+          />
         )
       }
     </PagedList>
@@ -114,7 +142,9 @@ function BlockedRow({ person }: { person: Person }): ReactNode {
   const { setBlocked } = useContactActions(person.user);
   return (
     <PersonRow user={person.user} person={person}>
-      <Button onClick={() => void setBlocked(false).catch(report)}>{strings.unblock}</Button>
+      <Button onClick={() => void setBlocked(false).catch(report)}>
+        {strings.unblock}
+      </Button>
     </PersonRow>
   );
 }

@@ -17,7 +17,9 @@ export function CopyableId({ id }: { id: string }): ReactNode {
           icon={copied ? "check" : "copy"}
           label={strings.copyId}
           onClick={() =>
-            void navigator.clipboard.writeText(id).then(() => setCopied(true), report)
+            void navigator.clipboard
+              .writeText(id)
+              .then(() => setCopied(true), report)
           }
           onBlur={() => setCopied(false)}
         />

@@ -21,7 +21,9 @@ export function Button({
   className = "",
   ...props
 }: ComponentProps<"button">): ReactNode {
-  return <button type="button" className={`qr-button ${className}`} {...props} />;
+  return (
+    <button type="button" className={`qr-button ${className}`} {...props} />
+  );
 }
 
 /** A dialog with one form. It closes when `onSubmit` resolves, and otherwise shows the error and keeps what was typed. */

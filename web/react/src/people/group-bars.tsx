@@ -6,7 +6,11 @@ import { useRights } from "../hooks/people/rights.js";
 import { Icon } from "../icon.js";
 
 /** Shows a group's announcement below the header, and offers a stranger to join. */
-export function GroupBars({ conversation }: { conversation: string }): ReactNode {
+export function GroupBars({
+  conversation,
+}: {
+  conversation: string;
+}): ReactNode {
   const { strings, JoinDialog } = useConfig();
   const rights = useRights(conversation);
   const [joining, setJoining] = useState(false);
@@ -19,17 +23,31 @@ export function GroupBars({ conversation }: { conversation: string }): ReactNode
   return (
     <>
       {announcement && (
-        <button type="button" className="qr-announcement" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+        <button
+          type="button"
+          className="qr-announcement"
+          aria-expanded={expanded}
+          onClick={() => setExpanded(!expanded)}
+        >
           <Icon name="announcement" label={strings.announcement} />
           <span dir="auto">{announcement}</span>
         </button>
       )}
       {joinable && (
-        <button type="button" className="qr-button qr-primary qr-join-group" onClick={() => setJoining(true)}>
+        <button
+          type="button"
+          className="qr-button qr-primary qr-join-group"
+          onClick={() => setJoining(true)}
+        >
           {join === Join.ANYONE ? strings.joinGroup : strings.askToJoin}
         </button>
       )}
-      {joining && <JoinDialog conversation={conversation} onClose={() => setJoining(false)} />}
+      {joining && (
+        <JoinDialog
+          conversation={conversation}
+          onClose={() => setJoining(false)}
+        />
+      )}
     </>
   );
 }

@@ -15,7 +15,12 @@ export function GroupCard({
   const name = info.name || strings.unnamedGroup;
   return (
     <div className="qr-row qr-identity">
-      <Avatar id={info.id} name={name} url={groupProperties(info).avatar} group />
+      <Avatar
+        id={info.id}
+        name={name}
+        url={groupProperties(info).avatar}
+        group
+      />
       <div className="qr-row-body">
         <b dir="auto">{name}</b>
         {children ?? (

@@ -22,7 +22,11 @@ export function AddMembersDialog({ conversation, onClose }: Props): ReactNode {
     <FormDialog
       label={strings.invitePeople}
       action={strings.add}
-      onSubmit={() => (users.length > 0 ? add(users) : Promise.reject(new Error(strings.chooseSomeone)))}
+      onSubmit={() =>
+        users.length > 0
+          ? add(users)
+          : Promise.reject(new Error(strings.chooseSomeone))
+      }
       onClose={onClose}
     >
       <UserPicker
@@ -37,12 +41,24 @@ export function AddMembersDialog({ conversation, onClose }: Props): ReactNode {
 }
 
 /** Lists the requests to join one group. */
-export function JoinRequestsDialog({ conversation, onClose }: Props): ReactNode {
+export function JoinRequestsDialog({
+  conversation,
+  onClose,
+}: Props): ReactNode {
   const strings = useStrings();
   const requests = useJoinRequests(conversation);
   return (
-    <Dialog label={strings.joinRequests} className="qr-people-dialog" onClose={onClose}>
-      <PagedList {...requests} label={strings.joinRequests} empty={strings.noRequests} keyOf={({ user }) => user}>
+    <Dialog
+      label={strings.joinRequests}
+      className="qr-people-dialog"
+      onClose={onClose}
+    >
+      <PagedList
+        {...requests}
+        label={strings.joinRequests}
+        empty={strings.noRequests}
+        keyOf={({ user }) => user}
+      >
         {(request) => <JoinRequestRow request={request} />}
       </PagedList>
     </Dialog>
@@ -56,15 +72,31 @@ export function BansDialog({ conversation, onClose }: Props): ReactNode {
   const { unban } = useGroupActions(conversation);
   const { error, run } = useAction();
   const termsOf = ({ untilMillis, reason }: Banned) =>
-    [untilMillis ? strings.bannedUntil(formats.format("full", untilMillis)) : strings.untilLifted, reason]
+    [
+      untilMillis
+        ? strings.bannedUntil(formats.format("full", untilMillis))
+        : strings.untilLifted,
+      reason,
+    ]
       .filter(Boolean)
       .join(" · ");
   return (
-    <Dialog label={strings.bannedUsers} className="qr-people-dialog" onClose={onClose}>
-      <PagedList {...bans} label={strings.bannedUsers} empty={strings.noBans} keyOf={({ user }) => user}>
+    <Dialog
+      label={strings.bannedUsers}
+      className="qr-people-dialog"
+      onClose={onClose}
+    >
+      <PagedList
+        {...bans}
+        label={strings.bannedUsers}
+        empty={strings.noBans}
+        keyOf={({ user }) => user}
+      >
         {(ban) => (
           <PersonRow user={ban.user} detail={termsOf(ban)}>
-            <Button onClick={() => run(() => unban(ban.user))}>{strings.liftBan}</Button>
+            <Button onClick={() => run(() => unban(ban.user))}>
+              {strings.liftBan}
+            </Button>
           </PersonRow>
         )}
       </PagedList>

@@ -2,7 +2,11 @@ import { Join, Kind, Who, type Info } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { groupProperties } from "../hooks/people/group-properties.js";
-import { useGroupActions, type GroupChanges, type PolicyChanges } from "../hooks/people/group.js";
+import {
+  useGroupActions,
+  type GroupChanges,
+  type PolicyChanges,
+} from "../hooks/people/group.js";
 import { useRights, type Rights } from "../hooks/people/rights.js";
 import { CheckField, FormDialog, SelectField, TextField } from "./form.js";
 import { PhotoField } from "./photo-field.js";
@@ -10,12 +14,30 @@ import type { GroupSettingsProps } from "./props.js";
 import { RolesField } from "./roles-field.js";
 
 const slowSeconds = [0, 5, 10, 30, 60, 300, 3600];
-const roomPermissions = ["change", "pin", "mentionAll", "mute", "ban", "recall", "edit", "destroy"] as const;
-const groupPermissions = ["approve", "remove", "appoint", ...roomPermissions] as const;
+const roomPermissions = [
+  "change",
+  "pin",
+  "mentionAll",
+  "mute",
+  "ban",
+  "recall",
+  "edit",
+  "destroy",
+] as const;
+const groupPermissions = [
+  "approve",
+  "remove",
+  "appoint",
+  ...roomPermissions,
+] as const;
 
 export function GroupSettings(props: GroupSettingsProps): ReactNode {
   const rights = useRights(props.conversation);
-  return rights.info && <SettingsForm {...props} rights={rights} info={rights.info} />;
+  return (
+    rights.info && (
+      <SettingsForm {...props} rights={rights} info={rights.info} />
+    )
+  );
 }
 
 /** It sends only what the user has changed, so it does not undo the changes of others. */
@@ -30,10 +52,16 @@ function SettingsForm({
   // A field that the user is typing in must not vanish with their right to save it.
   const [rights] = useState(current);
   const [changes, setChanges] = useState<GroupChanges>({});
-  const change = (fields: GroupChanges) => setChanges((earlier) => ({ ...earlier, ...fields }));
+  const change = (fields: GroupChanges) =>
+    setChanges((earlier) => ({ ...earlier, ...fields }));
   const changePolicy = (fields: PolicyChanges) =>
     change({ policy: { ...changes.policy, ...fields } as PolicyChanges });
-  const shown = { name: info.name, muted: info.muted, ...groupProperties(info), ...changes };
+  const shown = {
+    name: info.name,
+    muted: info.muted,
+    ...groupProperties(info),
+    ...changes,
+  };
   const policy = { ...info.policy, ...changes.policy };
   const room = info.kind === Kind.ROOM;
   const configures = rights.may("configure");
@@ -42,11 +70,19 @@ function SettingsForm({
       [Join.ANYONE, strings.whoAnyone, true],
       [Join.APPROVAL, strings.withApproval, true],
       // This lets members invite, which only those who configure may decide.
-      [Join.INVITED, strings.byInvitation, configures || info.policy?.invite !== Who.APP],
+      [
+        Join.INVITED,
+        strings.byInvitation,
+        configures || info.policy?.invite !== Who.APP,
+      ],
       [Join.NOBODY, strings.whoNobody, info.policy?.join === Join.NOBODY],
     ] as const
-  ).flatMap(([join, text, offered]) => (offered ? [[join, text] as const] : []));
-  const who = (field: (typeof groupPermissions)[number] | "speak" | "invite") => (
+  ).flatMap(([join, text, offered]) =>
+    offered ? [[join, text] as const] : [],
+  );
+  const who = (
+    field: (typeof groupPermissions)[number] | "speak" | "invite",
+  ) => (
     <SelectField
       key={field}
       label={strings.permissionNames[field]}
@@ -61,11 +97,26 @@ function SettingsForm({
     />
   );
   return (
-    <FormDialog label={strings.groupSettings} action={strings.save} onSubmit={() => update(changes)} onClose={onClose}>
+    <FormDialog
+      label={strings.groupSettings}
+      action={strings.save}
+      onSubmit={() => update(changes)}
+      onClose={onClose}
+    >
       {rights.may("change") && (
         <>
-          <PhotoField id={conversation} name={shown.name} url={shown.avatar} group onChange={(avatar) => change({ avatar })} />
-          <TextField label={strings.groupName} value={shown.name} onChange={({ target }) => change({ name: target.value })} />
+          <PhotoField
+            id={conversation}
+            name={shown.name}
+            url={shown.avatar}
+            group
+            onChange={(avatar) => change({ avatar })}
+          />
+          <TextField
+            label={strings.groupName}
+            value={shown.name}
+            onChange={({ target }) => change({ name: target.value })}
+          />
           <label className="qr-field">
             <span>{strings.announcement}</span>
             <textarea
@@ -79,15 +130,24 @@ function SettingsForm({
         </>
       )}
       <div className="qr-settings-rows">
-        {!room && !info.unique && (configures || (rights.may("approve") && policy.configure !== Who.APP)) && (
-          <SelectField
-            label={strings.whoJoins}
-            value={policy.join}
-            options={joins}
-            // Strangers must find a group to join it, and must not find one that is private.
-            onChange={(join) => changePolicy(configures ? { join, findable: join !== Join.INVITED } : { join })}
-          />
-        )}
+        {!room &&
+          !info.unique &&
+          (configures ||
+            (rights.may("approve") && policy.configure !== Who.APP)) && (
+            <SelectField
+              label={strings.whoJoins}
+              value={policy.join}
+              options={joins}
+              // Strangers must find a group to join it, and must not find one that is private.
+              onChange={(join) =>
+                changePolicy(
+                  configures
+                    ? { join, findable: join !== Join.INVITED }
+                    : { join },
+                )
+              }
+            />
+          )}
         {configures && (
           <>
             {!room && who("invite")}
@@ -95,7 +155,9 @@ function SettingsForm({
             <SelectField
               label={strings.slowModeSetting}
               value={policy.slowSeconds ?? 0}
-              options={[...new Set([...slowSeconds, info.policy?.slowSeconds ?? 0])].map((seconds) => [
+              options={[
+                ...new Set([...slowSeconds, info.policy?.slowSeconds ?? 0]),
+              ].map((seconds) => [
                 seconds,
                 seconds ? strings.timeSpan(seconds) : strings.slowModeOff,
               ])}
@@ -104,19 +166,33 @@ function SettingsForm({
           </>
         )}
         {rights.may("mute") && (
-          <CheckField label={strings.muteAll} checked={shown.muted} onChange={(muted) => change({ muted })} />
+          <CheckField
+            label={strings.muteAll}
+            checked={shown.muted}
+            onChange={(muted) => change({ muted })}
+          />
         )}
         {configures && !room && (
           <>
-            <CheckField label={strings.showPast} checked={policy.past} onChange={(past) => changePolicy({ past })} />
-            <CheckField label={strings.allowManagers} checked={policy.managers} onChange={(managers) => changePolicy({ managers })} />
+            <CheckField
+              label={strings.showPast}
+              checked={policy.past}
+              onChange={(past) => changePolicy({ past })}
+            />
+            <CheckField
+              label={strings.allowManagers}
+              checked={policy.managers}
+              onChange={(managers) => changePolicy({ managers })}
+            />
           </>
         )}
       </div>
       {configures && (
         <details className="qr-settings-more">
           <summary>{strings.morePermissions}</summary>
-          <div className="qr-settings-rows">{(room ? roomPermissions : groupPermissions).map(who)}</div>
+          <div className="qr-settings-rows">
+            {(room ? roomPermissions : groupPermissions).map(who)}
+          </div>
         </details>
       )}
       {configures && !room && (

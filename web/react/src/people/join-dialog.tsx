@@ -56,7 +56,9 @@ function JoinForm({
     return (
       <Dialog label={strings.findGroup} onClose={onClose}>
         <GroupCard info={info} />
-        <p role="status">{closed ? strings.errorInvitationOnly : strings.joinPending}</p>
+        <p role="status">
+          {closed ? strings.errorInvitationOnly : strings.joinPending}
+        </p>
         <div className="qr-buttons">
           <Button className="qr-primary" onClick={onClose}>
             {strings.acknowledge}
@@ -67,9 +69,16 @@ function JoinForm({
   return (
     <FormDialog
       label={strings.findGroup}
-      action={inside ? strings.openGroup : asks ? strings.askToJoin : strings.joinGroup}
+      action={
+        inside
+          ? strings.openGroup
+          : asks
+            ? strings.askToJoin
+            : strings.joinGroup
+      }
       onSubmit={async (field) => {
-        if (!inside && (await join(field("note"))).pending) return setPending(true);
+        if (!inside && (await join(field("note"))).pending)
+          return setPending(true);
         onClose();
         onJoined?.(info.id);
       }}
@@ -78,7 +87,11 @@ function JoinForm({
     >
       <GroupCard info={info} />
       {asks && (
-        <TextField label={strings.requestNote} name="note" placeholder={strings.optional} />
+        <TextField
+          label={strings.requestNote}
+          name="note"
+          placeholder={strings.optional}
+        />
       )}
     </FormDialog>
   );

@@ -12,7 +12,11 @@ import type { MemberMenuProps } from "./props.js";
 
 type Question = "role" | "transfer" | "mute" | "remove" | "ban";
 
-export function MemberMenu({ conversation, user, member }: MemberMenuProps): ReactNode {
+export function MemberMenu({
+  conversation,
+  user,
+  member,
+}: MemberMenuProps): ReactNode {
   const strings = useStrings();
   const { client, report } = useSession();
   const rights = useRights(conversation);
@@ -26,22 +30,40 @@ export function MemberMenu({ conversation, user, member }: MemberMenuProps): Rea
   const until = Number(member?.mutedUntilMillis ?? 0);
   const muted = until < 0 || until > client.serverMillis;
   const appoints = member && rights.may("appoint");
-  const entries: [unknown, IconName, string, Question | (() => Promise<unknown>)][] = [
+  const entries: [
+    unknown,
+    IconName,
+    string,
+    Question | (() => Promise<unknown>),
+  ][] = [
     [
-      appoints && (manager || (policy?.managers && rights.role >= Role.MANAGER)),
+      appoints &&
+        (manager || (policy?.managers && rights.role >= Role.MANAGER)),
       "shield",
       manager ? strings.dismissManager : strings.makeManager,
       () => actions.setRank(user, manager ? Role.MEMBER : Role.MANAGER),
     ],
     [appoints && roles.length > 0, "edit", strings.assignRole, "role"],
-    [appoints && rights.role === Role.OWNER, "person", strings.makeOwner, "transfer"],
+    [
+      appoints && rights.role === Role.OWNER,
+      "person",
+      strings.makeOwner,
+      "transfer",
+    ],
     [rights.may("mute") && !muted, "muted", strings.muteMember, "mute"],
     // A room does not say who is muted.
-    [rights.may("mute") && (muted || !member), "bell", strings.unmuteMember, () => actions.unmute(user)],
+    [
+      rights.may("mute") && (muted || !member),
+      "bell",
+      strings.unmuteMember,
+      () => actions.unmute(user),
+    ],
     [member && rights.may("remove"), "close", strings.remove, "remove"],
     [rights.may("ban"), "ban", strings.banMember, "ban"],
   ];
-  const offered = rights.outranks(user, member) ? entries.filter(([may]) => may) : [];
+  const offered = rights.outranks(user, member)
+    ? entries.filter(([may]) => may)
+    : [];
   const duration = (seconds: number) => (
     <SelectField
       label={strings.howLong}
@@ -53,7 +75,13 @@ export function MemberMenu({ conversation, user, member }: MemberMenuProps): Rea
       ])}
     />
   );
-  const reason = <TextField label={strings.reasonLabel} name="reason" placeholder={strings.optional} />;
+  const reason = (
+    <TextField
+      label={strings.reasonLabel}
+      name="reason"
+      placeholder={strings.optional}
+    />
+  );
   const form = { label: name, onClose: () => ask(undefined) };
   return (
     <>
@@ -65,33 +93,56 @@ export function MemberMenu({ conversation, user, member }: MemberMenuProps): Rea
               icon={icon}
               label={label}
               danger={then === "remove" || then === "ban"}
-              onClick={() => (typeof then === "string" ? ask(then) : void then().catch(report))}
+              onClick={() =>
+                typeof then === "string" ? ask(then) : void then().catch(report)
+              }
             />
           ))}
         </Menu>
       )}
       {asking === "role" && (
-        <FormDialog {...form} action={strings.save} onSubmit={(field) => actions.setTitle(user, field("title"))}>
+        <FormDialog
+          {...form}
+          action={strings.save}
+          onSubmit={(field) => actions.setTitle(user, field("title"))}
+        >
           <SelectField
             label={strings.customRole}
             name="title"
             defaultValue={member?.title}
-            options={["", ...roles].map((role) => [role, role || strings.noRole])}
+            options={["", ...roles].map((role) => [
+              role,
+              role || strings.noRole,
+            ])}
           />
         </FormDialog>
       )}
       {asking === "transfer" && (
-        <FormDialog {...form} action={strings.makeOwner} danger onSubmit={() => actions.setRank(user, Role.OWNER)}>
+        <FormDialog
+          {...form}
+          action={strings.makeOwner}
+          danger
+          onSubmit={() => actions.setRank(user, Role.OWNER)}
+        >
           <p>{strings.confirmTransfer(name)}</p>
         </FormDialog>
       )}
       {asking === "mute" && (
-        <FormDialog {...form} action={strings.muteMember} onSubmit={(field) => actions.mute(user, Number(field("seconds")))}>
+        <FormDialog
+          {...form}
+          action={strings.muteMember}
+          onSubmit={(field) => actions.mute(user, Number(field("seconds")))}
+        >
           {duration(3600)}
         </FormDialog>
       )}
       {asking === "remove" && (
-        <FormDialog {...form} action={strings.remove} danger onSubmit={(field) => actions.remove(user, field("reason"))}>
+        <FormDialog
+          {...form}
+          action={strings.remove}
+          danger
+          onSubmit={(field) => actions.remove(user, field("reason"))}
+        >
           <p>{strings.confirmRemove(name)}</p>
           {reason}
         </FormDialog>
@@ -101,7 +152,9 @@ export function MemberMenu({ conversation, user, member }: MemberMenuProps): Rea
           {...form}
           action={strings.banMember}
           danger
-          onSubmit={(field) => actions.ban(user, Number(field("seconds")), field("reason"))}
+          onSubmit={(field) =>
+            actions.ban(user, Number(field("seconds")), field("reason"))
+          }
         >
           <p>{strings.confirmBan(name)}</p>
           {duration(0)}

@@ -1,4 +1,11 @@
-import { Join, Kind, Preset, Role, communityOf, type Member } from "@quorate/client";
+import {
+  Join,
+  Kind,
+  Preset,
+  Role,
+  communityOf,
+  type Member,
+} from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { MenuItem } from "../dialog.js";
@@ -11,7 +18,11 @@ import { PagedList } from "../paged-list.js";
 import { CopyableId } from "./copyable-id.js";
 import { Button, FormDialog, TextField } from "./form.js";
 import { GroupCard } from "./group-card.js";
-import { AddMembersDialog, BansDialog, JoinRequestsDialog } from "./group-dialogs.js";
+import {
+  AddMembersDialog,
+  BansDialog,
+  JoinRequestsDialog,
+} from "./group-dialogs.js";
 import { JoinRequestCount } from "./badges.js";
 import { PersonRow } from "./person-row.js";
 import type { MembersProps } from "./props.js";
@@ -20,13 +31,18 @@ import type { MembersProps } from "./props.js";
 const searchFrom = 10;
 const settingsRights: Action[] = ["change", "configure", "approve", "mute"];
 
-export function Members({ conversation: opened, onLeft }: MembersProps): ReactNode {
+export function Members({
+  conversation: opened,
+  onLeft,
+}: MembersProps): ReactNode {
   // A topic has the members of its community.
   const conversation = communityOf(opened) ?? opened;
   const { strings, GroupSettings } = useConfig();
   const rights = useRights(conversation);
   const actions = useGroupActions(conversation);
-  const [dialog, open] = useState<"add" | "requests" | "settings" | "nickname" | "bans" | "leave" | "dissolve">();
+  const [dialog, open] = useState<
+    "add" | "requests" | "settings" | "nickname" | "bans" | "leave" | "dissolve"
+  >();
   const onClose = () => open(undefined);
   const { info, member } = rights;
   const { policy } = info ?? {};
@@ -37,26 +53,50 @@ export function Members({ conversation: opened, onLeft }: MembersProps): ReactNo
       {group && (
         <div className="qr-commands">
           <GroupCard info={info}>
-            {policy?.findable || policy?.join === Join.ANYONE ? <CopyableId id={conversation} /> : false}
+            {policy?.findable || policy?.join === Join.ANYONE ? (
+              <CopyableId id={conversation} />
+            ) : (
+              false
+            )}
           </GroupCard>
           {rights.may("invite") && (
-            <MenuItem icon="addPerson" label={strings.invitePeople} onClick={() => open("add")} />
+            <MenuItem
+              icon="addPerson"
+              label={strings.invitePeople}
+              onClick={() => open("add")}
+            />
           )}
           {rights.may("approve") && policy?.join === Join.APPROVAL && (
-            <button type="button" className="qr-menu-item" onClick={() => open("requests")}>
+            <button
+              type="button"
+              className="qr-menu-item"
+              onClick={() => open("requests")}
+            >
               <Icon name="person" />
               <span>{strings.joinRequests}</span>
               <JoinRequestCount conversation={conversation} />
             </button>
           )}
           {settingsRights.some((action) => rights.may(action)) && (
-            <MenuItem icon="settings" label={strings.groupSettings} onClick={() => open("settings")} />
+            <MenuItem
+              icon="settings"
+              label={strings.groupSettings}
+              onClick={() => open("settings")}
+            />
           )}
           {rights.may("nickname") && (
-            <MenuItem icon="edit" label={strings.myNickname} onClick={() => open("nickname")} />
+            <MenuItem
+              icon="edit"
+              label={strings.myNickname}
+              onClick={() => open("nickname")}
+            />
           )}
           {rights.may("ban") && (
-            <MenuItem icon="ban" label={strings.bannedUsers} onClick={() => open("bans")} />
+            <MenuItem
+              icon="ban"
+              label={strings.bannedUsers}
+              onClick={() => open("bans")}
+            />
           )}
         </div>
       )}
@@ -64,16 +104,28 @@ export function Members({ conversation: opened, onLeft }: MembersProps): ReactNo
       <div className="qr-group-exits">
         {stays && <small>{strings.deniedOwnerStays}</small>}
         {rights.may("leave") && (
-          <Button className="qr-danger" onClick={() => open("leave")}>{strings.leave}</Button>
+          <Button className="qr-danger" onClick={() => open("leave")}>
+            {strings.leave}
+          </Button>
         )}
         {rights.may("destroy") && (
-          <Button className="qr-danger" onClick={() => open("dissolve")}>{strings.dissolve}</Button>
+          <Button className="qr-danger" onClick={() => open("dissolve")}>
+            {strings.dissolve}
+          </Button>
         )}
       </div>
-      {dialog === "add" && <AddMembersDialog conversation={conversation} onClose={onClose} />}
-      {dialog === "requests" && <JoinRequestsDialog conversation={conversation} onClose={onClose} />}
-      {dialog === "settings" && <GroupSettings conversation={conversation} onClose={onClose} />}
-      {dialog === "bans" && <BansDialog conversation={conversation} onClose={onClose} />}
+      {dialog === "add" && (
+        <AddMembersDialog conversation={conversation} onClose={onClose} />
+      )}
+      {dialog === "requests" && (
+        <JoinRequestsDialog conversation={conversation} onClose={onClose} />
+      )}
+      {dialog === "settings" && (
+        <GroupSettings conversation={conversation} onClose={onClose} />
+      )}
+      {dialog === "bans" && (
+        <BansDialog conversation={conversation} onClose={onClose} />
+      )}
       {dialog === "nickname" && (
         <FormDialog
           label={strings.myNickname}
@@ -81,7 +133,11 @@ export function Members({ conversation: opened, onLeft }: MembersProps): ReactNo
           onSubmit={(field) => actions.setNickname(field("nickname"))}
           onClose={onClose}
         >
-          <TextField label={strings.nicknameLabel} name="nickname" defaultValue={member?.nickname} />
+          <TextField
+            label={strings.nicknameLabel}
+            name="nickname"
+            defaultValue={member?.nickname}
+          />
         </FormDialog>
       )}
       {(dialog === "leave" || dialog === "dissolve") && (
@@ -96,7 +152,11 @@ export function Members({ conversation: opened, onLeft }: MembersProps): ReactNo
           }}
           onClose={onClose}
         >
-          <p>{dialog === "leave" ? strings.confirmLeave : strings.confirmDissolve}</p>
+          <p>
+            {dialog === "leave"
+              ? strings.confirmLeave
+              : strings.confirmDissolve}
+          </p>
         </FormDialog>
       )}
     </div>
@@ -121,14 +181,25 @@ function MemberList({ conversation }: { conversation: string }): ReactNode {
           />
         </label>
       )}
-      <PagedList {...members} label={strings.members} empty={strings.noSuchMembers} keyOf={({ user }) => user}>
+      <PagedList
+        {...members}
+        label={strings.members}
+        empty={strings.noSuchMembers}
+        keyOf={({ user }) => user}
+      >
         {(member) => <MemberRow conversation={conversation} member={member} />}
       </PagedList>
     </>
   );
 }
 
-function MemberRow({ conversation, member }: { conversation: string; member: Member }): ReactNode {
+function MemberRow({
+  conversation,
+  member,
+}: {
+  conversation: string;
+  member: Member;
+}): ReactNode {
   const { strings, MemberMenu } = useConfig();
   const { serverMillis } = useClient();
   const roles = useRights(conversation).info?.policy?.roles ?? {};
@@ -141,7 +212,12 @@ function MemberRow({ conversation, member }: { conversation: string; member: Mem
     (until < 0 || until > serverMillis) && strings.memberMuted,
   ];
   return (
-    <PersonRow className="qr-member" user={user} name={nickname} detail={standing.filter(Boolean).join(" · ")}>
+    <PersonRow
+      className="qr-member"
+      user={user}
+      name={nickname}
+      detail={standing.filter(Boolean).join(" · ")}
+    >
       <MemberMenu conversation={conversation} user={user} member={member} />
     </PersonRow>
   );

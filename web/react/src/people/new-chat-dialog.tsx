@@ -28,11 +28,14 @@ export function NewChatDialog({
       action={strings.start}
       onSubmit={async (field) => {
         const name = field("name");
-        if (!name && members.length === 0) throw new Error(strings.chooseSomeone);
+        if (!name && members.length === 0)
+          throw new Error(strings.chooseSomeone);
         onCreated(await create({ kind, members, name, id: field("id") }));
       }}
       onClose={onClose}
-      extra={<Button onClick={() => setJoining(true)}>{strings.findGroup}</Button>}
+      extra={
+        <Button onClick={() => setJoining(true)}>{strings.findGroup}</Button>
+      }
     >
       {kind !== "live" && (
         <UserPicker

@@ -30,7 +30,11 @@ export function PersonRow({
   const second = detail || (name !== user && user);
   return (
     <div className={`qr-person ${className}`}>
-      <button type="button" className="qr-row" onClick={() => openProfile?.(user)}>
+      <button
+        type="button"
+        className="qr-row"
+        onClick={() => openProfile?.(user)}
+      >
         <Avatar
           id={user}
           name={name}

@@ -31,7 +31,10 @@ export function PhotoField({
   const { busy, error, run } = useAction();
   const input = useRef<HTMLInputElement>(null);
   // The form must not be saved without the photo that is on its way.
-  useEffect(() => input.current?.setCustomValidity(busy ? strings.loading : ""), [busy, strings]);
+  useEffect(
+    () => input.current?.setCustomValidity(busy ? strings.loading : ""),
+    [busy, strings],
+  );
   if (!uploadAvatar && !avatar.url) return null;
   const upload = async (file: File) => {
     const photo = await crop(file).catch(() => null);
@@ -47,7 +50,9 @@ export function PhotoField({
             {busy ? strings.loading : strings.choosePhoto}
           </Button>
         )}
-        {avatar.url && <Button onClick={() => onChange("")}>{strings.remove}</Button>}
+        {avatar.url && (
+          <Button onClick={() => onChange("")}>{strings.remove}</Button>
+        )}
         <input
           ref={input}
           type="file"

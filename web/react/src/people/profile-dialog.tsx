@@ -13,7 +13,10 @@ import { Button, ErrorNote, FormDialog, TextField } from "./form.js";
 import { presenceText } from "./presence.js";
 import type { ProfileDialogProps } from "./props.js";
 
-export function ProfileDialog({ user, onClose }: ProfileDialogProps): ReactNode {
+export function ProfileDialog({
+  user,
+  onClose,
+}: ProfileDialogProps): ReactNode {
   const { strings, formats, Avatar, AccountSettings } = useConfig();
   const person = usePerson(user);
   const { profile, presence } = person ?? {};
@@ -34,11 +37,16 @@ export function ProfileDialog({ user, onClose }: ProfileDialogProps): ReactNode 
               online={presence?.online === Online.YES}
             />
             <div className="qr-row-body">
-              <b dir="auto">{contact?.remark ? `${contact.remark} (${name})` : name}</b>
+              <b dir="auto">
+                {contact?.remark ? `${contact.remark} (${name})` : name}
+              </b>
               <CopyableId id={user} />
               <small>
-{/* Every id has a profile, so this is the only sign of a typing error. */}
-{presence?.online && !isKnown(person!) ? strings.neverSignedIn : presenceText(presence, strings, formats)}</small>
+                {/* Every id has a profile, so this is the only sign of a typing error. */}
+                {presence?.online && !isKnown(person!)
+                  ? strings.neverSignedIn
+                  : presenceText(presence, strings, formats)}
+              </small>
             </div>
           </div>
           {presence?.status && <p dir="auto">{presence.status}</p>}
@@ -73,7 +81,9 @@ function Actions({
   const { openChat } = useNavigation();
   const actions = useContactActions(user);
   const { error, run } = useAction();
-  const [asking, ask] = useState<"add" | "remark" | "unfriend" | "block" | "report">();
+  const [asking, ask] = useState<
+    "add" | "remark" | "unfriend" | "block" | "report"
+  >();
   const close = () => ask(undefined);
   const { friend, blocked, sent, received, remark } = contact ?? {};
   const stranger = !friend && !blocked && !sent && !received;
@@ -108,20 +118,40 @@ function Actions({
         )}
         {received && (
           <>
-            <Button onClick={() => run(() => actions.decide(true))}>{strings.acceptRequest}</Button>
-            <Button onClick={() => run(() => actions.decide(false))}>{strings.declineRequest}</Button>
+            <Button onClick={() => run(() => actions.decide(true))}>
+              {strings.acceptRequest}
+            </Button>
+            <Button onClick={() => run(() => actions.decide(false))}>
+              {strings.declineRequest}
+            </Button>
           </>
         )}
-        {sent && <Button onClick={() => run(actions.removeFriend)}>{strings.withdrawRequest}</Button>}
-        {friend && <Button onClick={() => ask("remark")}>{strings.setRemark}</Button>}
+        {sent && (
+          <Button onClick={() => run(actions.removeFriend)}>
+            {strings.withdrawRequest}
+          </Button>
+        )}
+        {friend && (
+          <Button onClick={() => ask("remark")}>{strings.setRemark}</Button>
+        )}
         {blocked && (
-          <Button onClick={() => run(() => actions.setBlocked(false))}>{strings.unblock}</Button>
+          <Button onClick={() => run(() => actions.setBlocked(false))}>
+            {strings.unblock}
+          </Button>
         )}
       </div>
       <div className="qr-profile-actions qr-danger">
-        {friend && <Button onClick={() => ask("unfriend")}>{strings.removeFriend}</Button>}
-        {!blocked && <Button onClick={() => ask("block")}>{strings.block}</Button>}
-        <Button onClick={() => ask("report")}>{strings.reportUserAction}</Button>
+        {friend && (
+          <Button onClick={() => ask("unfriend")}>
+            {strings.removeFriend}
+          </Button>
+        )}
+        {!blocked && (
+          <Button onClick={() => ask("block")}>{strings.block}</Button>
+        )}
+        <Button onClick={() => ask("report")}>
+          {strings.reportUserAction}
+        </Button>
       </div>
       <ErrorNote error={error} />
       {asking === "add" && (
@@ -131,7 +161,11 @@ function Actions({
           onSubmit={(field) => actions.addFriend(field("note"))}
           onClose={close}
         >
-          <TextField label={strings.requestNote} name="note" placeholder={strings.optional} />
+          <TextField
+            label={strings.requestNote}
+            name="note"
+            placeholder={strings.optional}
+          />
         </FormDialog>
       )}
       {asking === "remark" && (
@@ -141,7 +175,11 @@ function Actions({
           onSubmit={(field) => actions.setRemark(field("remark"))}
           onClose={close}
         >
-          <TextField label={strings.remarkLabel} name="remark" defaultValue={remark} />
+          <TextField
+            label={strings.remarkLabel}
+            name="remark"
+            defaultValue={remark}
+          />
         </FormDialog>
       )}
       {asking === "unfriend" && (
@@ -166,7 +204,9 @@ function Actions({
           <p>{strings.confirmBlock}</p>
         </FormDialog>
       )}
-      {asking === "report" && <ReportDialog target={{ user }} onClose={close} />}
+      {asking === "report" && (
+        <ReportDialog target={{ user }} onClose={close} />
+      )}
     </>
   );
 }

@@ -5,11 +5,15 @@ import { useReport } from "../hooks/people/contact.js";
 import { Button, FormDialog, SelectField, TextField } from "./form.js";
 import type { ReportDialogProps } from "./props.js";
 
-export function ReportDialog({ target, onClose }: ReportDialogProps): ReactNode {
+export function ReportDialog({
+  target,
+  onClose,
+}: ReportDialogProps): ReactNode {
   const strings = useStrings();
   const report = useReport();
   const [sent, setSent] = useState(false);
-  const label = "user" in target ? strings.reportUserTitle : strings.reportMessageTitle;
+  const label =
+    "user" in target ? strings.reportUserTitle : strings.reportMessageTitle;
   if (sent)
     return (
       <Dialog label={label} onClose={onClose}>

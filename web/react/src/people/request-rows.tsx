@@ -30,7 +30,12 @@ function Request({
       <ErrorNote error={error} />
       <div className="qr-buttons">
         {answers.map(([text, work, className]) => (
-          <Button key={text} className={className} aria-disabled={busy} onClick={() => run(work)}>
+          <Button
+            key={text}
+            className={className}
+            aria-disabled={busy}
+            onClick={() => run(work)}
+          >
             {text}
           </Button>
         ))}

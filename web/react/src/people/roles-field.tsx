@@ -6,7 +6,9 @@ import { Button, CheckField, TextField } from "./form.js";
 
 type Roles = Record<string, { permissions?: Permission[] }>;
 
-const grantable = (Object.keys(permissions) as (keyof typeof permissions)[]).flatMap((field) => {
+const grantable = (
+  Object.keys(permissions) as (keyof typeof permissions)[]
+).flatMap((field) => {
   const permission = permissions[field];
   return permission ? [{ field, permission }] : [];
 });
@@ -24,10 +26,12 @@ export function RolesField({
   const strings = useStrings();
   const [name, setName] = useState("");
   const roles = { ...stored, ...changes };
-  const grant = (role: string, permissions: Permission[]) => onChange({ ...changes, [role]: { permissions } });
+  const grant = (role: string, permissions: Permission[]) =>
+    onChange({ ...changes, [role]: { permissions } });
   const create = () => {
     const role = name.trim();
-    if (role && !roles[role]?.permissions?.length) grant(role, [Permission.SPEAK]);
+    if (role && !roles[role]?.permissions?.length)
+      grant(role, [Permission.SPEAK]);
     setName("");
   };
   return (
@@ -40,11 +44,20 @@ export function RolesField({
               key={field}
               label={strings.permissionNames[field]}
               checked={granted.includes(permission)}
-              onChange={(on) => grant(role, on ? [...granted, permission] : granted.filter((other) => other !== permission))}
+              onChange={(on) =>
+                grant(
+                  role,
+                  on
+                    ? [...granted, permission]
+                    : granted.filter((other) => other !== permission),
+                )
+              }
             />
           ))}
           {granted.length > 0 ? (
-            <Button className="qr-danger" onClick={() => grant(role, [])}>{strings.deleteRole}</Button>
+            <Button className="qr-danger" onClick={() => grant(role, [])}>
+              {strings.deleteRole}
+            </Button>
           ) : (
             <small role="status">{strings.roleWillBeDeleted}</small>
           )}
@@ -61,7 +74,9 @@ export function RolesField({
             create();
           }}
         />
-        <Button disabled={!name.trim()} onClick={create}>{strings.add}</Button>
+        <Button disabled={!name.trim()} onClick={create}>
+          {strings.add}
+        </Button>
       </div>
     </div>
   );

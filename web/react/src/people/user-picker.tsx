@@ -40,7 +40,12 @@ export function UserPicker({
       url: person.profile?.avatar,
     }));
   if (query && !options.some(({ user }) => user === query))
-    options.push({ user: query, name: query, detail: strings.useAsId, url: "" });
+    options.push({
+      user: query,
+      name: query,
+      detail: strings.useAsId,
+      url: "",
+    });
   const active = Math.min(moved ?? (query ? 0 : -1), options.length - 1);
   useEffect(() => {
     document.getElementById(id + active)?.scrollIntoView({ block: "nearest" });
@@ -94,7 +99,12 @@ export function UserPicker({
           onKeyDown={onKeyDown}
           onBlur={({ target }) => {
             // In a form, a typed id counts without Enter. The beginning of somebody's name does not.
-            if (target.form && document.hasFocus() && options[0]?.user === query) add([query]);
+            if (
+              target.form &&
+              document.hasFocus() &&
+              options[0]?.user === query
+            )
+              add([query]);
           }}
         />
       </div>
@@ -104,7 +114,12 @@ export function UserPicker({
         // The input keeps the focus.
         onMouseDown={(event) => event.preventDefault()}
       >
-        <div id={`${id}list`} role="listbox" aria-label={strings.suggestedUsers} hidden={options.length === 0}>
+        <div
+          id={`${id}list`}
+          role="listbox"
+          aria-label={strings.suggestedUsers}
+          hidden={options.length === 0}
+        >
           {options.map(({ user, name, detail, url }, index) => (
             <div
               key={user}

@@ -11,7 +11,9 @@ export function requireAll({ skipped }: { skipped: Skipped[] }): void {
   const failed = refusals.filter(([, { code }]) => code !== "exists");
   if (failed.length > 0)
     throw Object.assign(
-      new Error(failed.map(([id, error]) => `${id}: ${error.message}`).join("; ")),
+      new Error(
+        failed.map(([id, error]) => `${id}: ${error.message}`).join("; "),
+      ),
       { skipped: failed },
     );
 }

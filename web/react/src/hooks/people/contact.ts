@@ -54,7 +54,8 @@ export function useContactActions(user: string): ContactActions {
     openChat: async () => (await client.call("openPair", { user })).id,
     addFriend: (text) => client.call("addFriend", { user, text }),
     decide: (accept) => client.call("decideFriend", { user, accept }),
-    removeFriend: () => client.call("removeFriends", { users }).then(requireAll),
+    removeFriend: () =>
+      client.call("removeFriends", { users }).then(requireAll),
     setRemark: (remark) => client.call("setFriend", { user, remark }),
     setBlocked: (blocked) =>
       client.call("blockUsers", { users, unblock: !blocked }).then(requireAll),
@@ -63,8 +64,7 @@ export function useContactActions(user: string): ContactActions {
 
 /** A message or a user to report. */
 export type ReportTarget =
-  | { conversation: string; id: string }
-  | { user: string };
+  { conversation: string; id: string } | { user: string };
 
 /** Returns a function that reports a message or a user to the app's moderators. */
 export function useReport(): (

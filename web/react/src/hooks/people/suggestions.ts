@@ -35,7 +35,9 @@ async function search(
     return all;
   };
   const found = await Promise.all([
-    collect((after) => client.call("searchFriends", { query, after }, { signal })),
+    collect((after) =>
+      client.call("searchFriends", { query, after }, { signal }),
+    ),
     collect(async (after) => {
       const { members, next } = await client.call(
         "searchMembers",
