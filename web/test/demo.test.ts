@@ -60,6 +60,7 @@ describe.runIf(hasChromium)("the demo chat", () => {
     title = "",
   ): Promise<void> {
     await page.getByRole("button", { name: "New chat" }).press("Enter");
+    await page.locator("[role=combobox]:focus").waitFor();
     await page.keyboard.insertText(users);
     await page.keyboard.press("Tab");
     await enter(page, title);

@@ -43,12 +43,15 @@ export function panelTests(stage: Stage): void {
     const cat = await stage.user("Cat");
     const page = await stage.show(ann);
     await button("Members").click();
-    await page.getByLabel("Add people").fill(cat.user);
+    await button("Add people").click();
+    await page.getByRole("combobox", { name: "People" }).fill(cat.user);
     await button("Add").click();
     await shows(page, ".qr-member b").toEqual(["Ann", "Bob", "Cat"]);
     expect(await violations(page)).toEqual([]);
     await photograph(page, "members");
-    await button("Remove Cat").click();
+    await button("Manage Cat").click();
+    await button("Remove").click();
+    await page.getByText("Remove Cat from this group?").waitFor();
     await button("Remove").click();
     await shows(page, ".qr-member b").toEqual(["Ann", "Bob"]);
     await bob.add(["dan"]);
