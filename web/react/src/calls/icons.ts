@@ -1,4 +1,5 @@
-const camera = "M5 6h8q2 0 2 2v8q0 2-2 2H5q-2 0-2-2V8q0-2 2-2M15 10.5L21 7v10l-6-3.5";
+const camera =
+  "M5 6h8q2 0 2 2v8q0 2-2 2H5q-2 0-2-2V8q0-2 2-2M15 10.5L21 7v10l-6-3.5";
 
 /** SVG paths in a 24 by 24 box. */
 export const callsIcons = {

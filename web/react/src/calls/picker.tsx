@@ -15,7 +15,8 @@ const maxInvitees = 50;
 /** In a larger group nobody is chosen at first, so that two clicks do not ring dozens of phones. */
 const smallGroup = 8;
 
-const others = (members: readonly Member[], user: string) => members.filter((one) => one.user !== user);
+const others = (members: readonly Member[], user: string) =>
+  members.filter((one) => one.user !== user);
 
 /** A dialog that asks which members of a group to call. */
 export function CallPicker({
@@ -41,7 +42,10 @@ export function CallPicker({
       [client, conversation, given],
     ),
   ).value?.members;
-  const items = useMemo(() => others(members.items, user), [members.items, user]);
+  const items = useMemo(
+    () => others(members.items, user),
+    [members.items, user],
+  );
   const small = !given && members.items.length <= smallGroup;
   const [changed, setChanged] = useState<string[]>();
   const chosen =
@@ -61,7 +65,11 @@ export function CallPicker({
     </button>
   );
   return (
-    <Dialog label={strings.callStart} className="qr-call-list" onClose={onClose}>
+    <Dialog
+      label={strings.callStart}
+      className="qr-call-list"
+      onClose={onClose}
+    >
       <PagedList
         {...members}
         items={items}

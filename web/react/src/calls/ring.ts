@@ -22,7 +22,10 @@ export function useTone(name: keyof typeof tones | undefined): void {
     const beep = Float32Array.from({ length: length * rate }, (_, i) => {
       const t = i / rate;
       const fade = Math.min(1, t / fadeSeconds, (length - t) / fadeSeconds);
-      const wave = hz.reduce((sum, f) => sum + Math.sin(2 * Math.PI * f * t), 0);
+      const wave = hz.reduce(
+        (sum, f) => sum + Math.sin(2 * Math.PI * f * t),
+        0,
+      );
       return wave * fade * volume;
     });
     for (const start of beeps)

@@ -2,6 +2,7 @@ import { useEffect, useReducer, useRef, useState, type ReactNode } from "react";
 import { titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { duration } from "../formats.js";
+import { useCloseOnBack } from "../history.js";
 import type { CurrentCall } from "../hooks/calls/active-call.js";
 import { useCalls } from "../hooks/calls/calls.js";
 import { useChatFields } from "../hooks/chats.js";
@@ -58,6 +59,7 @@ export function CallScreen({ call }: CallScreenProps): ReactNode {
     };
   }, [full]);
   const minimise = () => setMinimised(call.id);
+  useCloseOnBack(full ? minimise : undefined);
   return (
     <section
       ref={ref}
