@@ -5,6 +5,11 @@ export { Notices } from "./notices.js";
 export { PinnedBar } from "./pinned-bar.js";
 export { SelectionBar } from "./selection-bar.js";
 
+/** A dialog that forwards messages to the chats that the user chooses. */
+export const ForwardDialog = /* @__PURE__ */ onDemand(
+  async () => (await import("./forward-dialog.js")).ForwardDialog,
+);
+
 /** A dialog with the pinned messages, newest first. */
 export const PinnedList = /* @__PURE__ */ onDemand(
   async () => (await import("./pinned-list.js")).PinnedList,

@@ -99,7 +99,7 @@ export function PollEditor({
           ))}
         </div>
         {(["multiple", "anonymous"] as const).map((rule) => (
-          <label key={rule} className="qr-option">
+          <label key={rule} className="qr-check-field">
             <input
               type="checkbox"
               checked={draft[rule]}

@@ -4,6 +4,7 @@ import type { Notice } from "../hooks/actions/notice.js";
 
 /** The replaceable components for actions on messages. */
 export interface ActionsComponents {
+  ForwardDialog: ComponentType<ForwardDialogProps>;
   Notices: ComponentType<NoticesProps>;
   PinnedBar: ComponentType<PinnedBarProps>;
   PinnedList: ComponentType<PinnedListProps>;

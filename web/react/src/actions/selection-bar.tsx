@@ -2,8 +2,11 @@ import { Kind } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Confirm } from "../dialog.js";
+import { useCloseOnBack } from "../history.js";
+import { canForward } from "../hooks/actions/forward.js";
 import { maxSelected, useHideMessages } from "../hooks/actions/selection.js";
 import { useRights } from "../hooks/people/rights.js";
+import { useUser } from "../hooks/provider.js";
 import { IconButton } from "../icon.js";
 import type { SelectionBarProps } from "./props.js";
 
@@ -13,11 +16,13 @@ export function SelectionBar({
   messages,
   onDone,
 }: SelectionBarProps): ReactNode {
-  const { strings } = useConfig();
+  const { strings, ForwardDialog } = useConfig();
+  const user = useUser();
   const hide = useHideMessages(conversation);
   const room = useRights(conversation).info?.kind === Kind.ROOM;
   const [open, setOpen] = useState<"forward" | "hide">();
   const close = () => setOpen(undefined);
+  useCloseOnBack(onDone);
   const { length } = messages;
   return (
     <div className="qr-selection" role="group" aria-label={strings.selection}>
@@ -31,6 +36,21 @@ export function SelectionBar({
           label={strings.deleteForMe}
           disabled={length === 0}
           onClick={() => setOpen("hide")}
+        />
+      )}
+      <button
+        type="button"
+        className="qr-button qr-primary"
+        disabled={!messages.some((message) => canForward(message, user))}
+        onClick={() => setOpen("forward")}
+      >
+        {strings.forward}
+      </button>
+      {open === "forward" && (
+        <ForwardDialog
+          conversation={conversation}
+          messages={messages}
+          onClose={(started) => (started ? onDone() : close())}
         />
       )}
       {open === "hide" && (

@@ -1,5 +1,5 @@
 import { useId, useState, type ReactNode } from "react";
-import { useConfig, useStrings } from "../config.js";
+import { useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
 import {
   useReactors,
@@ -7,9 +7,8 @@ import {
   useVoters,
 } from "../hooks/actions/user-lists.js";
 import type { Pages } from "../hooks/pages.js";
-import { usePerson } from "../hooks/people.js";
-import { useNavigation } from "../navigation.js";
 import { PagedList } from "../paged-list.js";
+import { PersonRow } from "../people/person-row.js";
 import type {
   MessageDialogProps,
   ReactorListProps,
@@ -144,42 +143,8 @@ function UserTabs({
         empty={empty ?? strings.nobodyYet}
         keyOf={(user) => user}
       >
-        {(user) => <UserRow user={user} onLeave={onClose} />}
+        {(user) => <PersonRow user={user} />}
       </PagedList>
     </Dialog>
-  );
-}
-
-function UserRow({
-  user,
-  onLeave,
-}: {
-  user: string;
-  onLeave: () => void;
-}): ReactNode {
-  const { Avatar } = useConfig();
-  const { openProfile } = useNavigation();
-  const profile = usePerson(user)?.profile;
-  const name = profile?.name || user;
-  const content = (
-    <>
-      <Avatar id={user} name={name} url={profile?.avatar} />
-      <span className="qr-row-body">
-        <b dir="auto">{name}</b>
-      </span>
-    </>
-  );
-  if (!openProfile) return <div className="qr-row">{content}</div>;
-  return (
-    <button
-      type="button"
-      className="qr-row"
-      onClick={() => {
-        onLeave();
-        openProfile(user);
-      }}
-    >
-      {content}
-    </button>
   );
 }

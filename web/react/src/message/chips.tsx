@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
-import { useMessageActions, useRights } from "../hooks/index.js";
+import { UnreadMarks } from "../find/unread-marks.js";
+import { useMessageActions, useRights, useThreadUnread } from "../hooks/index.js";
 import { Icon } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
 
@@ -64,11 +65,13 @@ function Reactions({ conversation, message }: MessageViewProps): ReactNode {
 }
 
 function ThreadChip({
+  conversation,
   message,
   replies,
   onOpenThread,
 }: MessageViewProps & { replies: number }): ReactNode {
   const strings = useStrings();
+  const unread = useThreadUnread(conversation, message.id);
   return (
     <button
       type="button"
@@ -77,6 +80,7 @@ function ThreadChip({
     >
       <Icon name="chat" />
       <bdi>{strings.replies(replies)}</bdi>
+      <UnreadMarks {...unread} />
     </button>
   );
 }

@@ -11,7 +11,7 @@ import { IconButton, type IconName } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
 
 type DialogName =
-  "emoji" | "reactors" | "readers" | "remove" | "hide";
+  "emoji" | "forward" | "reactors" | "readers" | "report" | "remove" | "hide";
 
 /** The actions on a message that the user may take. Only those of the focused message are tab stops. */
 export function Toolbar(props: MessageViewProps): ReactNode {
@@ -81,6 +81,7 @@ export function Toolbar(props: MessageViewProps): ReactNode {
           item("copy", strings.copy, () => {
             navigator.clipboard.writeText(text).catch(report);
           })}
+        {may.forward && item("forward", strings.forward, "forward")}
         {onSelect &&
           item("select", strings.selectMessage, () => onSelect(message))}
         {may.pin &&
@@ -93,6 +94,7 @@ export function Toolbar(props: MessageViewProps): ReactNode {
         {may.listReaders &&
           !direct &&
           item("checks", strings.readerList, "readers")}
+        {may.report && item("flag", strings.reportMessage, "report")}
         {may.recall &&
           (own
             ? item("recall", strings.recall, actions.recall, true)
@@ -138,12 +140,16 @@ function ToolbarDialog({
           onClose={onClose}
         />
       );
+    case "forward":
+      return <parts.ForwardDialog {...common} messages={[message]} />;
     case "reactors":
       return <parts.ReactorList {...common} message={message} />;
     case "readers":
       return (
         <parts.ReaderList {...common} message={message} receipt={receipt} />
       );
+    case "report":
+      return <parts.ReportDialog target={{ conversation, id: message.id }} onClose={onClose} />;
     case "remove":
       return (
         <Confirm
