@@ -317,7 +317,8 @@ describe.runIf(hasChromium)("actions on messages", () => {
       users: [di.client.user],
       reason: "Spam",
     });
-    const lines = () => shows(page, `.qr-notices > :not(.qr-divider), ${stored}`);
+    const lines = () =>
+      shows(page, `.qr-notices > :not(.qr-divider), ${stored}`);
     const start = ["Ann added you", "Hello", "Ann added Cy", "Hi"];
     const collapsed = [
       ...start,
@@ -416,11 +417,11 @@ describe.runIf(hasChromium)("actions on messages", () => {
     const page = await stage.show(ann);
     for (const link of [".qr-sender", ".qr-gutter .qr-avatar"]) {
       await row("Buy now").locator(link).click();
-      await page.getByRole("dialog").getByText(bob.client.user).waitFor();
+      await shows(page, "dialog .qr-identity bdi").toEqual([bob.client.user]);
       await page.keyboard.press("Escape");
     }
     await choose("Buy now", "Report");
-    await page.getByRole("dialog", { name: "Report" }).waitFor();
+    await dialog("Report message").waitFor();
   });
 
   test("fault 3: a thread's chip shows unread replies and a mention", async () => {

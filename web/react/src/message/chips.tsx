@@ -1,7 +1,11 @@
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { UnreadMarks } from "../find/unread-marks.js";
-import { useMessageActions, useRights, useThreadUnread } from "../hooks/index.js";
+import {
+  useMessageActions,
+  useRights,
+  useThreadUnread,
+} from "../hooks/index.js";
 import { Icon } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
 

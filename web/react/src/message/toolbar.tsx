@@ -149,7 +149,12 @@ function ToolbarDialog({
         <parts.ReaderList {...common} message={message} receipt={receipt} />
       );
     case "report":
-      return <parts.ReportDialog target={{ conversation, id: message.id }} onClose={onClose} />;
+      return (
+        <parts.ReportDialog
+          target={{ conversation, id: message.id }}
+          onClose={onClose}
+        />
+      );
     case "remove":
       return (
         <Confirm
