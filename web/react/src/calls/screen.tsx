@@ -65,6 +65,7 @@ export function CallScreen({ call }: CallScreenProps): ReactNode {
       ref={ref}
       className={full ? "qr-call" : "qr-call-bar"}
       aria-label={strings.call}
+      data-phase={call.phase}
       tabIndex={-1}
       onKeyDown={onEscape(full ? minimise : undefined)}
     >

@@ -1,4 +1,5 @@
 import {
+  Preset,
   text as textDraft,
   textOf,
   type Draft,
@@ -58,7 +59,7 @@ export function useDraft(
 
 /** Holds what the user writes in a conversation, or in one of its threads. */
 export function useComposer(conversation: string, thread = ""): ComposerState {
-  const { client, drafts, outbox, report } = useSession();
+  const { client, drafts, outbox, report, rights } = useSession();
   const { info } = useConversationInfo(conversation);
 
   const draft = useDraft(conversation, thread);
@@ -115,7 +116,9 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
       if (edit || !text || Date.now() - typedAt.current < typingEveryMillis)
         return;
       typedAt.current = Date.now();
-      client.conversation(conversation).typing();
+      // In a live room it would go to every viewer.
+      if (rights.get(conversation).info?.policy?.preset !== Preset.LIVE)
+        client.conversation(conversation).typing();
     },
     submit() {
       const { edit, text } = current();

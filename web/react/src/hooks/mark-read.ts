@@ -1,4 +1,4 @@
-import { codeOf, type Message } from "@quorate/client";
+import { Kind, codeOf, type Message } from "@quorate/client";
 import { useMemo } from "react";
 import { useSession } from "./provider.js";
 
@@ -14,7 +14,7 @@ export function useMarkRead(
   conversation: string,
   thread?: string,
 ): (messages: readonly Message[]) => void {
-  const { client, user, report, writes } = useSession();
+  const { client, user, report, rights, writes } = useSession();
   return useMemo(() => {
     const to = client.conversation(conversation);
     const sent = new Set<string>();
@@ -25,6 +25,8 @@ export function useMarkRead(
       report(error);
     const send = (call: Promise<unknown>) => writes.add(call.catch(fail));
     return (messages) => {
+      // Each viewer of a busy room would send a request a second, in vain.
+      if (rights.get(conversation).info?.kind === Kind.ROOM) return;
       const newest = messages.reduce(
         (max, { seq }) => (seq > max ? seq : max),
         readSeq,
@@ -51,5 +53,5 @@ export function useMarkRead(
       while (ids.length > 0)
         send(to.call("sendReceipts", { ids: ids.splice(0, idsPerRequest) }));
     };
-  }, [client, user, report, writes, conversation, thread]);
+  }, [client, user, report, rights, writes, conversation, thread]);
 }

@@ -27,6 +27,8 @@ export const emptyRoom: RoomSnapshot = {
 };
 
 export const viewersMillis = 5000;
+/** The user's own arrival may be missing from the first count. */
+const firstRecountMillis = 1000;
 const likesMillis = 1000;
 /** The cluster's limit for one request of a viewer. */
 const maxTaps = 100;
@@ -80,17 +82,16 @@ export class RoomWatch extends Cell<RoomSnapshot> {
     room.subscribe(copy);
     room.on("error", (error) => this.#update({ error }));
     copy();
-    await this.#count();
+    await this.#count(firstRecountMillis);
   }
 
-  async #count(): Promise<void> {
+  async #count(nextMillis = viewersMillis): Promise<void> {
     try {
       const { count } = await this.chat.call(
         "listViewers",
         { countOnly: true },
         this.#closed,
       );
-      // The user's own arrival may not be counted yet.
       const viewers = Math.max(count, 1);
       if (viewers !== this.get().viewers) this.#update({ viewers });
     } catch (error) {
@@ -100,7 +101,7 @@ export class RoomWatch extends Cell<RoomSnapshot> {
       this.#timer = setTimeout(
         () =>
           void this.#count().catch((error: Error) => this.#update({ error })),
-        viewersMillis,
+        nextMillis,
       );
   }
 

@@ -55,6 +55,12 @@ export function useCreateChat(): (fields: NewChatFields) => Promise<string> {
     });
     try {
       requireAll(created);
+      // Viewers can only add to a counter that exists.
+      if (kind === "live")
+        await client.call("changeCounters", {
+          conversation: created.id,
+          set: { likes: 0n },
+        });
     } catch (error) {
       report(error);
     }
