@@ -47,7 +47,6 @@ const forbidden: [RegExp, Text][] = [
   [/^only friends/, "errorFriendsOnly"],
   [/^blocked$|blocks the other|^unblock/, "errorBlocked"],
   [/takes no requests/, "errorNoRequests"],
-  [/invitation only/, "errorInvitationOnly"],
 ];
 
 /** The codes that say too little without the cluster's own text. */
@@ -74,6 +73,8 @@ export function errorText(error: unknown, strings: AllStrings): string {
       .map(([user, error]) => `${user}: ${errorText(error, strings)}`)
       .join(" ");
   if (!code || !(code in byCode)) return message;
+  if (code === "not_member" && message.includes("invitation only"))
+    return strings.errorInvitationOnly;
   const cause =
     byEndReason[ended] ??
     (code === "forbidden"

@@ -148,7 +148,7 @@ export class Rights {
       case "topics":
         return unless(
           group && info.kind === Kind.BASIC && this.role >= Role.MANAGER,
-        );
+        ) ?? this.#muted();
       case "leave":
         return group && this.role === Role.OWNER && !info.policy?.ownerLeaves
           ? { reason: "ownerStays" }
