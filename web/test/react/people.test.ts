@@ -86,7 +86,7 @@ describe.runIf(hasChromium)("people and groups", () => {
     await shows(page, ".qr-friend b").toEqual(["Bobby", "Cat"]);
     await button("Decline").click();
     await shows(page, "[role=tab] .qr-tab-badge").toEqual([]);
-    await contactOf(dan, me).not.toHaveProperty("sent.askedMillis");
+    await contactOf(dan, me).toBeUndefined();
 
     await page.locator(".qr-friend", { hasText: "Cat" }).click();
     await press("Report");
