@@ -1,7 +1,9 @@
 // Calls without a media server, and live rooms. calls-livekit.test.ts has audio and video.
+import { fromBinary } from "@bufbuild/protobuf";
+import { BinaryReader } from "@bufbuild/protobuf/wire";
 import {
   CallState,
-  Preset,
+  ClientFrameSchema,
   text,
   type Client,
   type Conversation,
@@ -43,6 +45,21 @@ const signal = (chat: Conversation, body: string) =>
     contentType: "application/x-quorate-call",
     transient: true,
   });
+
+/** Collects the names of the requests that a page sends. */
+function recordRequests(page: Page): (string | undefined)[] {
+  const names: (string | undefined)[] = [];
+  page.on("websocket", (socket) =>
+    socket.on("framesent", ({ payload }) => {
+      const reader = new BinaryReader(payload as Buffer);
+      while (reader.pos < reader.len) {
+        const { body } = fromBinary(ClientFrameSchema, reader.bytes());
+        if (body.case === "request") names.push(body.value.op.case);
+      }
+    }),
+  );
+  return names;
+}
 
 async function check(page: Page, name: string): Promise<void> {
   expect(await violations(page)).toEqual([]);
@@ -133,7 +150,11 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
   test("an outgoing call is cancelled, declined, or refused as busy, and a missed one is called back", async () => {
     const [ann, bob] = await pair();
     const page = await stage.show(ann, { calls: true });
-    await button(page, "Video call").click();
+    await button(page, "Profile").click();
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: "Video call" })
+      .click();
     const first = await ringing(bob.client);
     await button(page, "Hang up").click();
     await answers(bob, first.callId).toEqual(["CANCELLED"]);
@@ -327,21 +348,25 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
   });
 
   test("a live room shows its viewers and likes, also in a flood, and is left on close", async () => {
-    const [ann, bob] = await Promise.all([
-      stage.user("Ann"),
-      stage.user("Bob"),
-    ]);
-    const { id } = await ann.call("createConversation", {
-      name: "Tea live",
-      preset: Preset.LIVE,
-    });
-    const room = ann.conversation(id);
-    await room.subscribe();
-    await room.call("changeCounters", { set: { likes: 40n } });
+    const [ann, bob] = await pair();
+    const id = "tea-live";
+    const host = await stage.show(ann);
+    await button(host, "New chat").click();
+    await host.getByLabel("Type").selectOption("Live room");
+    await host.getByLabel("Group name").fill("Tea live");
+    await host.getByLabel("Group ID").fill(id);
+    await button(host, "Start").click();
+    await button(host, "1 viewer").waitFor();
+    const room = ann.client.conversation(id);
+
     const page = await newTab();
-    let requests = 0;
-    page.on("websocket", (socket) => socket.on("framesent", () => requests++));
-    await load(page, bob.conversation(id));
+    const requests = recordRequests(page);
+    await load(page, bob, { conversation: "" });
+    await button(page, "New chat").click();
+    await button(page, "Join a group").click();
+    await page.getByLabel("Group ID").fill(id);
+    await button(page, "Find").click();
+    await button(page, "Open").click();
     await button(page, "2 viewers").click();
     await shows(page, "dialog .qr-row b").toEqual(["Bob", "Ann"]);
     await check(page, "viewers");
@@ -349,12 +374,14 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
 
     const like = page.getByRole("button", { name: /^Like/ });
     await like.click({ clickCount: 5 });
-    expect(await like.textContent()).toBe("45");
+    expect(await like.textContent()).toBe("5");
     await expect
       .poll(async () => (await room.call("getRoom", {})).counters.likes)
-      .toBe(45n);
+      .toBe(5n);
 
-    const before = requests;
+    await host.getByRole("textbox", { name: "Message" }).press("Escape");
+    await room.subscribe();
+    await page.getByRole("textbox", { name: "Message" }).fill("Hello");
     await Promise.all(
       Array.from({ length: 300 }, (_, n) =>
         n % 3
@@ -363,8 +390,7 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
       ),
     );
     await onScreen(page).toContain("Cheer 299");
-    await expect.poll(() => like.textContent()).toBe("1045");
-    expect(requests - before).toBeLessThan(30);
+    await expect.poll(() => like.textContent()).toBe("1005");
     expect(await page.locator(".qr-room-heart").count()).toBeLessThan(7);
     await check(page, "room");
 
@@ -386,6 +412,9 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
         (await room.call("listViewers", {})).count,
         (await room.call("getRoom", {})).counters.likes,
       ])
-      .toEqual([1, 1047n]);
+      .toEqual([1, 1007n]);
+    expect(requests).toContain("changeCounters");
+    for (const needless of ["moveCursor", "sendMessage"])
+      expect(requests).not.toContain(needless);
   });
 });
