@@ -176,6 +176,8 @@ describe.runIf(hasChromium)("people and groups", () => {
     await field("Group name").fill("Hikers");
     await field("Group ID").fill(ann.id);
     await inspect("new-chat");
+    await press("Start");
+    await shows(page, "dialog [role=alert]").toEqual(["This exists already."]);
     await field("Group ID").fill("hikers");
     await press("Start");
     await shows(page, ".qr-subtitle").toEqual(["3 members"]);

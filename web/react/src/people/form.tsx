@@ -50,11 +50,12 @@ export function FormDialog({
   children: ReactNode;
 }): ReactNode {
   const strings = useStrings();
-  const { busy, error, run } = useAction();
+  const { busy, error, clearError, run } = useAction();
   return (
     <Dialog label={label} onClose={onClose}>
       <form
         className="qr-form"
+        onChange={clearError}
         onSubmit={(event) => {
           event.preventDefault();
           event.stopPropagation();

@@ -22,6 +22,7 @@ export function requireAll({ skipped }: { skipped: Skipped[] }): void {
 export function useAction(): {
   busy: boolean;
   error?: Error;
+  clearError: () => void;
   run: (work: () => Promise<unknown>, onDone?: () => void) => void;
 } {
   const { report } = useSession();
@@ -35,6 +36,7 @@ export function useAction(): {
   }, []);
   return {
     ...state,
+    clearError: () => state.error && setState({ busy: false }),
     run(work, onDone) {
       if (state.busy) return;
       setState({ busy: true });
