@@ -6,7 +6,10 @@ import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
 import { photograph, sendPicture, shows, stored } from "./react/page.js";
 
-const photo = path.join(import.meta.dirname, "../../cmd/quorate/dev_sample.jpg");
+const photo = path.join(
+  import.meta.dirname,
+  "../../cmd/quorate/dev_sample.jpg",
+);
 
 describe.runIf(hasChromium)("a day in the demo chat", () => {
   const cluster = Cluster.forTests({ args: ["--nodes=1", "--samples"] });
@@ -17,19 +20,31 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
   let cat: Page;
 
   beforeAll(async () => {
-    browser = await launch(["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"]);
-    [ann, bob, cat] = [await signIn("ann"), await signIn("bob"), await signIn("cat")];
+    browser = await launch([
+      "--use-fake-device-for-media-stream",
+      "--use-fake-ui-for-media-stream",
+    ]);
+    [ann, bob, cat] = [
+      await signIn("ann"),
+      await signIn("bob"),
+      await signIn("cat"),
+    ];
     return () => browser.close();
   });
   afterEach(() => expect(problems.splice(0)).toEqual([]));
 
   async function signIn(user: string, context?: BrowserContext): Promise<Page> {
-    context ??= await browser.newContext({ viewport: { width: 1180, height: 760 }, locale: "en-GB", reducedMotion: "reduce" });
+    context ??= await browser.newContext({
+      viewport: { width: 1180, height: 760 },
+      locale: "en-GB",
+      reducedMotion: "reduce",
+    });
     context.setDefaultTimeout(Number(process.env.WAIT ?? 60_000));
     const page = await context.newPage();
     page.on("pageerror", (error) => problems.push(error.message));
     page.on("console", (line) => {
-      if (/Content Security Policy/.test(line.text())) problems.push(line.text());
+      if (/Content Security Policy/.test(line.text()))
+        problems.push(line.text());
     });
     await page.goto(cluster.chat);
     await page.getByLabel("Your name").fill(user);
@@ -38,14 +53,23 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     return page;
   }
 
-  const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+  const click = (page: Page, name: string) =>
+    page.getByRole("button", { name, exact: true }).click();
   const press = (page: Page, name: string) =>
-    page.getByRole("dialog").last().getByRole("button", { name, exact: true }).click();
-  const tab = (page: Page, name: string) => page.getByRole("tab", { name }).click();
+    page
+      .getByRole("dialog")
+      .last()
+      .getByRole("button", { name, exact: true })
+      .click();
+  const tab = (page: Page, name: string) =>
+    page.getByRole("tab", { name }).click();
 
   async function pick(page: Page, text: string, name: string): Promise<void> {
     await page.getByRole("combobox", { name: "People" }).fill(text);
-    await page.getByRole("option", { name }).filter({ hasNotText: "Use as an ID" }).click();
+    await page
+      .getByRole("option", { name })
+      .filter({ hasNotText: "Use as an ID" })
+      .click();
   }
 
   async function open(page: Page, title: string): Promise<void> {
@@ -80,10 +104,20 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await tab(ann, "Contacts");
     await shows(ann, ".qr-request b").toEqual(["bob", "cat"]);
     for (const name of ["bob", "cat"])
-      await ann.locator(".qr-request", { hasText: name }).getByRole("button", { name: "Accept" }).click();
+      await ann
+        .locator(".qr-request", { hasText: name })
+        .getByRole("button", { name: "Accept" })
+        .click();
     await shows(ann, ".qr-friend b").toEqual(["bob", "cat"]);
     await expect
-      .poll(() => bob.locator(".qr-friend img").evaluate((img: HTMLImageElement) => [img.naturalWidth, img.naturalHeight]))
+      .poll(() =>
+        bob
+          .locator(".qr-friend img")
+          .evaluate((img: HTMLImageElement) => [
+            img.naturalWidth,
+            img.naturalHeight,
+          ]),
+      )
       .toEqual([320, 320]);
   });
 
@@ -98,14 +132,23 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await say(ann, "Shall we climb the beacon?");
     for (const page of [bob, cat]) await open(page, "Sunday walk");
     await sendPicture(bob);
-    await expect.poll(() => cat.locator(".qr-bubble img").evaluateAll((all: HTMLImageElement[]) => all.map((img) => img.naturalWidth))).toEqual([280]);
+    await expect
+      .poll(() =>
+        cat
+          .locator(".qr-bubble img")
+          .evaluateAll((all: HTMLImageElement[]) =>
+            all.map((img) => img.naturalWidth),
+          ),
+      )
+      .toEqual([280]);
     await click(ann, "Attach");
     await click(ann, "Poll");
     await ann.getByLabel("Question").fill("When?");
     await ann.getByRole("textbox", { name: "Option 1" }).fill("Nine");
     await ann.getByRole("textbox", { name: "Option 2" }).fill("Noon");
     await ann.getByRole("dialog").locator(".qr-primary").click();
-    for (const page of [bob, cat]) await page.getByRole("button", { name: /^Noon/ }).click();
+    for (const page of [bob, cat])
+      await page.getByRole("button", { name: /^Noon/ }).click();
     await ann.getByRole("button", { name: "Noon 2" }).waitFor();
     await click(ann, "Members");
     await click(ann, "Group settings");
@@ -124,9 +167,12 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await photograph(bob, "day-profile");
     await press(bob, "Voice call");
     await click(ann, "Accept");
-    for (const page of [ann, bob]) await page.getByText("In call", { exact: true }).waitFor();
+    for (const page of [ann, bob])
+      await page.getByText("In call", { exact: true }).waitFor();
     await click(bob, "Hang up");
-    await ann.getByRole("button", { name: "Hang up" }).waitFor({ state: "detached" });
+    await ann
+      .getByRole("button", { name: "Hang up" })
+      .waitFor({ state: "detached" });
 
     await open(cat, "Alice");
     await cat.getByRole("searchbox").fill("beacon");
@@ -146,7 +192,10 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await press(cat, "Block");
     await cat.getByRole("button", { name: "Unblock" }).last().waitFor();
     await press(cat, "Close");
-    await cat.locator(".qr-main").getByText("You have blocked this user.").waitFor();
+    await cat
+      .locator(".qr-main")
+      .getByText("You have blocked this user.")
+      .waitFor();
     await cat.getByRole("searchbox").clear();
     await open(cat, "Sunday walk");
     await click(cat, "Members");

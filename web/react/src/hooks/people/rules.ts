@@ -146,9 +146,11 @@ export class Rights {
       case "nickname":
         return unless(group) ?? this.#muted();
       case "topics":
-        return unless(
-          group && info.kind === Kind.BASIC && this.role >= Role.MANAGER,
-        ) ?? this.#muted();
+        return (
+          unless(
+            group && info.kind === Kind.BASIC && this.role >= Role.MANAGER,
+          ) ?? this.#muted()
+        );
       case "leave":
         return group && this.role === Role.OWNER && !info.policy?.ownerLeaves
           ? { reason: "ownerStays" }
