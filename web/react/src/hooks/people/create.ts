@@ -1,4 +1,4 @@
-import { Join, Preset, QuorateError, Who, type Params } from "@quorate/client";
+import { Join, Preset, Who, type Params } from "@quorate/client";
 import { useSession } from "../provider.js";
 import { requireAll } from "./action.js";
 
@@ -53,9 +53,6 @@ export function useCreateChat(): (fields: NewChatFields) => Promise<string> {
       name: name || names.join(", "),
       members: kind === "live" ? [] : members,
     });
-    // The cluster answers the creator of an older group with this id as if they had only retried.
-    if (id && created.existed)
-      throw new QuorateError("exists", "there is a conversation with this id");
     try {
       requireAll(created);
       // Viewers can only add to a counter that exists.

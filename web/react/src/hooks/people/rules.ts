@@ -230,7 +230,7 @@ export class Rights {
   #has(field: keyof typeof permissions): boolean {
     const lowest = lowestRank[this.info?.policy?.[field] ?? Who.APP];
     return (
-      this.role >= (lowest ?? Infinity) ||
+      (lowest !== undefined && this.role >= lowest) ||
       !!this.#grants(this.member?.title)?.includes(permissions[field]!)
     );
   }
