@@ -101,11 +101,16 @@ export class Outbox extends Live {
     return this.#deliver(item);
   }
 
-  /** Sends a message with a `failure` again, and resolves like `send`. After `too_old`, the conversation may get it twice. */
-  async retry(clientId: string): Promise<Sent | undefined> {
+  /** Sends a message with a `failure` again, with `changes` to its draft, and resolves like `send`. After `too_old`, the conversation may get it twice. */
+  async retry(clientId: string, changes?: Draft): Promise<Sent | undefined> {
     const failed = this.#find(clientId);
     if (!failed?.failure) return undefined;
-    const item = { ...failed, failure: undefined, millis: Date.now() };
+    const item = {
+      ...failed,
+      draft: { ...failed.draft, ...changes },
+      failure: undefined,
+      millis: Date.now(),
+    };
     await this.#replace(item);
     return this.#deliver(item);
   }

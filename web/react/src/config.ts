@@ -6,6 +6,7 @@ import type { FindComponents } from "./find/props.js";
 import type { MediaComponents } from "./media/props.js";
 import type { PeopleComponents } from "./people/props.js";
 import type { Formats } from "./formats.js";
+import type { LoadLinkPreview } from "./hooks/compose/link-preview.js";
 import type { AllStrings } from "./locales/en.js";
 import type { CoreComponents } from "./props.js";
 
@@ -26,6 +27,7 @@ export interface Config extends Required<Components>, CallSettings {
   formats: Formats;
   reactions: readonly string[];
   backButton: boolean;
+  linkPreview?: LoadLinkPreview;
   mediaUrl?: (url: string) => string | undefined;
   uploadAvatar?: (photo: Blob) => Promise<string>;
 }

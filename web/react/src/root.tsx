@@ -27,6 +27,7 @@ import { ConversationHeader } from "./conversation-header.js";
 import { errorText } from "./error-text.js";
 import { Formats, usableLocale } from "./formats.js";
 import { Guard } from "./guard.js";
+import type { LoadLinkPreview } from "./hooks/compose/link-preview.js";
 import { useConnection } from "./hooks/connection.js";
 import { LocaleContext, useSession } from "./hooks/provider.js";
 import { isSignedOut } from "./hooks/session.js";
@@ -65,6 +66,11 @@ export interface ChatRootProps extends CallSettings {
    * The cluster keeps only that URL. Without this function, users cannot choose photos.
    */
   uploadAvatar?: (photo: Blob) => Promise<string>;
+  /**
+   * Describes the first link of a draft, usually by asking the app's server. The preview is sent with the message,
+   * so readers contact no host. By default the user's messages have none.
+   */
+  linkPreview?: LoadLinkPreview;
   /** Whether the browser's Back button closes dialogs, panels and the chat. Turn it off in an embedded widget. Default: true. */
   backButton?: boolean;
   className?: string;
@@ -102,6 +108,7 @@ export function ChatRoot({
   reactions = defaultReactions,
   mediaUrl,
   uploadAvatar,
+  linkPreview,
   backButton = true,
   calls,
   callMedia,
@@ -122,11 +129,12 @@ export function ChatRoot({
       reactions,
       backButton,
       mediaUrl,
+      linkPreview,
       uploadAvatar,
       calls,
       callMedia,
     }),
-    [components, chinese, strings, formats, reactions, backButton, mediaUrl, uploadAvatar, calls, callMedia],
+    [components, chinese, strings, formats, reactions, backButton, mediaUrl, uploadAvatar, linkPreview, calls, callMedia],
   );
   useForeground();
   const hidden = isSignedOut(useConnection().error);

@@ -5,3 +5,21 @@ import { onDemand } from "../on-demand.js";
 export const EmojiPicker = /* @__PURE__ */ onDemand(
   async () => (await import("./emoji-picker.js")).EmojiPicker,
 );
+
+/** Sets the lifetime of a conversation's new messages, or of the user's next one. */
+export const DisappearingDialog = /* @__PURE__ */ onDemand(
+  async () => (await import("./disappearing-dialog.js")).DisappearingDialog,
+);
+
+/** Asks when to send a composer's draft. */
+export const ScheduleDialog = /* @__PURE__ */ onDemand(
+  async () => (await import("./schedule-dialog.js")).ScheduleDialog,
+);
+
+/** Lists the user's scheduled messages, to send now, change or delete. */
+export const ScheduledList = /* @__PURE__ */ onDemand(
+  async () => (await import("./scheduled-list.js")).ScheduledList,
+);
+
+export { LinkPreviewCard } from "./link-preview-card.js";
+export { MentionPicker } from "./mention-picker.js";

@@ -1,2 +1,4 @@
 /** SVG paths in a 24 by 24 box. */
-export const composeIcons = {};
+export const composeIcons = {
+  hourglass: "M6 3h12M6 21h12M7.5 3v4L12 12l-4.5 5v4M16.5 3v4L12 12l4.5 5v4",
+};

@@ -1,25 +1,29 @@
+import { Preset, type Attachment, type Message } from "@quorate/client";
+import { useCallback, useRef, useSyncExternalStore } from "react";
 import {
-  Preset,
-  text as textDraft,
-  textOf,
-  type Draft,
-  type Message,
-  type Attachment,
-} from "@quorate/client";
-import { useCallback, useEffect, useRef, useSyncExternalStore } from "react";
-import { useConversationInfo } from "./chats.js";
+  emptyDraft,
+  mayMentionAll,
+  mentionedBy,
+  messageOf,
+  withText,
+} from "./compose/content.js";
+import { excessOf, useDraft, useSaveDraft } from "./compose/draft.js";
+import type { PendingEdit } from "./compose/edits.js";
+import {
+  findLabels,
+  type MentionLabel,
+  type Mentionable,
+} from "./compose/mention-text.js";
+import { useMemberDirectory } from "./compose/mentions.js";
+import { useCurrentReply } from "./compose/replies.js";
 import type { DraftState } from "./drafts.js";
 import { useAttachments } from "./media/attachments.js";
+import { useRights, type Denial } from "./people/rights.js";
 import { useSession } from "./provider.js";
+import { subscribeToNothing } from "./resource.js";
 import { typingEveryMillis } from "./typing.js";
-import { allowsReceipts } from "./unsent.js";
 
-/** The largest text that a message can have, in bytes of UTF-8. */
-export const maxTextBytes = 5 << 10;
-/** So many characters always fit into the 512 bytes of a quote. */
-const quoteLength = 128;
-
-type Files = readonly Attachment[];
+export { maxTextBytes, useDraft } from "./compose/draft.js";
 
 /** The state and the actions of a message input. */
 export interface ComposerState {
@@ -28,159 +32,140 @@ export interface ComposerState {
   setText: (text: string) => void;
   /** How many characters do not fit into a message. The text is never cut. */
   excess: number;
-  /** False if the text is too long, or blank without attachments. */
+  /** Why the user may not submit now. The draft is kept. */
+  denial?: Denial;
+  /** False with a `denial`, and if the text is too long, or blank without attachments. */
   canSubmit: boolean;
   /** Sends the text and the files of `useAttachments` through the outbox, or saves the edit. */
   submit: () => void;
   /** Sends each file as a message, at once and unchanged. `useAttachments` removes the position from photos. */
-  sendFiles: (files: Files) => void;
+  sendFiles: (files: readonly Attachment[]) => void;
   replyTo?: Message;
+  /** It stays until the cluster has the edit. */
   editing?: Message;
-  /** Ends the edit, or else the reply. */
+  /** Ends the edit, also one that waits for a connection, or else the reply. */
   cancel: () => void;
+  /** The saved edits that are on their way or were refused. */
+  pendingEdits: readonly PendingEdit[];
+  /** Puts one of them into the input again. */
+  resumeEdit: (edit: PendingEdit) => void;
+  discardEdit: (edit: PendingEdit) => void;
   /** Saves the draft for the user's other devices. This also happens on unmount. */
   saveDraft: () => void;
+  /** The first 100 members, and those that `lookUpMembers` has found. "@" and the id or the name of one mentions them. */
+  members: readonly Mentionable[];
+  /** In a larger group, looks for the ids in a text and for a part of a name. */
+  lookUpMembers: (text: string, query?: string) => void;
+  /** Says whom a label in the text mentions. */
+  mention: (picked: MentionLabel) => void;
+  mayMentionAll: boolean;
 }
 
-/** Follows the draft of a conversation or thread: this device's, or else the one that the cluster has. */
-export function useDraft(
-  conversation: string,
-  thread = "",
-): DraftState & { text: string } {
-  const { drafts, chats } = useSession();
-  const local = useSyncExternalStore(drafts.subscribe, () =>
-    drafts.get(conversation, thread),
-  );
-  const saved = useSyncExternalStore(chats.subscribe, () =>
-    thread ? "" : chats.get(conversation)?.draft,
-  );
-  return { ...local, text: local?.text ?? saved ?? "" };
-}
+const nobody: readonly Mentionable[] = [];
 
 /** Holds what the user writes in a conversation, or in one of its threads. */
 export function useComposer(conversation: string, thread = ""): ComposerState {
-  const { client, drafts, outbox, report, rights } = useSession();
-  const { info } = useConversationInfo(conversation);
-
+  const session = useSession();
+  const { client, drafts, edits, outbox, report } = session;
+  const rights = useRights(conversation);
   const draft = useDraft(conversation, thread);
   const attachments = useAttachments(conversation, thread);
+  const directory = useMemberDirectory(conversation);
+  const members = useSyncExternalStore(
+    directory?.subscribe ?? subscribeToNothing,
+    () => directory?.get() ?? nobody,
+  );
+  const pendingEdits = useSyncExternalStore(edits.subscribe, edits.get).filter(
+    (one) => one.conversation === conversation && one.message.thread === thread,
+  );
   const typedAt = useRef(0);
-  const saving = useRef(false);
   const saveDraft = useSaveDraft(conversation, thread);
+  useCurrentReply(conversation, thread, draft.replyTo?.id);
   // Actions read the store, so that `setText` and `submit` can be called in one event.
   const current = () => ({ ...draft, ...drafts.get(conversation, thread) });
   const update = (change: DraftState) =>
     drafts.update(conversation, thread, change);
-  const fieldsOf = (content: Draft): Draft => {
-    // Receipts are on by default. If that guess is refused, `useUnsentActions` retries without them.
-    const askReceipts = !info || allowsReceipts(info);
-    return {
-      ...content,
-      ...replyFields(current().replyTo),
-      thread,
-      askReceipts,
-    };
-  };
-  const send = (content: Draft, files?: Files) => {
-    const fields = fieldsOf(content);
-    update({ replyTo: undefined });
-    return outbox.send(conversation, fields, { files }).catch(report);
-  };
-  const saveEdit = (edit: NonNullable<DraftState["edit"]>) => {
-    if (saving.current) return;
-    saving.current = true;
-    void client
-      .conversation(conversation)
-      .edit(edit.message, withText(edit.message, edit.text.trim()))
-      .then(
-        () =>
-          current().edit?.message === edit.message &&
-          update({ edit: undefined }),
-        report,
-      )
-      .finally(() => (saving.current = false));
-  };
+  const saveEdit = ({ message, text }: NonNullable<DraftState["edit"]>) =>
+    edits.save(
+      { conversation, message, text },
+      withText(session, message, text, (labels) =>
+        mentionedBy(
+          { text, mentions: [...(current().mentions ?? []), ...labels] },
+          rights,
+          directory,
+        ),
+      ),
+    );
   const text = draft.edit?.text ?? draft.text;
+  const denial = rights.denial(draft.edit ? "speak" : "send");
+  const excess = excessOf(text.trim());
   return {
     text,
-    excess: excessOf(text.trim()),
+    excess,
+    denial,
     canSubmit:
-      isSendable(text) ||
-      (!draft.edit && !text.trim() && attachments.files.length > 0),
+      !denial &&
+      excess === 0 &&
+      (text.trim() !== "" || (!draft.edit && attachments.files.length > 0)),
     replyTo: draft.edit ? undefined : draft.replyTo,
     editing: draft.edit?.message,
+    pendingEdits,
     saveDraft,
+    members,
+    mayMentionAll: mayMentionAll(rights),
+    lookUpMembers: useCallback(
+      (text, query) => directory?.lookUp(text, query),
+      [directory],
+    ),
     setText(text) {
-      const { edit } = current();
-      update(edit ? { edit: { ...edit, text } } : { text });
+      const { edit, mentions, text: waiting } = current();
+      const texts = edit ? `${text} ${waiting}` : text;
+      update({
+        ...(edit ? { edit: { ...edit, text } } : { text }),
+        mentions: mentions?.filter((one) => findLabels(texts, [one])[0]),
+      });
       if (edit || !text || Date.now() - typedAt.current < typingEveryMillis)
         return;
       typedAt.current = Date.now();
       // In a live room it would go to every viewer.
-      if (rights.get(conversation).info?.policy?.preset !== Preset.LIVE)
+      if (rights.info?.policy?.preset !== Preset.LIVE)
         client.conversation(conversation).typing();
     },
+    mention: (picked) =>
+      update({ mentions: [picked, ...(current().mentions ?? [])] }),
     submit() {
-      const { edit, text } = current();
-      if (edit) return isSendable(edit.text) ? saveEdit(edit) : undefined;
-      if (excessOf(text.trim()) > 0) return;
-      const content = textDraft(text.trim());
-      if (!attachments.send(fieldsOf(content))) {
-        if (!isSendable(text)) return;
-        void send(content);
+      const { edit } = current();
+      const text = (edit ?? current()).text.trim();
+      if (excessOf(text) > 0 || !rights.may(edit ? "speak" : "send")) return;
+      if (edit) return text ? saveEdit({ ...edit, text }) : undefined;
+      const message = messageOf(current(), thread, rights, directory);
+      if (!attachments.send(message)) {
+        if (!text) return;
+        outbox.send(conversation, message).catch(report);
       }
-      update({ text: "", replyTo: undefined });
+      update(emptyDraft);
       typedAt.current = 0;
       saveDraft();
     },
-    sendFiles: (files) => files.forEach((file) => void send({}, [file])),
-    cancel: () =>
-      update(current().edit ? { edit: undefined } : { replyTo: undefined }),
+    sendFiles(files) {
+      const { disappearSeconds } = current();
+      for (const file of files) {
+        const { replyTo } = current();
+        const fields = { text: "", replyTo, disappearSeconds };
+        update({ replyTo: undefined, disappearSeconds: undefined });
+        outbox
+          .send(conversation, messageOf(fields, thread, rights), {
+            files: [file],
+          })
+          .catch(report);
+      }
+    },
+    cancel() {
+      const { edit } = current();
+      if (edit) edits.cancel(edit.message.id);
+      update(edit ? { edit: undefined } : { replyTo: undefined });
+    },
+    resumeEdit: ({ message, text }) => update({ edit: { message, text } }),
+    discardEdit: ({ message }) => edits.cancel(message.id),
   };
-}
-
-function useSaveDraft(conversation: string, thread: string): () => void {
-  const { drafts, writes } = useSession();
-  const save = useCallback(() => {
-    if (!thread && excessOf(drafts.get(conversation, "")?.text ?? "") === 0)
-      writes.add(drafts.save(conversation));
-  }, [drafts, writes, conversation, thread]);
-  useEffect(() => save, [save]);
-  return save;
-}
-
-function replyFields(to?: Message): Draft {
-  if (!to) return {};
-  // A quote would show a targeted message to everyone.
-  const text = to.targets.length > 0 ? "" : (textOf(to) ?? "");
-  return { replyTo: to.id, quote: [...text].slice(0, quoteLength).join("") };
-}
-
-/** Returns the content of a message with another text, and with its attachments, mentions and type. */
-function withText(
-  { elements, contentType, mentions, mentionAll }: Message,
-  text: string,
-) {
-  const attachments = elements.filter(({ what }) => what.case !== "text");
-  const content: Pick<Draft, "body" | "elements" | "contentType"> =
-    attachments.length > 0
-      ? { elements: [...attachments, { what: { case: "text", value: text } }] }
-      : textDraft(text);
-  if (content.body && elements.length === 0) content.contentType = contentType;
-  return { ...content, mentions, mentionAll };
-}
-
-function isSendable(text: string): boolean {
-  return text.trim() !== "" && excessOf(text.trim()) === 0;
-}
-
-function excessOf(text: string): number {
-  let bytes = 0;
-  let excess = 0;
-  for (const character of text) {
-    const code = character.codePointAt(0)!;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-    if (bytes > maxTextBytes) excess++;
-  }
-  return excess;
 }

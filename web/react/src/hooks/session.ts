@@ -10,6 +10,8 @@ import {
 } from "@quorate/client";
 import { CallManager } from "./calls/call-manager.js";
 import { Cell } from "./cell.js";
+import { Edits } from "./compose/edits.js";
+import { repairQuotes } from "./compose/quotes.js";
 import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
 import { LocalRecords } from "./local-records.js";
@@ -48,6 +50,7 @@ export class Session {
   readonly calls: CallManager;
   readonly links: LinkCache;
   readonly drafts: Drafts;
+  readonly edits: Edits;
   readonly pendingFiles: PendingFiles;
   readonly writes = new PendingWrites();
   /** The latest failure of an action or of background work. */
@@ -71,8 +74,10 @@ export class Session {
     this.store = viewStore(store, isClosed);
     this.records = new LocalRecords(client, store, isClosed);
     this.chats = new ChatList(client, { store: this.store });
-    this.drafts = new Drafts(client, this.chats, this.report);
+    this.drafts = new Drafts(client, this.chats, this.records, this.report);
+    this.edits = new Edits(this);
     this.outbox = new Outbox(client, store);
+    repairQuotes(client, this.outbox);
     this.pendingFiles = new PendingFiles(
       store,
       this.records,
@@ -115,6 +120,7 @@ export class Session {
     this.userLog.close();
     this.rights.close();
     this.calls.close();
+    this.edits.close();
     for (const view of [this.chats, this.outbox, this.people]) view.close();
   }
 }

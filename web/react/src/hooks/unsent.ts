@@ -7,7 +7,6 @@ import {
 } from "@quorate/client";
 import { useCallback, useMemo, useSyncExternalStore } from "react";
 import { Cell } from "./cell.js";
-import { sourceOfBytes } from "./media/content.js";
 import { useSession } from "./provider.js";
 import { subscribeToNothing, useResource } from "./resource.js";
 import type { Session } from "./session.js";
@@ -128,7 +127,6 @@ export function useUnsentActions({
   conversation,
   draft,
   failure,
-  files = [],
 }: Unsent): UnsentActions {
   const session = useSession();
   const { client, outbox, report } = session;
@@ -142,22 +140,7 @@ export function useUnsentActions({
       !allowsReceipts(await client.conversation(conversation).info())
         ? { askReceipts: false }
         : staleReplyFields(draft, failure?.code);
-    if (Object.keys(changes).length === 0) return outbox.retry(clientId);
-    const copies = [];
-    for (const [index, { name, type, media }] of files.entries()) {
-      const bytes = await outbox.bytes(clientId, index);
-      if (!bytes) return outbox.retry(clientId);
-      copies.push({ file: sourceOfBytes(bytes, type), name, media });
-    }
-    if (!outbox.unsent.some((one) => one.clientId === clientId))
-      return undefined;
-    const sending = outbox.send(
-      conversation,
-      { ...draft, ...changes },
-      { files: copies },
-    );
-    discard();
-    return sending;
+    return outbox.retry(clientId, changes);
   };
   return { retry: () => void retry().catch(report), discard };
 }

@@ -1,9 +1,11 @@
+import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
-import { isMarkdown, sourceOf } from "../hooks/index.js";
+import { isMarkdown, linkPreviewOf, sourceOf } from "../hooks/index.js";
 import { albumOf } from "../media/album.js";
+import { findLinks } from "./links.js";
 import { PollView } from "./poll.js";
-import { PlainText } from "./text.js";
+import { MessageText } from "./text.js";
 import type { MessageContentProps } from "../props.js";
 
 /** What is inside a message's bubble. Wrap it to render the app's own content types. */
@@ -35,7 +37,7 @@ export function MessageContent({
   if (message.elements.length > 0)
     return message.elements.map((element, i) =>
       element.what.case === "text" ? (
-        <PlainText key={i} text={element.what.value} />
+        <Text key={i} message={message} text={element.what.value} />
       ) : album.includes(element) ? (
         element === album[0] && <Album key={i} {...props} />
       ) : (
@@ -45,6 +47,26 @@ export function MessageContent({
   return text === undefined ? (
     <p className="qr-note">{strings.unsupported}</p>
   ) : (
-    <PlainText text={text} />
+    <Text message={message} text={text} />
+  );
+}
+
+/** A text, and the preview of a link that it has. */
+function Text({
+  message,
+  text,
+}: {
+  message: Message;
+  text: string;
+}): ReactNode {
+  const { LinkPreviewCard } = useConfig();
+  const preview = linkPreviewOf(message);
+  return (
+    <>
+      <MessageText message={message} text={text} />
+      {preview && findLinks(text).some(({ href }) => href === preview.url) && (
+        <LinkPreviewCard preview={preview} />
+      )}
+    </>
   );
 }

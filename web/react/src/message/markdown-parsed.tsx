@@ -4,12 +4,24 @@ import remarkBreaks from "remark-breaks";
 import remarkGfm from "remark-gfm";
 import { MessageBoundary } from "./boundary.js";
 import { isTooComplex } from "./markdown-limits.js";
-import { Link, PlainText } from "./text.js";
+import { Link, Linked, PlainText } from "./text.js";
 
 const plugins = [remarkGfm, remarkBreaks];
 
 const components: Components = {
-  a: Link,
+  a({ href, children, node }) {
+    const { start, end } = node?.position ?? {};
+    // The parser lets a bare address run on into Chinese.
+    const bare =
+      typeof children === "string" &&
+      /^(https?:\/\/|www\.)/i.test(children) &&
+      (!start || end!.offset! - start.offset! === children.length);
+    return bare ? (
+      <Linked text={children} />
+    ) : (
+      <Link href={href}>{children}</Link>
+    );
+  },
   // Loading a picture would tell its host who reads the message.
   img: ({ src, alt }) => <Link href={src}>{alt || src}</Link>,
   input: ({ checked }) => (checked ? "☑" : "☐"),

@@ -1,4 +1,9 @@
+import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
+import { useMentionSpans } from "../hooks/compose/mentions.js";
+import { useUser } from "../hooks/provider.js";
+import { useNavigation } from "../navigation.js";
+import { findLinks } from "./links.js";
 
 /** A link that opens in a new tab. With any scheme but http, https and mailto, it is only its text. */
 export function Link({
@@ -21,36 +26,102 @@ export function Link({
   );
 }
 
-// A URL ends at white space, at a control or bidi character, and at Chinese or Arabic punctuation.
-const urlPattern =
-  /(\b(?:https?:\/\/|www\.)[\p{L}\p{N}][^\s\p{C}<>"“”‘’…،؛؟\u3001-\u303f\uff01-\uff20]*)/iu;
-
-/** Drops the punctuation of the sentence from the end of a URL. Brackets that the URL has opened stay. */
-function trimUrl(url: string): string {
-  let unopened = url.split(/[)\]]/).length - url.split(/[([]/).length;
-  let end = url.length;
-  while (
-    ".,;:!?'*".includes(url[end - 1]!) ||
-    (")]".includes(url[end - 1]!) && unopened-- > 0)
-  )
-    end--;
-  return url.slice(0, end);
+/** A part of a text that is shown as something else. */
+interface Mark {
+  start: number;
+  end: number;
+  node: ReactNode;
 }
 
-/** What a user wrote, character for character. Web addresses become links. */
-export function PlainText({ text }: { text: string }): ReactNode {
+function linkMarks(text: string): Mark[] {
+  return findLinks(text).map(({ start, end, href }) => ({
+    start,
+    end,
+    node: (
+      <Link key={start} href={href}>
+        {text.slice(start, end)}
+      </Link>
+    ),
+  }));
+}
+
+/** Of marks that overlap, the first is shown. */
+function withMarks(text: string, marks: Mark[]): ReactNode {
+  if (marks.length === 0) return text;
+  const parts: ReactNode[] = [];
+  let done = 0;
+  for (const { start, end, node } of marks) {
+    if (start < done) continue;
+    parts.push(text.slice(done, start), node);
+    done = end;
+  }
+  // A page translator replaces text nodes, so React must not change those among links.
+  return (
+    <span key={text + marks.map(({ end }) => end).join()}>
+      {parts}
+      {text.slice(done)}
+    </span>
+  );
+}
+
+function paragraph(text: string, marks: Mark[]): ReactNode {
   return (
     <p className="qr-text" dir="auto">
-      {text.split(urlPattern).flatMap((part, i): ReactNode[] => {
-        if (i % 2 === 0) return [part];
-        const url = trimUrl(part);
-        return [
-          <Link key={i} href={url.replace(/^www\./i, "https://$&")}>
-            {url}
-          </Link>,
-          part.slice(url.length),
-        ];
-      })}
+      {withMarks(text, marks)}
     </p>
+  );
+}
+
+/** A text with its links, inside a paragraph. */
+export function Linked({ text }: { text: string }): ReactNode {
+  return withMarks(text, linkMarks(text));
+}
+
+/** What a user wrote, character for character. Web and e-mail addresses become links. */
+export function PlainText({ text }: { text: string }): ReactNode {
+  return paragraph(text, linkMarks(text));
+}
+
+interface MessageTextProps {
+  message: Pick<Message, "mentions" | "mentionAll">;
+  text: string;
+}
+
+/** Like `PlainText`, and it highlights a message's mentions. */
+export function MessageText(props: MessageTextProps): ReactNode {
+  const { mentions, mentionAll } = props.message;
+  // Only such rows follow people's names.
+  return mentions.length > 0 || mentionAll ? (
+    <MentioningText {...props} />
+  ) : (
+    <PlainText text={props.text} />
+  );
+}
+
+function MentioningText({ message, text }: MessageTextProps): ReactNode {
+  const self = useUser();
+  const { openProfile } = useNavigation();
+  const marks = useMentionSpans(message, text).map(({ start, end, user }) => {
+    const props = {
+      className: "qr-at",
+      "data-own": !user || user === self || undefined,
+      children: text.slice(start, end),
+    };
+    const node =
+      user && openProfile ? (
+        <button
+          key={start}
+          type="button"
+          onClick={() => openProfile(user)}
+          {...props}
+        />
+      ) : (
+        <span key={start} {...props} />
+      );
+    return { start, end, node };
+  });
+  return paragraph(
+    text,
+    [...marks, ...linkMarks(text)].sort((a, b) => a.start - b.start),
   );
 }

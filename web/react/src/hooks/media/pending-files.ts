@@ -55,6 +55,20 @@ export function isReady({ status, original }: PendingFile): boolean {
   return status === "ready" || (original && status !== "lost");
 }
 
+/** Returns what is uploaded of a file that is ready. */
+export function outgoingFile(pending: PendingFile) {
+  const { name, original, prepared, content } = pending;
+  const changed = original ? undefined : prepared;
+  const file = changed?.file ?? content;
+  return {
+    pending,
+    file,
+    size: file.size,
+    name: changed ? renamed(name, file.type) : name,
+    media: changed?.media ?? pending.media,
+  };
+}
+
 function statusOf({ kind, type }: FileRecord): PendingFile["status"] {
   // A file without a type may be a photo too.
   return kind === "photo" || /^(application\/octet-stream)?$/.test(type)
@@ -352,18 +366,7 @@ export class PendingFiles {
 
   #deliver(files: PendingFile[]): void {
     const { conversation, message } = files[0]!;
-    const outgoing = files.map((pending) => {
-      const { name, original, prepared, content } = pending;
-      const changed = original ? undefined : prepared;
-      const file = changed?.file ?? content;
-      return {
-        pending,
-        file,
-        size: file.size,
-        name: changed ? renamed(name, file.type) : name,
-        media: changed?.media ?? pending.media,
-      };
-    });
+    const outgoing = files.map(outgoingFile);
     for (const { draft, files } of splitIntoMessages(
       message!.draft,
       outgoing,

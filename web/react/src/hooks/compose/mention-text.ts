@@ -1,0 +1,126 @@
+// A message lists the users whom it mentions, but not where. So "@" and a name in its text are matched with that list.
+import type { Message } from "@quorate/client";
+
+/** A user who can be mentioned. */
+export interface Mentionable {
+  user: string;
+  /** The name in their profile. */
+  name?: string;
+  /** Their name in this conversation. */
+  nickname?: string;
+  avatar?: string;
+}
+
+/** A text that mentions a user when it follows "@". The user "" stands for all members. */
+export interface MentionLabel {
+  user: string;
+  label: string;
+}
+
+/** Where a text mentions a user. `start` is the index of the "@". */
+export interface MentionSpan extends MentionLabel {
+  start: number;
+  end: number;
+}
+
+/** The cluster's limit for one message. */
+const maxMentions = 100;
+
+/** These work in every language, so that each reader's kit knows them. */
+export const allLabels: readonly MentionLabel[] = [
+  "all",
+  "everyone",
+  "所有人",
+].map((label) => ({ user: "", label }));
+
+/** The letters of alphabets that put spaces between words. Older Hermes has no `\p`. */
+const letter = "[\\w\\u00c0-\\u06ff\\u1e00-\\u1fff]";
+/** After these, "@" is part of an e-mail address or a link. */
+const beforeAddress = new RegExp(`${letter}|[/@+=]`);
+const insideWord = new RegExp(`^${letter}[.@-]?${letter}`);
+const word =
+  /^[^\s@＠,;:!?()，。；：！？、（）]*[^\s@＠,.;:!?()，。；：！？、（）]/;
+
+/** Returns the indexes at which a mention can begin. */
+export function atSigns(text: string): number[] {
+  return [...text.matchAll(/[@＠]/g)]
+    .map(({ index }) => index)
+    .filter((index) => !beforeAddress.test(text[index - 1] ?? ""));
+}
+
+/** Returns the texts that mention a user. The first tells apart users with the same name. */
+export function labelsOf({
+  user,
+  name,
+  nickname,
+}: Mentionable): MentionLabel[] {
+  return [name && `${name} (${user})`, user, name, nickname].flatMap((label) =>
+    label ? { user, label } : [],
+  );
+}
+
+/** Finds labels in a text. The longest wins, then one in the same case, then the first. */
+export function findLabels(
+  text: string,
+  labels: readonly MentionLabel[],
+): MentionSpan[] {
+  const spans: MentionSpan[] = [];
+  const longestFirst = labels
+    .map((one) => ({ ...one, lower: one.label.toLowerCase() }))
+    .sort((a, b) => b.label.length - a.label.length);
+  for (const start of atSigns(text)) {
+    if (start < (spans.at(-1)?.end ?? 0)) continue;
+    const after = (length: number) => text.slice(start + 1, start + 1 + length);
+    const matches = longestFirst.filter(
+      ({ label: { length }, lower }) =>
+        after(length).toLowerCase() === lower &&
+        !insideWord.test(text.slice(start + length, start + length + 3)),
+    );
+    if (!matches[0]) continue;
+    const label = after(matches[0].label.length);
+    const { user } = matches.find((one) => one.label === label) ?? matches[0];
+    spans.push({ user, label, start, end: start + 1 + label.length });
+  }
+  return spans;
+}
+
+/** Returns the words after an "@" that are outside of `spans`, with each as its own user id. */
+export function otherWords(
+  text: string,
+  spans: readonly MentionSpan[],
+): MentionSpan[] {
+  return atSigns(text).flatMap((start) => {
+    const label = word.exec(text.slice(start + 1, start + 66))?.[0];
+    return label && !spans.some((one) => one.start <= start && start < one.end)
+      ? { user: label, label, start, end: start + 1 + label.length }
+      : [];
+  });
+}
+
+/** Finds the mentions of a message in its text, in their order. */
+export function findMentions(
+  text: string,
+  { mentions, mentionAll }: Pick<Message, "mentions" | "mentionAll">,
+  nameOf: (user: string) => string | undefined,
+): MentionSpan[] {
+  const spans = findLabels(text, [
+    ...mentions.flatMap((user) => labelsOf({ user, name: nameOf(user) })),
+    ...(mentionAll ? allLabels : []),
+  ]);
+  // A nickname or an earlier name matches nobody. The order then tells who is meant.
+  const missing = mentions.filter((one) => !spans.some((s) => s.user === one));
+  const others = missing.length > 0 ? otherWords(text, spans) : [];
+  if (others.length === missing.length)
+    spans.push(...others.map((span, i) => ({ ...span, user: missing[i]! })));
+  return spans.sort((a, b) => a.start - b.start);
+}
+
+/** Returns the fields of a message that mentions some users. */
+export function mentionFields(
+  users: readonly string[],
+): Pick<Message, "mentions" | "mentionAll"> {
+  return {
+    mentions: [...new Set(users)].filter(Boolean).slice(0, maxMentions),
+    mentionAll: users.includes(""),
+  };
+}
