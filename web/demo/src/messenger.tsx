@@ -25,6 +25,7 @@ import {
   uploadAvatar,
   type Account,
 } from "./account.js";
+import { linkPreview } from "./link-preview.js";
 import type { Preferences } from "./preferences.js";
 import { SignIn } from "./sign-in.js";
 
@@ -94,6 +95,7 @@ function RoutedChat(props: Props): ReactNode {
       }
       theme={props.preferences.theme}
       mediaUrl={mediaUrl}
+      linkPreview={linkPreview}
       callMedia={liveKit}
       uploadAvatar={needsLink ? undefined : uploadAvatar}
       footer={<AccountBar {...props} />}

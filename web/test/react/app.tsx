@@ -1,5 +1,5 @@
 // The page that the kit's tests drive.
-import { IndexedDBStore, type Options } from "@quorate/client";
+import { IndexedDBStore, toPlain, type Options } from "@quorate/client";
 import {
   Attachment,
   Chat,
@@ -22,6 +22,7 @@ export interface View {
   calls?: boolean;
   /** Shows `Chat` as this says, and ignores `conversation`. */
   setup?: Setup;
+  previews?: boolean;
   /** Shows only a message list, with this page size. */
   pageSize?: number;
   /** The name of the store, or "" for none. Default: the user. */
@@ -36,6 +37,8 @@ declare global {
     openSockets(): number;
     /** Counts the unsent messages that a reload would find. */
     countUnsent(user: string): Promise<number>;
+    /** Returns the stored drafts, edits and preferences as JSON. */
+    readKitRecords(user: string): Promise<string>;
   }
 }
 
@@ -63,6 +66,13 @@ const components = {
   },
 };
 
+const linkPreview = (url: string) =>
+  Promise.resolve({
+    title: `About ${url}`,
+    description: "How to brew it, how long to steep it, and what to eat with it.",
+    image: `${location.origin}/preview.png`,
+  });
+
 function App({
   user,
   options,
@@ -70,6 +80,7 @@ function App({
   dir,
   calls,
   setup,
+  previews,
   pageSize,
   database = user,
   conversation: first,
@@ -96,6 +107,7 @@ function App({
           conversation={conversation}
           onConversationChange={setConversation}
           dir={dir}
+          linkPreview={previews ? linkPreview : undefined}
           calls={calls}
           components={components}
         />
@@ -117,6 +129,10 @@ window.openSockets = () =>
   sockets.filter((one) => one.readyState === WebSocket.OPEN).length;
 window.countUnsent = async (user) =>
   (await new IndexedDBStore(user).all("unsent")).length;
+window.readKitRecords = async (user) =>
+  JSON.stringify(
+    toPlain((await new IndexedDBStore(user).all("chats")).map(({ kit }) => kit)),
+  );
 window.setOffline = (offline) => {
   sessionStorage.offline = offline;
   if (offline) for (const socket of sockets) socket.close();

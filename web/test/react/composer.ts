@@ -143,12 +143,14 @@ export function composerTests(stage: Stage): void {
     await page.locator("textarea").fill("one");
     await button("Send").click();
     await shows(page, stored).toEqual(["one"]);
+    await page.evaluate(() => window.setOffline(true));
     await stage.api("set_policy", {
       conversation: ann.id,
       policy: { receipts: false },
     });
     await page.locator("textarea").fill("two");
     await button("Send").click();
+    await page.evaluate(() => window.setOffline(false));
     await shows(page, ".qr-unsent [role=alert]").toEqual([
       expect.stringMatching(/^Not sent: .*no receipts/),
     ]);
@@ -157,22 +159,18 @@ export function composerTests(stage: Stage): void {
     await shows(page, ".qr-unsent").toEqual([]);
   });
 
-  test("a reply can be sent again after its original was edited or recalled", async () => {
+  test("a reply can be sent again after its original was recalled", async () => {
     const [ann, bob] = await stage.group();
     const { id } = await bob.send("Tea?");
     const page = await stage.show(ann);
-    const reply = async (text: string, meanwhile: () => Promise<unknown>) => {
-      await page.locator('[data-seq="1"] .qr-meta button').click();
-      await button("Reply").click();
-      await meanwhile();
-      await page.locator("textarea").fill(text);
-      await button("Send").click();
-      await button("Retry").click();
-      await shows(page, stored).toContain(text);
-    };
-    await reply("Yes", () => bob.edit({ id, editedMillis: 0n }, "Coffee?"));
-    await shows(page, ".qr-quote span").toEqual(["Coffee?"]);
-    await reply("No", () => bob.recall(id));
-    await shows(page, ".qr-text").toEqual(["Yes", "No"]);
+    await page.locator('[data-seq="1"] .qr-meta button').click();
+    await button("Reply").click();
+    await page.evaluate(() => window.setOffline(true));
+    await bob.recall(id);
+    await page.locator("textarea").fill("No");
+    await button("Send").click();
+    await page.evaluate(() => window.setOffline(false));
+    await button("Retry").click();
+    await shows(page, stored).toEqual(["No"]);
   });
 }

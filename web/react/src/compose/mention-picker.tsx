@@ -20,6 +20,7 @@ export function MentionPicker({
       id={id}
       className="qr-mention-picker"
       role="listbox"
+      tabIndex={0}
       aria-label={strings.suggestedMentions}
       // The input keeps the focus, and a phone its keyboard.
       onMouseDown={(event) => event.preventDefault()}
