@@ -106,7 +106,7 @@ function OpenComposer({
           onClick={() => setDialog("ScheduleDialog")}
         />
       )}
-      {!editing && !hasDraft && canRecord() && (
+      {!editing && !text && canRecord() && (
         <IconButton
           icon="microphone"
           label={strings.record}

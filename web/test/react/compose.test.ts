@@ -357,7 +357,7 @@ describe.runIf(hasChromium)("writing", () => {
       mimeType: "text/plain",
       buffer: Buffer.from("milk"),
     });
-    await input().fill("Shopping, @bob.");
+    await input().fill("Shopping");
     await button("Send later").click();
     await time.fill("2020-01-01T09:00");
     await button("Schedule").click();
@@ -371,7 +371,7 @@ describe.runIf(hasChromium)("writing", () => {
     await button("1 scheduled message").waitFor();
     await ann.schedule("From the phone", new Date(Date.now() + 9e8));
     await button("2 scheduled messages").click();
-    await texts().toEqual(["Shopping, @bob.", "From the phone"]);
+    await texts().toEqual(["Shopping", "From the phone"]);
     await button("Change").first().click();
     await page.locator("dialog textarea").fill("Milk, @bob.");
     await button("Tomorrow morning").click();

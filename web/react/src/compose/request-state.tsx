@@ -10,6 +10,8 @@ interface RequestState {
   run: (request: (signal: AbortSignal) => Promise<unknown>) => void;
   /** Says why the last request has failed, or that there is no connection. */
   problem: ReactNode;
+  /** Forgets the failure. */
+  reset: () => void;
 }
 
 /** Runs the requests of a dialog, which would cover the root's error message. */
@@ -31,6 +33,7 @@ export function useRequestState(): RequestState {
         (error: unknown) => setState({ error }),
       );
     },
+    reset: () => setState(({ busy }) => ({ busy })),
     problem: text && (
       <p className="qr-danger" role="alert">
         {text}

@@ -34,8 +34,12 @@ export function ScheduleForm({
   children?: ReactNode;
 }): ReactNode {
   const strings = useStrings();
-  const { ready, run, problem } = useRequestState();
+  const { ready, run, problem, reset } = useRequestState();
   const [time, setTime] = useState(localTime(initialMillis ?? inAnHour()));
+  const choose = (time: string) => {
+    setTime(time);
+    reset();
+  };
   const submit = async (signal: AbortSignal) => {
     if (initialMillis && time === localTime(initialMillis))
       return onSubmit(undefined, signal);
@@ -50,7 +54,7 @@ export function ScheduleForm({
     <button
       type="button"
       className="qr-chip"
-      onClick={() => setTime(localTime(millis()))}
+      onClick={() => choose(localTime(millis()))}
     >
       {label}
     </button>
@@ -69,7 +73,7 @@ export function ScheduleForm({
         <input
           type="datetime-local"
           value={time}
-          onChange={({ target }) => setTime(target.value)}
+          onChange={({ target }) => choose(target.value)}
         />
       </label>
       <div className="qr-chips">

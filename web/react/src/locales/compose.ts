@@ -1,16 +1,5 @@
+import { duration } from "./duration.js";
 import { count } from "./plural.js";
-
-const units = [
-  [604_800, "week", "周"],
-  [86_400, "day", "天"],
-  [3600, "hour", "小时"],
-  [60, "minute", "分钟"],
-  [1, "second", "秒"],
-] as const;
-
-/** Returns the largest unit of which a time is a whole number. */
-const unitOf = (seconds: number) =>
-  units.find(([length]) => seconds % length === 0) ?? units[4];
 
 /** The English texts for writing a message. */
 export const composeEn = {
@@ -49,10 +38,7 @@ export const composeEn = {
   lifetimeOfNext: "My next message",
   lifetimeOff: "Off",
   lifetimeLikeChat: "Like the others",
-  lifetime(seconds: number): string {
-    const [length, unit] = unitOf(seconds);
-    return count(seconds / length, unit);
-  },
+  lifetime: (seconds: number) => duration(seconds).en,
   chatDisappears: (time: string) => `Messages disappear after ${time}`,
   nextDisappears: (time: string) => `This message disappears after ${time}`,
 
@@ -118,10 +104,7 @@ export const composeZh: typeof composeEn = {
   lifetimeOfNext: "我的下一条消息",
   lifetimeOff: "关闭",
   lifetimeLikeChat: "与其他消息相同",
-  lifetime(seconds) {
-    const [length, , unit] = unitOf(seconds);
-    return `${seconds / length} ${unit}`;
-  },
+  lifetime: (seconds) => duration(seconds).zh,
   chatDisappears: (time) => `消息将在 ${time}后消失`,
   nextDisappears: (time) => `这条消息将在 ${time}后消失`,
 

@@ -91,14 +91,13 @@ export function withText(
   { people }: Session,
   message: Message,
   text: string,
-  resolve = (labels: MentionLabel[]) =>
-    findLabels(text, labels).map(({ user }) => user),
+  resolve: (labels: MentionLabel[]) => string[],
 ): Content {
   const { elements, contentType, mentions, mentionAll } = message;
   const attachments = elements.filter(({ what }) => what.case !== "text");
   const content: Content =
     attachments.length > 0
-      ? { elements: [...attachments, { what: { case: "text", value: text } }] }
+      ? { elements: text ? [...attachments, { what: { case: "text", value: text } }] : attachments }
       : textDraft(text);
   if (content.body && elements.length === 0) content.contentType = contentType;
   const link = linkPreviewOf(message);

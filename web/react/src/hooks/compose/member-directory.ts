@@ -17,10 +17,14 @@ const plainId = /^[\w.-]{1,64}$/;
  * A request that fails only leaves them unknown, as in a room, which lists no members.
  */
 export class MemberDirectory extends Cell<readonly Mentionable[]> {
+  /** Resolves when the first read is over. */
+  readonly loaded: Promise<void>;
   readonly #closed = new AbortController();
   readonly #options = { signal: this.#closed.signal };
   /** Whether all members are known. */
   #complete = false;
+  /** Whether there are more than one page. */
+  #large = false;
   #loading = false;
   #stale = false;
   /** The words that were looked up as ids. */
@@ -31,17 +35,17 @@ export class MemberDirectory extends Cell<readonly Mentionable[]> {
     private readonly conversation: string,
   ) {
     super([]);
-    void this.reload();
+    this.loaded = this.reload();
   }
 
   close(): void {
     this.#closed.abort();
   }
 
-  /** Reads the first members again. Calls during a read cause one more. */
+  /** Reads the first members again. Calls during a read cause one more. A large group changes too often, and is searched instead. */
   async reload(): Promise<void> {
     this.#stale = true;
-    if (this.#loading) return;
+    if (this.#loading || this.#large) return;
     this.#loading = true;
     while (this.#stale) {
       this.#stale = false;
@@ -98,6 +102,7 @@ export class MemberDirectory extends Cell<readonly Mentionable[]> {
       this.#options,
     );
     const named = await this.#withNames(members);
+    this.#large = !!next;
     this.#complete = !next && members.length > 0;
     this.#checked.clear();
     if (this.#complete) this.set(named);

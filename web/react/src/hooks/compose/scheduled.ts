@@ -2,7 +2,8 @@ import type { Draft, Message, Scheduled } from "@quorate/client";
 import { useCallback, useEffect } from "react";
 import { usePages } from "../pages.js";
 import { useSession } from "../provider.js";
-import { withText } from "./content.js";
+import { mentionedBy, withText } from "./content.js";
+import { MemberDirectory } from "./member-directory.js";
 
 /** The user's scheduled messages in a conversation. The functions reject if the cluster refuses. */
 export interface ScheduledMessages {
@@ -68,6 +69,17 @@ export function useScheduled(
     [userLog, conversation, reload],
   );
   const to = client.conversation(conversation);
+  const rewritten = async (message: Message, text: string): Promise<Draft> => {
+    const directory = new MemberDirectory(client, conversation);
+    await directory.loaded;
+    const rights = session.rights.get(conversation);
+    return {
+      ...fieldsBesideText(message),
+      ...withText(session, message, text, (mentions) =>
+        mentionedBy({ text, mentions }, rights, directory),
+      ),
+    };
+  };
   const change: ScheduledMessages["change"] = async (
     { scheduledId, message },
     { at, text },
@@ -75,13 +87,7 @@ export function useScheduled(
     await to.call("scheduleMessage", {
       scheduledId,
       sendMillis: at && BigInt(at.getTime()),
-      message:
-        text === undefined
-          ? undefined
-          : {
-              ...fieldsBesideText(message!),
-              ...withText(session, message!, text),
-            },
+      message: text === undefined ? undefined : await rewritten(message!, text),
     });
   };
   return {
