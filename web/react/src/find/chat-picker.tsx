@@ -5,12 +5,13 @@ import { useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
 import { useChatSearch } from "../hooks/find/chat-search.js";
 import { useChats, useClient } from "../hooks/index.js";
+import { useAction } from "../hooks/people/action.js";
 import { Icon } from "../icon.js";
 import { PagedList } from "../paged-list.js";
+import { ErrorNote } from "../people/form.js";
 import { ChatLabel, PersonLabel, nameOf } from "./found-row.js";
 import type { ChatPickerProps } from "./props.js";
 import { SearchField } from "./search-field.js";
-import { Refusal, useSubmit } from "./submit.js";
 
 type Choice = Chat | Person;
 
@@ -34,7 +35,7 @@ export function ChatPicker({
   const client = useClient();
   const [query, setQuery] = useState("");
   const [chosen, setChosen] = useState<readonly Choice[]>([]);
-  const { busy, error, submit } = useSubmit();
+  const { busy, error, run } = useAction();
   const list = useChats();
   const found = useChatSearch(query);
   const peers = new Set(found.chats.map(({ peer }) => peer));
@@ -109,7 +110,7 @@ export function ChatPicker({
         </PagedList>
       </div>
       {children}
-      <Refusal error={error} />
+      <ErrorNote error={error} />
       <div className="qr-buttons">
         <small className="qr-chosen" role="status">
           {max > 1 && chosen.length >= max
@@ -120,7 +121,7 @@ export function ChatPicker({
           type="button"
           className="qr-button qr-primary"
           disabled={busy || chosen.length === 0}
-          onClick={() => submit(pick)}
+          onClick={() => run(pick)}
         >
           {action}
         </button>

@@ -3,10 +3,11 @@ import { useStrings } from "../config.js";
 import { Confirm, Dialog } from "../dialog.js";
 import { useChat } from "../hooks/chats.js";
 import { useFolders } from "../hooks/find/folders.js";
+import { useAction } from "../hooks/people/action.js";
 import { Icon, IconButton } from "../icon.js";
+import { ErrorNote } from "../people/form.js";
 import { NameDialog } from "./name-dialog.js";
 import type { FolderEditorProps } from "./props.js";
-import { Refusal, useSubmit } from "./submit.js";
 
 /** A dialog that creates, renames and deletes folders, and puts a chat into them. */
 export function FolderEditor({
@@ -14,8 +15,8 @@ export function FolderEditor({
   onClose,
 }: FolderEditorProps): ReactNode {
   const strings = useStrings();
-  const { folders, create, rename, remove, place } = useFolders();
-  const { error, submit } = useSubmit();
+  const { folders, create, rename, remove } = useFolders();
+  const { error, run } = useAction();
   const [editing, setEditing] = useState<{
     kind: "create" | "rename" | "delete";
     name: string;
@@ -32,9 +33,6 @@ export function FolderEditor({
                 <Membership
                   folder={name}
                   conversation={conversation}
-                  onChange={(inside) =>
-                    submit(() => place(name, conversation, inside))
-                  }
                 />
               ) : (
                 <span className="qr-row">
@@ -55,7 +53,7 @@ export function FolderEditor({
             </div>
           ))}
         </div>
-        <Refusal error={error} />
+        <ErrorNote error={error} />
         <div className="qr-buttons">
           <button
             type="button"
@@ -70,7 +68,7 @@ export function FolderEditor({
         <Confirm
           action={strings.deleteFolder}
           question={strings.confirmDeleteFolder(editing.name)}
-          onConfirm={() => submit(() => remove(editing.name))}
+          onConfirm={() => run(() => remove(editing.name))}
           onClose={close}
         />
       ) : (
@@ -94,25 +92,25 @@ export function FolderEditor({
 function Membership({
   folder,
   conversation,
-  onChange,
 }: {
   folder: string;
   conversation: string;
-  onChange: (inside: boolean) => void;
 }): ReactNode {
   const inside = !!useChat(conversation)?.folders.includes(folder);
+  const { place } = useFolders();
+  const { error, run } = useAction();
   return (
-    <button
+    <><button
       type="button"
       className="qr-row qr-choice"
       role="checkbox"
       aria-checked={inside}
-      onClick={() => onChange(!inside)}
+      onClick={() => run(() => place(folder, conversation, !inside))}
     >
       <span className="qr-choice-mark">
         <Icon name="check" />
       </span>
       <bdi>{folder}</bdi>
-    </button>
+    </button><ErrorNote error={error} /></>
   );
 }

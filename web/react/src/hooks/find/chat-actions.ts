@@ -1,5 +1,6 @@
-import { Notify, errorOf, type Client, type Done } from "@quorate/client";
+import { Notify, type Client, type Done } from "@quorate/client";
 import { useCallback, useMemo } from "react";
+import { requireAll } from "../people/action.js";
 import { useSession } from "../provider.js";
 import { readPages } from "./read-pages.js";
 import { unreadMark } from "./unread-mark.js";
@@ -19,11 +20,6 @@ export interface ChatActions {
 }
 
 const maxPages = 50;
-
-async function requireDone(call: Promise<Done>): Promise<void> {
-  const error = (await call).skipped[0]?.error;
-  if (error) throw errorOf(error);
-}
 
 /** Marks the messages and the threads of one conversation or topic as read. */
 async function readAll(
@@ -49,9 +45,7 @@ async function markChatRead(
   conversation: string,
 ): Promise<void> {
   const conversations = [conversation];
-  await requireDone(
-    client.call("setChats", { conversations, unmark: unreadMark }),
-  );
+  await client.call("setChats", { conversations, unmark: unreadMark });
   const [chat] = (await client.call("listChats", { conversations })).chats;
   if (!chat) return;
   await readAll(client, conversation, chat);
@@ -78,7 +72,7 @@ export function useChatActions(conversation: string): ChatActions {
           return false;
         },
       );
-    const run = (call: Promise<Done>) => attempt(requireDone(call));
+    const run = (call: Promise<Done>) => attempt(call.then(requireAll));
     return {
       setPinned: (pinned) =>
         run(client.call("setChats", { conversations, pinned })),

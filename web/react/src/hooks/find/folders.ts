@@ -1,13 +1,13 @@
 import {
   Shelf,
   compareChats,
-  errorOf,
   type Chat,
   type Params,
 } from "@quorate/client";
 import { useCallback, useEffect, useMemo } from "react";
 import { useChats } from "../chats.js";
 import { usePages, type Pages } from "../pages.js";
+import { requireAll } from "../people/action.js";
 import { useClient, useSession } from "../provider.js";
 import { useStable } from "../resource.js";
 import { sharedQuery } from "./shared-query.js";
@@ -44,13 +44,8 @@ export function useFolders(): Folders {
   const client = useClient();
   const folders = useNames("").value ?? noFolders;
   return useMemo(() => {
-    const change = async (fields: Params<"changeLabel">) => {
-      const { skipped } = await client.call("changeLabel", {
-        ...fields,
-        shelf: Shelf.FOLDERS,
-      });
-      if (skipped[0]?.error) throw errorOf(skipped[0].error);
-    };
+    const change = (fields: Params<"changeLabel">) =>
+      client.call("changeLabel", { ...fields, shelf: Shelf.FOLDERS }).then(requireAll);
     return {
       folders,
       create: (name, add) => change({ name, create: true, add }),
