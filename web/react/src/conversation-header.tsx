@@ -1,4 +1,4 @@
-import { Join, Notify, Role, type Chat } from "@quorate/client";
+import { Join, Notify, Role, communityOf, type Chat } from "@quorate/client";
 import type { ReactNode } from "react";
 import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
@@ -70,7 +70,7 @@ export function ConversationHeader({
         )}
         <div className="qr-row-body">
           <h2 className="qr-title" dir="auto">
-            {/* Rooms and topics are not in the chat list. */}
+            {/* Rooms are not in the chat list. */}
             {chat ? titleOf(chat, strings) : chat === null && rights.info?.name}
           </h2>
           <small className="qr-subtitle" dir="auto">
@@ -110,7 +110,7 @@ export function ConversationHeader({
                 onClick={showPeer}
               />
             )}
-            <MenuItem
+            {!communityOf(conversation) && <MenuItem
               icon="pin"
               label={chat.pinned ? strings.unpin : strings.pin}
               onClick={() =>
@@ -118,7 +118,7 @@ export function ConversationHeader({
                   .call("setChats", { conversations, pinned: !chat.pinned })
                   .catch(report)
               }
-            />
+            />}
             <MenuItem
               icon={isMuted(chat) ? "bell" : "muted"}
               label={isMuted(chat) ? strings.unmute : strings.mute}
@@ -148,9 +148,12 @@ function useSubtitle(
   const typists = useTyping(conversation);
   const typist = useName(typists[0]);
   const presence = usePerson(chat?.peer)?.presence;
+  const community = communityOf(conversation);
+  const parent = useChatFields(community ?? "", shownFields);
   if (status !== "connected")
     return status === "connecting" ? strings.connecting : "";
   if (typist) return strings.typing(typist, typists.length - 1);
+  if (community) return parent ? titleOf(parent, strings) : "";
   if (!chat?.peer) return chat ? strings.memberCount(chat.memberCount) : "";
   return presenceText(presence, strings, formats);
 }

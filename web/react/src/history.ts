@@ -152,10 +152,10 @@ class BackStack {
     const { url, depth, spent } = this.#mark;
     if (this.#traversal) this.#endTraversal();
     else if (url === from.url) {
-      for (const layer of this.#active().slice(depth, from.depth).reverse()) {
-        if (layer.home) this.#write("replaceState", { spent: true });
-        layer.close();
-      }
+      const left = this.#active().slice(depth, from.depth).reverse();
+      if (left.at(-1)?.home) this.#write("replaceState", { spent: true });
+      // A router that hears of this event later would cancel a navigation that starts now.
+      setTimeout(() => left.forEach(({ close }) => close()));
     } else if (spent) {
       // The router has put the list on top of the chat's entry. Back from the list must not open the chat again.
       this.#write("replaceState", {});

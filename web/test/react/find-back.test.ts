@@ -10,7 +10,7 @@ describe.runIf(hasChromium)("the Back button", () => {
   const stage = new Stage("development");
   const button = (name: string) =>
     stage.page.getByRole("button", { name, exact: true });
-  const back = () => stage.page.evaluate(() => history.back());
+  const back = () => stage.page.goBack({ waitUntil: "commit" });
   /** Polls how many of the site's entries lie before the current one. */
   const entries = () =>
     expect.poll(() => stage.page.evaluate("navigation.currentEntry.index"));
@@ -61,7 +61,7 @@ describe.runIf(hasChromium)("the Back button", () => {
       // Closing by other means leaves no entries, nor does a switch of chats with an open panel.
       const routed = owner === "hash" || owner === "router";
       await openAll();
-      await button("Close").last().click();
+      await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
       await open().toEqual([1, 1, 0]);
       await entries().toBe(2);
       await page.locator(".qr-chat-row", { hasText: "Cake" }).click();

@@ -135,19 +135,19 @@ describe.runIf(hasChromium)("finding", () => {
     await list.evaluate((one) => one.scrollTo(0, 30));
     const before = await top();
 
-    await page.locator(".qr-chat-row").nth(3).click();
+    await page.locator(".qr-chat-row").nth(3).press("Enter");
     await shows(page, ".qr-title").toEqual([expect.stringMatching(/^Group/)]);
     await fill(bob, 201, 202);
     await tab("Threads").click();
     await tab("Chats").click();
     expect(await list.evaluate((one) => one.scrollTop)).toBe(30);
-    await row("Tea").click();
+    await row("Tea").press("Enter");
     await expect.poll(top).toBeCloseTo(before, -0.5);
 
     await button("Jump to latest").click();
     await onScreen(page).toContain(nth(202));
     await marks(".qr-chat-row").toEqual([]);
-    await page.locator(".qr-chat-row").nth(3).click();
+    await page.locator(".qr-chat-row").nth(3).press("Enter");
     await row("Tea").click();
     await onScreen(page).toContain(nth(202));
   });
@@ -238,7 +238,12 @@ describe.runIf(hasChromium)("finding", () => {
     await shows(page, stored).toEqual(["The bridge is open", "And the market"]);
     await marks(".qr-chat-row").toEqual([]);
     await shows(page, ".qr-chat-row[aria-current=true] b").toEqual(["Town"]);
+    await shows(page, ".qr-subtitle").toEqual(["Town"]);
     await check("topic");
+    await button("Chat options").click();
+    await button("Mute").click();
+    await button("Chat options").click();
+    await button("Unmute").click();
 
     const name = async (text: string) => {
       await page.getByRole("textbox", { name: "Name", exact: true }).fill(text);
@@ -354,7 +359,7 @@ describe.runIf(hasChromium)("finding", () => {
     const cake = await group(ann.client, "Cake");
     await bob.send("Pass it on");
     const page = await stage.show(ann);
-    await page.getByText("Pass it on").last().hover();
+    await page.locator(stored).hover();
     await button("More actions").click();
     await button("Forward").click();
     await page.getByRole("checkbox", { name: "Cake" }).click();

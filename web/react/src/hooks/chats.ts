@@ -1,5 +1,6 @@
-import type { Chat, Info, Totals } from "@quorate/client";
+import { communityOf, type Chat, type Info, type Totals } from "@quorate/client";
 import { useCallback, useMemo, useSyncExternalStore } from "react";
+import { useTopics } from "./find/topics.js";
 import { useClient, useSession } from "./provider.js";
 import { useRequest } from "./resource.js";
 import { Throttle } from "./throttle.js";
@@ -74,7 +75,7 @@ export function useChatFields<K extends keyof Chat = keyof Chat>(
       };
     }, [chats, conversation, fields]),
   );
-  const missing = !listed;
+  const missing = !listed && conversation !== "";
   const { value, error } = useRequest(
     useCallback(
       (signal: AbortSignal) =>
@@ -88,7 +89,22 @@ export function useChatFields<K extends keyof Chat = keyof Chat>(
       [client, conversation, missing],
     ),
   );
-  return listed ?? value?.chats[0] ?? (value || error ? null : undefined);
+  // The list's watch does not report topics.
+  const topic = useTopics(communityOf(conversation)).topics.find(
+    (one) => one.conversation!.id === conversation,
+  );
+  const read = useMemo(() => {
+    const chat = value?.chats[0];
+    if (!chat || !topic) return chat;
+    const { last, unread, readSeq, notify } = topic;
+    return {
+      ...chat,
+      ...(readSeq >= chat.readSeq && { last, unread, readSeq }),
+      title: topic.conversation!.name || chat.title,
+      notify,
+    };
+  }, [value, topic]);
+  return listed ?? read ?? (value || error ? null : undefined);
 }
 
 /** Reads a conversation's name, properties and policy once. */

@@ -21,7 +21,14 @@ export function Markdown({ text, streaming }: MarkdownProps): ReactNode {
     return () => clearTimeout(timer);
   }, [behind, shown, catchUp]);
   return (
-    <div className="qr-markdown" dir="auto" aria-busy={streaming}>
+    // A page translator replaces text nodes. So it waits for a stream's end, and an edit replaces all.
+    <div
+      key={streaming ? "" : text}
+      className="qr-markdown"
+      dir="auto"
+      translate={streaming ? "no" : undefined}
+      aria-busy={streaming}
+    >
       <Parsed text={streaming ? shown : text} />
     </div>
   );

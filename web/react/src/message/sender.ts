@@ -1,5 +1,5 @@
 import type { Message } from "@quorate/client";
-import type { ReactNode } from "react";
+import { createElement, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { useName } from "../hooks/people.js";
 
@@ -25,7 +25,7 @@ export function useAuthor(message?: Message): string {
   return note ? `${sender} (${note})`.trim() : sender;
 }
 
-/** Renders the result of `useAuthor`. */
+/** Renders the result of `useAuthor`, in an element because a page translator replaces text nodes. */
 export function SenderName({ message }: { message: Message }): ReactNode {
-  return useAuthor(message);
+  return createElement("span", null, useAuthor(message));
 }

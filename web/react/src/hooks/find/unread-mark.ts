@@ -1,4 +1,4 @@
-import type { Chat } from "@quorate/client";
+import { communityOf, type Chat } from "@quorate/client";
 import { useEffect } from "react";
 import { useSession } from "../provider.js";
 
@@ -9,7 +9,8 @@ export const isMarkedUnread = ({ marks }: Pick<Chat, "marks">): boolean =>
   (marks & unreadMark) !== 0n;
 
 /** Removes a chat's unread mark when the user opens it. A mark that is set while it is open stays. */
-export function useClearUnreadMark(conversation: string): void {
+export function useClearUnreadMark(open: string): void {
+  const conversation = communityOf(open) ?? open;
   const { client, chats, report } = useSession();
   useEffect(() => {
     const opened = new AbortController();
