@@ -1,5 +1,3 @@
-import { count } from "./plural.js";
-
 /** The English texts for people and groups. */
 export const peopleEn = {
   // Why something is not offered
@@ -158,14 +156,6 @@ export const peopleEn = {
   confirmBan: (name: string) =>
     `${name} will be removed, and cannot come back during the ban.`,
   howLong: "Duration",
-  timeSpan: (seconds: number) =>
-    seconds % 86_400 === 0
-      ? count(seconds / 86_400, "day")
-      : seconds % 3600 === 0
-        ? count(seconds / 3600, "hour")
-        : seconds % 60 === 0
-          ? count(seconds / 60, "minute")
-          : count(seconds, "second"),
   untilLifted: "Until lifted",
   bannedUsers: "Banned users",
   bannedUntil: (time: string) => `Until ${time}`,
@@ -353,14 +343,6 @@ export const peopleZh: typeof peopleEn = {
   banMember: "封禁",
   confirmBan: (name) => `${name} 将被移出，封禁期间无法再加入。`,
   howLong: "时长",
-  timeSpan: (seconds) =>
-    seconds % 86_400 === 0
-      ? `${seconds / 86_400} 天`
-      : seconds % 3600 === 0
-        ? `${seconds / 3600} 小时`
-        : seconds % 60 === 0
-          ? `${seconds / 60} 分钟`
-          : `${seconds} 秒`,
   untilLifted: "直到解除",
   bannedUsers: "封禁名单",
   bannedUntil: (time) => `至 ${time}`,

@@ -159,7 +159,7 @@ function SettingsForm({
                 ...new Set([...slowSeconds, info.policy?.slowSeconds ?? 0]),
               ].map((seconds) => [
                 seconds,
-                seconds ? strings.timeSpan(seconds) : strings.slowModeOff,
+                seconds ? strings.lifetime(seconds) : strings.slowModeOff,
               ])}
               onChange={(slowSeconds) => changePolicy({ slowSeconds })}
             />

@@ -71,7 +71,7 @@ export function MemberMenu({
       defaultValue={seconds}
       options={[600, 3600, 86_400, 604_800, 0].map((one) => [
         one,
-        one ? strings.timeSpan(one) : strings.untilLifted,
+        one ? strings.lifetime(one) : strings.untilLifted,
       ])}
     />
   );
