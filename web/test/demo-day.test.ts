@@ -74,7 +74,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
 
   async function open(page: Page, title: string): Promise<void> {
     await tab(page, "Chats");
-    await page.locator(".qr-chat-row", { hasText: title }).first().click();
+    await page.locator(`.qr-chat-title:text-is("${title}")`).click();
     await shows(page, ".qr-title").toEqual([title]);
   }
 
