@@ -5,7 +5,6 @@ import type { LoadLinkPreview } from "@quorate/react";
  * A real app asks its own server here, which fetches the page.
  */
 export const linkPreview: LoadLinkPreview = async (url, signal) => {
-  
   if (new URL(url).origin !== location.origin) return undefined;
   const response = await fetch(url, { signal });
   if (

@@ -134,7 +134,19 @@ export function ChatRoot({
       calls,
       callMedia,
     }),
-    [components, chinese, strings, formats, reactions, backButton, mediaUrl, uploadAvatar, linkPreview, calls, callMedia],
+    [
+      components,
+      chinese,
+      strings,
+      formats,
+      reactions,
+      backButton,
+      mediaUrl,
+      uploadAvatar,
+      linkPreview,
+      calls,
+      callMedia,
+    ],
   );
   useForeground();
   const hidden = isSignedOut(useConnection().error);
@@ -152,7 +164,9 @@ export function ChatRoot({
         {!hidden && <CallHost />}
         {!hidden && (
           <MediaProvider>
-            <Profiles><Guard>{children}</Guard></Profiles>
+            <Profiles>
+              <Guard>{children}</Guard>
+            </Profiles>
           </MediaProvider>
         )}
         <ErrorToast />

@@ -69,7 +69,8 @@ const components = {
 const linkPreview = (url: string) =>
   Promise.resolve({
     title: `About ${url}`,
-    description: "How to brew it, how long to steep it, and what to eat with it.",
+    description:
+      "How to brew it, how long to steep it, and what to eat with it.",
     image: `${location.origin}/preview.png`,
   });
 
@@ -131,7 +132,9 @@ window.countUnsent = async (user) =>
   (await new IndexedDBStore(user).all("unsent")).length;
 window.readKitRecords = async (user) =>
   JSON.stringify(
-    toPlain((await new IndexedDBStore(user).all("chats")).map(({ kit }) => kit)),
+    toPlain(
+      (await new IndexedDBStore(user).all("chats")).map(({ kit }) => kit),
+    ),
   );
 window.setOffline = (offline) => {
   sessionStorage.offline = offline;

@@ -64,7 +64,10 @@ describe.runIf(hasChromium)("writing", () => {
     const [ann, bob] = await stage.group();
     const { id } = await bob.send("Tea?");
     await bob.send({ ...text("Green"), thread: id });
-    await ann.client.call("setChats", { conversations: [ann.id], draft: "old" });
+    await ann.client.call("setChats", {
+      conversations: [ann.id],
+      draft: "old",
+    });
     const page = await stage.show(ann);
     await typed().toBe("old");
     await input().fill("Yes @B");
@@ -84,7 +87,9 @@ describe.runIf(hasChromium)("writing", () => {
     await notes().toEqual(["Replying to Bob"]);
     await offline(false);
     await expect
-      .poll(async () => (await ann.client.call("listChats", {})).chats[0]?.draft)
+      .poll(
+        async () => (await ann.client.call("listChats", {})).chats[0]?.draft,
+      )
       .toBe("Yes @Bob ");
     await offline(true);
     await reload(ann);
@@ -98,7 +103,10 @@ describe.runIf(hasChromium)("writing", () => {
     });
     await page.locator(".qr-replies").click();
     await expect.poll(() => inThread.inputValue()).toBe("or black");
-    await ann.client.call("setChats", { conversations: [ann.id], draft: "new" });
+    await ann.client.call("setChats", {
+      conversations: [ann.id],
+      draft: "new",
+    });
     await typed().toBe("new");
   });
 
@@ -157,7 +165,10 @@ describe.runIf(hasChromium)("writing", () => {
     await send("Yes");
     await bob.call("editMessage", { id, ...text("Water?") });
     await offline(false);
-    await newest(bob).toMatchObject({ text: "Yes", reply: { quote: "Water?" } });
+    await newest(bob).toMatchObject({
+      text: "Yes",
+      reply: { quote: "Water?" },
+    });
     await shows(page, ".qr-unsent").toEqual([]);
     await act(1, "Reply");
     await notes().toEqual(["Replying to Bob"]);
@@ -169,7 +180,10 @@ describe.runIf(hasChromium)("writing", () => {
     const [ann, bob] = await stage.group();
     const written = "请看https://example.com这个网站很好";
     await bob.send(`${written}，example.org 或 bob@example.org`);
-    await bob.send({ ...text(`请看 ${written.slice(2)}`), contentType: "text/markdown" });
+    await bob.send({
+      ...text(`请看 ${written.slice(2)}`),
+      contentType: "text/markdown",
+    });
     const page = await stage.show(ann, { previews: true });
     await page.locator(".qr-markdown > p:not(.qr-text)").waitFor();
     expect(
@@ -186,7 +200,10 @@ describe.runIf(hasChromium)("writing", () => {
     await input().fill("Try example.com/tea");
     await notes().toEqual(["About https://example.com/tea"]);
     await button("Send").click();
-    await newest(bob).toMatchObject({ text: "Try example.com/tea", elements: [] });
+    await newest(bob).toMatchObject({
+      text: "Try example.com/tea",
+      elements: [],
+    });
     await input().fill("Or example.com/coffee");
     await notes().toEqual(["About https://example.com/coffee"]);
     await look("link");
@@ -194,7 +211,10 @@ describe.runIf(hasChromium)("writing", () => {
     await button("Send").click();
     await newest(bob).toMatchObject({ text: "Or example.com/coffee" });
     // A preview counts only for a link of the text.
-    await bob.send({ ...text("example.org"), custom: (await history(bob))[1]!.custom });
+    await bob.send({
+      ...text("example.org"),
+      custom: (await history(bob))[1]!.custom,
+    });
     await stage.show(bob);
     await shows(page, stored).toContain("example.org");
     await shows(page, ".qr-link-preview :is(small, a)").toEqual([
@@ -205,7 +225,7 @@ describe.runIf(hasChromium)("writing", () => {
   });
 
   test("fault 12: the composer gives way to the reason, and keeps the draft", async () => {
-    const [ann, bob] = await stage.group({ policy: { slowSeconds: 2 } });
+    const [ann, bob] = await stage.group({ policy: { slowSeconds: 2, mute: Who.OWNER } });
     const users = [bob.client.user];
     const page = await stage.show(bob);
     const reason = () => shows(page, ".qr-composer-denied [role=status]");
@@ -279,11 +299,18 @@ describe.runIf(hasChromium)("writing", () => {
     await mentioned().toEqual(both);
 
     await stage.show(bob);
-    await shows(page, ".qr-at[data-own]").toEqual(["@all", `@${bob.client.user}`]);
+    await shows(page, ".qr-at[data-own]").toEqual([
+      "@all",
+      `@${bob.client.user}`,
+    ]);
     await input().fill("@");
     await options().toEqual(["Ann", "李 小龙"]);
     await send("@all!");
-    await newest(ann).toMatchObject({ text: "@all!", mentions: [], mentionAll: false });
+    await newest(ann).toMatchObject({
+      text: "@all!",
+      mentions: [],
+      mentionAll: false,
+    });
     await look("highlights");
     await button("@李 小龙").click();
     await page.getByRole("dialog").getByText("李 小龙").first().waitFor();
@@ -291,7 +318,10 @@ describe.runIf(hasChromium)("writing", () => {
   });
 
   test("the picker searches a large group", async () => {
-    const [ann, zoe] = await Promise.all([stage.user("Ann"), stage.user("Zoe")]);
+    const [ann, zoe] = await Promise.all([
+      stage.user("Ann"),
+      stage.user("Zoe"),
+    ]);
     await zoe.call("setProfile", { name: "Renée" });
     const others = Array.from({ length: 150 }, (_, i) => `member${100 + i}`);
     const { id } = await ann.call("createConversation", {
@@ -337,7 +367,10 @@ describe.runIf(hasChromium)("writing", () => {
     await typed().toBe("a👍🏿🐼xb");
     await reload(ann, `["🐼","👍"]`);
     await open();
-    await shows(page, '[aria-label="Recently used"] button').toEqual(["🐼", "👍🏿"]);
+    await shows(page, '[aria-label="Recently used"] button').toEqual([
+      "🐼",
+      "👍🏿",
+    ]);
     await photograph(page, "compose-emoji");
     await press("ArrowDown ArrowDown ArrowRight Enter");
     await typed().toContain("😃");
@@ -382,11 +415,19 @@ describe.runIf(hasChromium)("writing", () => {
     expect(new Date(Number(first!.sendMillis)).getHours()).toBe(9);
     expect(await history(bob)).toEqual([]);
     await button("Delete").last().click();
-    await page.getByRole("dialog", { name: "Delete" }).getByText("Delete").last().click();
+    await page
+      .getByRole("dialog", { name: "Delete" })
+      .getByText("Delete")
+      .last()
+      .click();
     await texts().toEqual(["Milk, @bob."]);
     await button("Send now").click();
-    await newest(bob).toMatchObject({ text: "Milk, @bob.", mentions: [bob.client.user] });
-    const { fileId } = (await history(bob))[0]!.elements[0]!.what.value as Media;
+    await newest(bob).toMatchObject({
+      text: "Milk, @bob.",
+      mentions: [bob.client.user],
+    });
+    const { fileId } = (await history(bob))[0]!.elements[0]!.what
+      .value as Media;
     expect(await (await bob.download(fileId)).text()).toBe("milk");
     await page.getByText("No scheduled messages").waitFor();
     await page.keyboard.press("Escape");

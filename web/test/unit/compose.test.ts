@@ -13,15 +13,24 @@ test.for([
   ["https://example.com.很好", "https://example.com"],
   ["https://example.com/a_(b)很好", "https://example.com/a_(b)"],
   ["https://a.comとhttps://b.com입니다", "https://a.com https://b.com"],
-  ["https://zh.example.org/wiki/哆啦A梦。", "https://zh.example.org/wiki/哆啦A梦"],
+  [
+    "https://zh.example.org/wiki/哆啦A梦。",
+    "https://zh.example.org/wiki/哆啦A梦",
+  ],
   ["https://例子.中国/", "https://例子.中国/"],
   ["https://例子.com很好", "https://例子.com"],
   ["去example.com.cn/茶 看看", "https://example.com.cn/茶"],
-  ["(example.co.uk:8080), www.example.zip!", "https://example.co.uk:8080 https://www.example.zip"],
+  [
+    "(example.co.uk:8080), www.example.zip!",
+    "https://example.co.uk:8080 https://www.example.zip",
+  ],
   ["写信给ann+tea@mail.example.org吧", "mailto:ann+tea@mail.example.org"],
   ["ann.me@example.org.", "mailto:ann.me@example.org"],
   ["https://example.com/a\u202egpj.exe", "https://example.com/a"],
-  ["main.py README.md v1.2.3 e.g. src/app.io this.app() a.company café.com", ""],
+  [
+    "main.py README.md v1.2.3 e.g. src/app.io this.app() a.company café.com",
+    "",
+  ],
   ["javascript:alert(1) @ann.me", ""],
 ])("the links of %s", ([text, links]) => {
   expect(

@@ -77,8 +77,7 @@ export function Input({
   return (
     <>
       <textarea
-        // The types of React 18 and 19 differ here.
-        ref={field as RefObject<HTMLTextAreaElement>}
+        ref={field}
         rows={1}
         dir={text ? "auto" : undefined}
         aria-label={label}

@@ -97,7 +97,11 @@ export function withText(
   const attachments = elements.filter(({ what }) => what.case !== "text");
   const content: Content =
     attachments.length > 0
-      ? { elements: text ? [...attachments, { what: { case: "text", value: text } }] : attachments }
+      ? {
+          elements: text
+            ? [...attachments, { what: { case: "text", value: text } }]
+            : attachments,
+        }
       : textDraft(text);
   if (content.body && elements.length === 0) content.contentType = contentType;
   const link = linkPreviewOf(message);

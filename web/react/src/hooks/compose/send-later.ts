@@ -42,7 +42,10 @@ export function useSendLater(conversation: string, thread = ""): SendLater {
       }
       const value = textOf(part.draft);
       const caption = value ? [{ what: { case: "text" as const, value } }] : [];
-      const content = part.files.length > 0 && { body: undefined, elements: [...elements, ...caption] };
+      const content = part.files.length > 0 && {
+        body: undefined,
+        elements: [...elements, ...caption],
+      };
       await to.schedule({ ...part.draft, ...content }, at, { signal });
       for (const { pending } of part.files) remove(pending.id);
       const text = drafts.get(conversation, thread)?.text ?? draft.text;
