@@ -70,6 +70,7 @@ export function composerTests(stage: Stage): void {
 
     await page.evaluate(() => window.setOffline(true));
     await sendPicture(page, 1400, 400);
+    await page.locator("textarea").fill("another");
     await page.locator(".qr-unsent img").waitFor();
     await expect
       .poll(() =>
@@ -89,7 +90,8 @@ export function composerTests(stage: Stage): void {
       .locator(".qr-bubble, .qr-bubble img")
       .evaluateAll((all) => all.map((one) => one.clientWidth));
     expect(widths).toEqual([420, 420]);
-    await draft().toBe("half a thought");
+    await shows(page, stored).toEqual(["half a thought"]);
+    await draft().toBe("another");
     await button("Send").click();
     await saved().toBe("");
     await ann.client.call("setChats", {
@@ -108,7 +110,7 @@ export function composerTests(stage: Stage): void {
     };
     await page.locator(stored).waitFor();
     await page.locator(".qr-scroller").focus();
-    await press("ArrowUp Tab Tab Enter");
+    await press("ArrowUp Tab Tab Tab Enter");
     await shows(page, ".qr-composer-note b").toEqual(["Replying to Bob"]);
     await press("N o Enter");
     await shows(page, ".qr-quote > *").toEqual(["Bob", "Tea?"]);
@@ -123,7 +125,8 @@ export function composerTests(stage: Stage): void {
     await menu();
     expect(await violations(page)).toEqual([]);
     await photograph(page, "menu");
-    await press("ArrowDown ArrowDown Enter");
+    const items = await page.locator(".qr-menu-item").allTextContents();
+    await press(`${"ArrowDown ".repeat(items.indexOf("Edit"))}Enter`);
     await shows(page, ".qr-composer-note b").toEqual(["Editing"]);
     await press("w Enter");
     await shows(page, stored).toEqual(["Tea?", "Now"]);
@@ -152,7 +155,7 @@ export function composerTests(stage: Stage): void {
     await button("Send").click();
     await page.evaluate(() => window.setOffline(false));
     await shows(page, ".qr-unsent [role=alert]").toEqual([
-      expect.stringMatching(/^Not sent: .*no receipts/),
+      "Not sent: You are not allowed to do this.",
     ]);
     await button("Retry").click();
     await shows(page, stored).toEqual(["one", "two"]);
