@@ -1,4 +1,10 @@
-import { Notify, Online, Preset, type Chat, type Message } from "@quorate/client";
+import {
+  Notify,
+  Online,
+  Preset,
+  type Chat,
+  type Message,
+} from "@quorate/client";
 import { memo, useEffect, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
 import { UnreadMarks } from "./find/unread-marks.js";
@@ -45,7 +51,10 @@ export function ChatList(props: ChatListProps): ReactNode {
 function AllChats(props: ChatListProps): ReactNode {
   const { chats, current, more, loadMore } = useChats();
   return (
-    <Rows {...props} pages={{ items: chats, loading: !current, more, loadMore }} />
+    <Rows
+      {...props}
+      pages={{ items: chats, loading: !current, more, loadMore }}
+    />
   );
 }
 
@@ -66,7 +75,9 @@ function Rows({
   // The menu is not part of its row, which may scroll out or leave the folder meanwhile.
   const [menu, setMenu] = useState<OpenMenu>();
   const menuFor = menu?.chat.conversation;
-  const onDeleted = useStable((id?: string) => id === selected && openChat?.(""));
+  const onDeleted = useStable(
+    (id?: string) => id === selected && openChat?.(""),
+  );
   return (
     <>
       <PagedList
@@ -74,7 +85,9 @@ function Rows({
         label={strings.chats}
         loading={pages.loading && !ended}
         more={pages.more && !ended}
-        empty={ended ? undefined : folder ? strings.emptyFolder : strings.noChats}
+        empty={
+          ended ? undefined : folder ? strings.emptyFolder : strings.noChats
+        }
         keyOf={(chat) => chat.conversation}
       >
         {(chat) => (
@@ -90,7 +103,10 @@ function Rows({
         <Guard version={menu}>
           <ChatMenu
             key={menuFor}
-            chat={pages.items.find((one) => one.conversation === menuFor) ?? menu.chat}
+            chat={
+              pages.items.find((one) => one.conversation === menuFor) ??
+              menu.chat
+            }
             anchor={menu.anchor}
             onDeleted={() => onDeleted(menuFor)}
             onClose={() => setMenu(undefined)}
@@ -174,7 +190,10 @@ const badgeDelayMillis = 2000;
 const previewLength = 120;
 
 /** Returns the unread count to show. In the open chat it appears only once the user has stopped reading along. */
-export function useBadge({ unread, readSeq }: Pick<Chat, "unread" | "readSeq">, selected: boolean): number {
+export function useBadge(
+  { unread, readSeq }: Pick<Chat, "unread" | "readSeq">,
+  selected: boolean,
+): number {
   const [stalled, setStalled] = useState(false);
   const behind = unread > 0n;
   useEffect(() => {
@@ -218,8 +237,13 @@ export const ChatRow = memo(function ChatRow({
         <span className="qr-line">
           <span className="qr-preview" dir="auto">
             {draft && !selected ? (
-              <Preview label={strings.draft} danger text={draft.slice(0, previewLength)} />
-            ) : chat.unreadTopics > 0 || (!last && chat.preset === Preset.COMMUNITY) ? (
+              <Preview
+                label={strings.draft}
+                danger
+                text={draft.slice(0, previewLength)}
+              />
+            ) : chat.unreadTopics > 0 ||
+              (!last && chat.preset === Preset.COMMUNITY) ? (
               <CommunityPreview chat={chat} />
             ) : (
               <MessagePreview message={last} direct={!!chat.peer} />
@@ -280,7 +304,11 @@ function MessagePreview({
   return (
     <Preview
       label={[topic, sender].filter(Boolean).join(" · ")}
-      text={message ? previewOf(message, strings, previewLength) : strings.noMessages}
+      text={
+        message
+          ? previewOf(message, strings, previewLength)
+          : strings.noMessages
+      }
     />
   );
 }
@@ -291,7 +319,10 @@ function CommunityPreview({ chat }: { chat: Chat }): ReactNode {
   if (topic === undefined && !chat.last) return null;
   return topic?.last &&
     topic.last.timestampMillis >= (chat.last?.timestampMillis ?? 0n) ? (
-    <MessagePreview message={topic.last} topic={`# ${topic.conversation!.name}`} />
+    <MessagePreview
+      message={topic.last}
+      topic={`# ${topic.conversation!.name}`}
+    />
   ) : (
     <MessagePreview message={chat.last} />
   );

@@ -74,7 +74,9 @@ function Layout({
     const row = `[data-conversation="${CSS.escape(communityOf(left) ?? left)}"]`;
     // A covered element does not take the focus.
     for (const selector of [row, ".qr-list"])
-      for (const element of sidebar.current!.querySelectorAll<HTMLElement>(selector)) {
+      for (const element of sidebar.current!.querySelectorAll<HTMLElement>(
+        selector,
+      )) {
         element.focus({ preventScroll: true });
         if (element === document.activeElement) return;
       }
@@ -97,30 +99,30 @@ function Layout({
   ];
   return (
     <NavigationContext.Provider value={navigation}>
-<Profiles>
-      <div className="qr-layout" data-open={open !== ""}>
-        <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>
-          <Guard>{header}</Guard>
-          <SidebarViews views={views} />
-          <Guard>{footer}</Guard>
-        </nav>
-        {open ? (
-          <Guard version={open}>
-            <ConversationView
-              conversation={open}
-              at={chosen.id === open ? chosen.at : undefined}
-              onBack={() => select("")}
-              autoFocus
-            />
-          </Guard>
-        ) : (
-          <div className="qr-placeholder">
-            <Icon name="chat" />
-            <p>{strings.chooseChat}</p>
-          </div>
-        )}
-      </div>
-</Profiles>
+      <Profiles>
+        <div className="qr-layout" data-open={open !== ""}>
+          <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>
+            <Guard>{header}</Guard>
+            <SidebarViews views={views} />
+            <Guard>{footer}</Guard>
+          </nav>
+          {open ? (
+            <Guard version={open}>
+              <ConversationView
+                conversation={open}
+                at={chosen.id === open ? chosen.at : undefined}
+                onBack={() => select("")}
+                autoFocus
+              />
+            </Guard>
+          ) : (
+            <div className="qr-placeholder">
+              <Icon name="chat" />
+              <p>{strings.chooseChat}</p>
+            </div>
+          )}
+        </div>
+      </Profiles>
     </NavigationContext.Provider>
   );
 }

@@ -110,15 +110,17 @@ export function ConversationHeader({
                 onClick={showPeer}
               />
             )}
-            {!communityOf(conversation) && <MenuItem
-              icon="pin"
-              label={chat.pinned ? strings.unpin : strings.pin}
-              onClick={() =>
-                void client
-                  .call("setChats", { conversations, pinned: !chat.pinned })
-                  .catch(report)
-              }
-            />}
+            {!communityOf(conversation) && (
+              <MenuItem
+                icon="pin"
+                label={chat.pinned ? strings.unpin : strings.pin}
+                onClick={() =>
+                  void client
+                    .call("setChats", { conversations, pinned: !chat.pinned })
+                    .catch(report)
+                }
+              />
+            )}
             <MenuItem
               icon={isMuted(chat) ? "bell" : "muted"}
               label={isMuted(chat) ? strings.unmute : strings.mute}

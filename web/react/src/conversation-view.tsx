@@ -43,7 +43,14 @@ function OpenConversation({
   onBack,
   autoFocus,
 }: ConversationViewProps): ReactNode {
-  const { strings, ConversationHeader, Members, ThreadNotice, Composer, PinnedBar } = useConfig();
+  const {
+    strings,
+    ConversationHeader,
+    Members,
+    ThreadNotice,
+    Composer,
+    PinnedBar,
+  } = useConfig();
   const [panels, setPanels] = useState<readonly SidePanel[]>([]);
   const [target, setTarget] = useState<MessageTarget>();
   const [handled, setHandled] = useState<MessageTarget>();
@@ -126,7 +133,9 @@ function OpenConversation({
           <Guard>
             <ThreadNotice
               conversation={conversation}
-              except={panels.find(({ key }) => key.startsWith(threadKey))?.key.slice(threadKey.length)}
+              except={panels
+                .find(({ key }) => key.startsWith(threadKey))
+                ?.key.slice(threadKey.length)}
             />
           </Guard>
           <Guard>
@@ -168,7 +177,11 @@ function useReadable(
       (signal: AbortSignal) =>
         target?.thread
           ? client
-              .call("getMessages", { conversation, ids: [target.thread] }, { signal })
+              .call(
+                "getMessages",
+                { conversation, ids: [target.thread] },
+                { signal },
+              )
               .then(({ messages: [root] }) => root && { id: root.id })
           : undefined,
       [client, conversation, target],

@@ -29,7 +29,9 @@ export function Dialog({
   useLayoutEffect(() => {
     const dialog = ref.current!;
     dialog.showModal();
-    dialog.querySelector<HTMLElement>(".qr-field input, .qr-search input")?.focus();
+    dialog
+      .querySelector<HTMLElement>(".qr-field input, .qr-search input")
+      ?.focus();
     const move = () => anchor && place(dialog, anchor);
     move();
     addEventListener("resize", move);

@@ -72,7 +72,9 @@ export function PagedList<T>({
       role="group"
       aria-label={label}
       tabIndex={0}
-      onKeyDown={(event) => moveFocus(event, "button:enabled:not(.qr-row-menu)")}
+      onKeyDown={(event) =>
+        moveFocus(event, "button:enabled:not(.qr-row-menu)")
+      }
     >
       <Virtualizer
         ref={list}
@@ -82,12 +84,20 @@ export function PagedList<T>({
         onScroll={loadNearEnd}
         onResize={loadNearEnd}
       >
-        {(item) => (<div key={keyOf(item)}><Guard version={item}>{children(item)}</Guard></div>)}
+        {(item) => (
+          <div key={keyOf(item)}>
+            <Guard version={item}>{children(item)}</Guard>
+          </div>
+        )}
       </Virtualizer>
       <p className="qr-hint" role="status">
         {error
           ? errorText(error, strings)
-          : items.length > 0 ? note : loading ? strings.loading : (note ?? empty)}
+          : items.length > 0
+            ? note
+            : loading
+              ? strings.loading
+              : (note ?? empty)}
       </p>
       {error && reload && (
         <div className="qr-failure">

@@ -42,9 +42,13 @@ export function Thread({ conversation, thread, at }: ThreadProps): ReactNode {
               <button
                 type="button"
                 className="qr-button qr-follow"
-                onClick={() => void follow(conversation, thread, !state.following)}
+                onClick={() =>
+                  void follow(conversation, thread, !state.following)
+                }
               >
-                {state.following ? strings.unfollowThread : strings.followThread}
+                {state.following
+                  ? strings.unfollowThread
+                  : strings.followThread}
               </button>
             )}
           </div>

@@ -61,7 +61,10 @@ describe.runIf(hasChromium)("the Back button", () => {
       // Closing by other means leaves no entries, nor does a switch of chats with an open panel.
       const routed = owner === "hash" || owner === "router";
       await openAll();
-      await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+      await page
+        .getByRole("dialog")
+        .getByRole("button", { name: "Close" })
+        .click();
       await open().toEqual([1, 1, 0]);
       await entries().toBe(2);
       await page.locator(".qr-chat-row", { hasText: "Cake" }).click();

@@ -122,7 +122,9 @@ describe.runIf(hasChromium)("finding", () => {
       (await page.locator('[data-seq="120"]').boundingBox())!.y;
     await expect
       .poll(async () => {
-        await page.locator(".qr-scroller").evaluate((one) => one.scrollBy(0, -300));
+        await page
+          .locator(".qr-scroller")
+          .evaluate((one) => one.scrollBy(0, -300));
         return page.locator('[data-seq="112"]').count();
       })
       .toBe(1);
@@ -159,7 +161,10 @@ describe.runIf(hasChromium)("finding", () => {
     const page = await stage.show(ann, closed);
     const mentions = [ann.client.user];
     await bob.send({ ...text("At noon, Ann"), thread, mentions });
-    await marks(".qr-chat-row").toEqual(["You were mentioned", "1 unread thread"]);
+    await marks(".qr-chat-row").toEqual([
+      "You were mentioned",
+      "1 unread thread",
+    ]);
     await marks("[role=tablist]").toEqual(["1 unread", "1 unread"]);
     await tab("Mentions").click();
     await shows(page, ".qr-snippet").toEqual(["Bob: At noon, Ann"]);
@@ -175,7 +180,10 @@ describe.runIf(hasChromium)("finding", () => {
     await page.locator(".qr-thread-notice button").waitFor();
     await check("notice");
     await page.locator(".qr-thread-notice button").click();
-    await shows(page, `.qr-panel ${stored}`).toEqual(["At noon, Ann", "Or later"]);
+    await shows(page, `.qr-panel ${stored}`).toEqual([
+      "At noon, Ann",
+      "Or later",
+    ]);
     await marks(".qr-sidebar").toEqual([]);
 
     await tab("Threads").click();
@@ -213,7 +221,10 @@ describe.runIf(hasChromium)("finding", () => {
   });
 
   test("a community's topics are listed, opened, created, renamed and deleted", async () => {
-    const [ann, bob] = await Promise.all([stage.user("Ann"), stage.user("Bob")]);
+    const [ann, bob] = await Promise.all([
+      stage.user("Ann"),
+      stage.user("Bob"),
+    ]);
     const { id } = await ann.call("createConversation", {
       name: "Town",
       preset: Preset.COMMUNITY,
@@ -225,7 +236,9 @@ describe.runIf(hasChromium)("finding", () => {
     );
     await news.send("The bridge is open");
     const page = await stage.show(town);
-    await shows(page, ".qr-preview").toEqual(["# News · Bob: The bridge is open"]);
+    await shows(page, ".qr-preview").toEqual([
+      "# News · Bob: The bridge is open",
+    ]);
     await marks(".qr-chat-row").toEqual(["1 unread topic"]);
     await news.send("And the market");
     await marks(".qr-topic-bar").toEqual(["2 unread"]);
@@ -331,7 +344,9 @@ describe.runIf(hasChromium)("finding", () => {
     await page.getByRole("dialog").getByRole("alert").waitFor();
     await name("Home");
     await page.getByRole("checkbox", { name: "Home", checked: true }).click();
-    await page.getByRole("checkbox", { name: "Home", checked: false }).waitFor();
+    await page
+      .getByRole("checkbox", { name: "Home", checked: false })
+      .waitFor();
     await check("folders");
     await button("Rename folder").first().click();
     await name("Office");
@@ -378,7 +393,10 @@ describe.runIf(hasChromium)("finding", () => {
   async function translate(page: Page): Promise<void> {
     const observer = await page.evaluateHandle(() => {
       const replace = () => {
-        const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+        const walker = document.createTreeWalker(
+          document.body,
+          NodeFilter.SHOW_TEXT,
+        );
         const nodes: Text[] = [];
         while (walker.nextNode()) nodes.push(walker.currentNode as Text);
         for (const node of nodes) {
@@ -411,9 +429,13 @@ describe.runIf(hasChromium)("finding", () => {
     await translate(page);
     const answer = await reply.send("Hi there");
     await shows(page, preview).toEqual(["Hi there"]);
-    await reply.edit({ id: answer.id, editedMillis: 0n }, "See example.com now");
+    await reply.edit(
+      { id: answer.id, editedMillis: 0n },
+      "See example.com now",
+    );
     await shows(page, stored).toEqual(["Hello", "See example.com now"]);
-    for (const who of [reply, chat]) await who.call("react", { id, emoji: "👍" });
+    for (const who of [reply, chat])
+      await who.call("react", { id, emoji: "👍" });
     await shows(page, ".qr-reaction").toEqual(["👍 2"]);
     await reply.send({ ...text("In a thread"), thread: id });
     await reply.recall(answer.id);
@@ -438,7 +460,8 @@ describe.runIf(hasChromium)("finding", () => {
     await page.locator(".qr-result").click();
     await button("Unfollow").click();
     await button("Follow").waitFor();
-    for (const name of ["Mentions", "Contacts", "Chats"]) await tab(name).click();
+    for (const name of ["Mentions", "Contacts", "Chats"])
+      await tab(name).click();
     await intact();
   });
 
@@ -478,7 +501,9 @@ describe.runIf(hasChromium)("finding", () => {
       });
     for (const [name, selector] of Object.entries(parts)) {
       await breakOnly(name);
-      await shows(page, ".qr-failure span").toEqual(["This could not be shown."]);
+      await shows(page, ".qr-failure span").toEqual([
+        "This could not be shown.",
+      ]);
       for (const other of Object.values(parts))
         await shows(page, other).toHaveLength(other === selector ? 0 : 1);
       await shows(page, stored).toEqual(["Hello"]);
@@ -501,7 +526,9 @@ describe.runIf(hasChromium)("finding", () => {
     const page = await stage.show(last!);
     await expect
       .poll(async () =>
-        (await page.locator(".qr-chat-row .qr-avatar").allTextContents()).sort(),
+        (
+          await page.locator(".qr-chat-row .qr-avatar").allTextContents()
+        ).sort(),
       )
       .toEqual(initials.sort());
   });

@@ -62,7 +62,10 @@ export function ChatMenu({
         onClick={() => void (unread ? actions.markRead : actions.markUnread)()}
       />
       {/* These lead to another dialog, so their clicks must not close the menu. */}
-      <div className="qr-menu-group" onClick={(event) => event.stopPropagation()}>
+      <div
+        className="qr-menu-group"
+        onClick={(event) => event.stopPropagation()}
+      >
         <MenuItem
           icon="folder"
           label={strings.folders}

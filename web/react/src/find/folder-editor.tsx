@@ -28,12 +28,14 @@ export function FolderEditor({
         {folders.length === 0 && <p>{strings.foldersHint}</p>}
         <div>
           {folders.map((name) => (
-            <div key={name} className="qr-folder" role="group" aria-label={name}>
+            <div
+              key={name}
+              className="qr-folder"
+              role="group"
+              aria-label={name}
+            >
               {conversation ? (
-                <Membership
-                  folder={name}
-                  conversation={conversation}
-                />
+                <Membership folder={name} conversation={conversation} />
               ) : (
                 <span className="qr-row">
                   <Icon name="folder" />
@@ -100,17 +102,20 @@ function Membership({
   const { place } = useFolders();
   const { error, run } = useAction();
   return (
-    <><button
-      type="button"
-      className="qr-row qr-choice"
-      role="checkbox"
-      aria-checked={inside}
-      onClick={() => run(() => place(folder, conversation, !inside))}
-    >
-      <span className="qr-choice-mark">
-        <Icon name="check" />
-      </span>
-      <bdi>{folder}</bdi>
-    </button><ErrorNote error={error} /></>
+    <>
+      <button
+        type="button"
+        className="qr-row qr-choice"
+        role="checkbox"
+        aria-checked={inside}
+        onClick={() => run(() => place(folder, conversation, !inside))}
+      >
+        <span className="qr-choice-mark">
+          <Icon name="check" />
+        </span>
+        <bdi>{folder}</bdi>
+      </button>
+      <ErrorNote error={error} />
+    </>
   );
 }

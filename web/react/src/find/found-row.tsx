@@ -57,7 +57,9 @@ export function ChatLabel({
           <Highlight text={titleOf(chat, strings)} query={query} />
         </b>
         <small dir="auto">
-          {chat.peer ? strings.directChat : strings.memberCount(chat.memberCount)}
+          {chat.peer
+            ? strings.directChat
+            : strings.memberCount(chat.memberCount)}
         </small>
       </span>
     </>

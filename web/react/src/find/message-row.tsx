@@ -18,6 +18,8 @@ interface MessageRowProps {
   millis?: bigint;
   query?: string;
   current?: boolean;
+  /** Heads it with its sender, in a list of one chat's messages. */
+  bySender?: boolean;
   onClick: () => void;
   /** A further line. */
   children?: ReactNode;
@@ -30,14 +32,16 @@ export function MessageRow({
   millis = message.timestampMillis,
   query = "",
   current,
+  bySender,
   onClick,
   children,
 }: MessageRowProps): ReactNode {
-  const { strings, formats } = useConfig();
+  const { strings, formats, Avatar } = useConfig();
   const { conversation } = message;
   const community = communityOf(conversation);
   const chat = useChatFields(community ?? conversation, shownFields);
   const author = useAuthor(message);
+  const sender = bySender && message.from;
   return (
     <button
       type="button"
@@ -45,17 +49,17 @@ export function MessageRow({
       aria-current={current}
       onClick={onClick}
     >
-      {chat && <ChatAvatar chat={chat} />}
+      {sender ? <Avatar id={sender} name={author} url={message.sender?.avatar} /> : chat && <ChatAvatar chat={chat} />}
       <span className="qr-row-body">
         <span className="qr-line">
           <b dir="auto">
-            <span>{chat && titleOf(chat, strings)}</span>
-            {community && <TopicName topic={conversation} />}
+            <span>{sender ? author : chat && titleOf(chat, strings)}</span>
+            {community && !sender && <TopicName topic={conversation} />}
           </b>
           <small>{formats.recent(millis)}</small>
         </span>
         <span className="qr-snippet" dir="auto">
-          {message.from && (
+          {message.from && !sender && (
             <span>
               <bdi>{author}</bdi>:{" "}
             </span>

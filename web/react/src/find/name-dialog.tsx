@@ -19,7 +19,9 @@ export function NameDialog({
     <FormDialog
       label={label}
       action={initial ? strings.save : strings.createItem}
-      onSubmit={async (field) => field("name") !== initial && onSubmit(field("name"))}
+      onSubmit={async (field) =>
+        field("name") !== initial && onSubmit(field("name"))
+      }
       onClose={onClose}
     >
       <TextField

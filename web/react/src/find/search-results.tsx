@@ -162,7 +162,7 @@ function InChat({
   }, [collapsed]);
   return (
     <>
-      {index >= 0 && (
+      {items.length > 0 && (
         <div
           ref={bar}
           className="qr-search-steps"
@@ -180,7 +180,7 @@ function InChat({
               {query}
             </b>
             <small role="status">
-              {strings.hitPosition(index + 1, items.length, more)}
+              {index < 0 ? strings.hitCount(items.length, more) : strings.hitPosition(index + 1, items.length, more)}
             </small>
           </span>
           <IconButton
@@ -192,7 +192,7 @@ function InChat({
           <IconButton
             icon="down"
             label={strings.newerHit}
-            aria-disabled={index === 0}
+            aria-disabled={index <= 0}
             onClick={() => select(index - 1)}
           />
           {closePanel && (
@@ -217,6 +217,7 @@ function InChat({
             message={message}
             query={query}
             current={message === items[index]}
+            bySender
             onClick={() => select(items.indexOf(message))}
           />
         )}

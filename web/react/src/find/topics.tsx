@@ -24,7 +24,9 @@ export function TopicBar(props: TopicListProps): ReactNode {
   const { topics } = useTopics(community);
   const chat = useChat(community);
   const strip = useRef<HTMLDivElement>(null);
-  const known = topics.some(({ conversation }) => conversation!.id === selected);
+  const known = topics.some(
+    ({ conversation }) => conversation!.id === selected,
+  );
   useEffect(() => {
     const element = strip.current!;
     const current = element.querySelector("[aria-current=true]");
@@ -145,7 +147,9 @@ export function TopicList({
             <TopicRow
               topic={topic}
               selected={selected}
-              onSelect={(id) => (id === selected ? closePanel?.() : onSelect(id))}
+              onSelect={(id) =>
+                id === selected ? closePanel?.() : onSelect(id)
+              }
             />
             {(mayManage || rights.may("change")) && (
               <Menu icon="more" label={strings.topicOptions}>

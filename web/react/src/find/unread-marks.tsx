@@ -37,11 +37,19 @@ export function UnreadMarks({
     <>
       {mentioned && mark("qr-mention", strings.mentioned, "@")}
       {threads > 0 &&
-        mark("qr-mark", strings.unreadThreads(threads), <Icon name="threads" />)}
+        mark(
+          "qr-mark",
+          strings.unreadThreads(threads),
+          <Icon name="threads" />,
+        )}
       {topics > 0 &&
         mark("qr-mark", strings.unreadTopics(topics), <Icon name="topic" />)}
       {unread > 0
-        ? mark("qr-badge", strings.unread(unread), unread > 999 ? "999+" : unread)
+        ? mark(
+            "qr-badge",
+            strings.unread(unread),
+            unread > 999 ? "999+" : unread,
+          )
         : marked && mark("qr-badge qr-dot", strings.markedUnread)}
     </>
   );

@@ -82,7 +82,9 @@ function ListMenu({
       <Menu icon="more" label={strings.listOptions}>
         <MenuItem
           icon="checks"
-          label={scope === "all" ? strings.markAllRead : strings.markThreadsRead}
+          label={
+            scope === "all" ? strings.markAllRead : strings.markThreadsRead
+          }
           onClick={() => void markAllRead(scope)}
         />
         {withFolders && (

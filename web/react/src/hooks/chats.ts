@@ -1,4 +1,9 @@
-import { communityOf, type Chat, type Info, type Totals } from "@quorate/client";
+import {
+  communityOf,
+  type Chat,
+  type Info,
+  type Totals,
+} from "@quorate/client";
 import { useCallback, useMemo, useSyncExternalStore } from "react";
 import { useTopics } from "./find/topics.js";
 import { useClient, useSession } from "./provider.js";

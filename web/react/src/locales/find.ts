@@ -16,6 +16,7 @@ export const findEn = {
   nothingFound: "Nothing found",
   showMoreMatches: (n: number) => `Show ${n} more`,
   moreMatches: "More chats or people may match. Type more of the name.",
+  hitCount: (n: number, more: boolean) => more ? `${n}+ results` : count(n, "result"),
   hitPosition: (n: number, loaded: number, more: boolean) =>
     `${n} of ${loaded}${more ? "+" : ""}`,
   olderHit: "Older result",
@@ -87,7 +88,9 @@ export const findZh: typeof findEn = {
   nothingFound: "没有找到结果",
   showMoreMatches: (n) => `显示其余 ${n} 项`,
   moreMatches: "可能还有更多聊天或联系人，请输入更完整的名称。",
-  hitPosition: (n, loaded, more) => `第 ${n} 条，共 ${loaded}${more ? "+" : ""} 条`,
+  hitCount: (n, more) => `${n}${more ? "+" : ""} 条结果`,
+  hitPosition: (n, loaded, more) =>
+    `第 ${n} 条，共 ${loaded}${more ? "+" : ""} 条`,
   olderHit: "更早的结果",
   newerHit: "更新的结果",
   showResults: "显示全部结果",

@@ -170,7 +170,9 @@ const OpenList = memo(function OpenList({
         ? strings.loading
         : thread
           ? strings.noReplies
-          : community ? strings.emptyCommunity : strings.noMessages));
+          : community
+            ? strings.emptyCommunity
+            : strings.noMessages));
   return (
     <div className="qr-messages" onKeyDown={onEscape(selected && endSelection)}>
       <div

@@ -40,7 +40,11 @@ function positionOf(
 }
 
 /** Keeps the message list's scroll position: it follows the end, holds still while rows change, loads pages, and jumps. */
-export function useScroll(timeline: Messages, startsAtEnd: boolean, onMove: (position: Position | undefined) => void) {
+export function useScroll(
+  timeline: Messages,
+  startsAtEnd: boolean,
+  onMove: (position: Position | undefined) => void,
+) {
   const { messages, unsent, moreNewer } = timeline;
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
@@ -100,7 +104,11 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean, onMove: (pos
     state.following = !moreNewer && (state.following || distance <= endPixels);
     if (!state.following) absence.current = undefined;
     setAtEnd(state.following);
-    onMove(state.following ? undefined : positionOf(list.current, wanted, state.offset));
+    onMove(
+      state.following
+        ? undefined
+        : positionOf(list.current, wanted, state.offset),
+    );
     if (timeline.more && state.offset < preloadPixels)
       void timeline.loadOlder();
     if (moreNewer && distance < preloadPixels) void timeline.loadNewer();
@@ -163,7 +171,11 @@ export function useScroll(timeline: Messages, startsAtEnd: boolean, onMove: (pos
 
   /** Loads and shows a message, and returns it. */
   const jumpTo = useStable(
-    async (target: TimelineTarget, align: Goal["align"] = "center", offset: number = 0) => {
+    async (
+      target: TimelineTarget,
+      align: Goal["align"] = "center",
+      offset: number = 0,
+    ) => {
       const jump = ++state.jumps;
       const wasPlaced = !state.jumping;
       state.jumping = true;

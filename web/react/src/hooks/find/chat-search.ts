@@ -183,7 +183,11 @@ export function useChatSearch(text: string): ChatSearch {
     const fits = ({ conversation, title, peer }: Chat) =>
       people.has(peer) ||
       (title !== conversation && matches(`${title} ${peer}`));
-    return { people: [...people.values()], fits, far: found.chats.filter(fits) };
+    return {
+      people: [...people.values()],
+      fits,
+      far: found.chats.filter(fits),
+    };
   }, [query, found, user]);
   const chats = useMemo(() => {
     const all = [...matching.far, ...loaded.filter(matching.fits)];

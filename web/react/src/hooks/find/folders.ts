@@ -1,9 +1,4 @@
-import {
-  Shelf,
-  compareChats,
-  type Chat,
-  type Params,
-} from "@quorate/client";
+import { Shelf, compareChats, type Chat, type Params } from "@quorate/client";
 import { useCallback, useEffect, useMemo } from "react";
 import { useChats } from "../chats.js";
 import { usePages, type Pages } from "../pages.js";
@@ -45,7 +40,9 @@ export function useFolders(): Folders {
   const folders = useNames("").value ?? noFolders;
   return useMemo(() => {
     const change = (fields: Params<"changeLabel">) =>
-      client.call("changeLabel", { ...fields, shelf: Shelf.FOLDERS }).then(requireAll);
+      client
+        .call("changeLabel", { ...fields, shelf: Shelf.FOLDERS })
+        .then(requireAll);
     return {
       folders,
       create: (name, add) => change({ name, create: true, add }),
