@@ -7,6 +7,8 @@ interface Layer {
   close: () => void;
   /** For a chat that the app controls: the URL without it. At any other URL, the app's router has made its entry. */
   home?: string;
+  /** Back has taken its entry, and React or a router has yet to close it. */
+  closing?: boolean;
 }
 
 /** What the kit adds to the state of a history entry. */
@@ -23,6 +25,11 @@ interface Mark {
 
 /** A traversal to an entry that the browser has dropped never ends. */
 const traversalMillis = 2000;
+/** A layer that is still open this long after Back has refused to close, and counts again. */
+const closingMillis = 2000;
+
+/** A router that gets "popstate" after the kit would cancel a navigation that has started meanwhile. */
+const afterListeners = (action: () => void) => void setTimeout(action);
 
 function readMark(): Mark {
   const url = location.href;
@@ -97,12 +104,14 @@ class BackStack {
     this.#length = history.length;
   }
 
+  #isRouted({ home }: Layer): boolean {
+    const { url, routed } = this.#current();
+    return !!home && (home !== url || !!routed);
+  }
+
   /** Returns the layers that need an entry. */
   #active(): Layer[] {
-    const { url, routed } = this.#current();
-    return this.#layers.filter(
-      ({ home }) => !home || (home === url && !routed),
-    );
+    return this.#layers.filter((one) => !one.closing && !this.#isRouted(one));
   }
 
   #write(method: "pushState" | "replaceState", change: Partial<Mark>): void {
@@ -123,7 +132,7 @@ class BackStack {
     if (depth > wanted) return this.#goBack(depth - wanted);
     if (!this.#changed) return;
     this.#changed = false;
-    const byRouter = wanted < this.#layers.length;
+    const byRouter = this.#layers.some((layer) => this.#isRouted(layer));
     // Writing it again restores a mark that the router has replaced.
     if (byRouter !== !!routed || (depth > 0 && depth < wanted))
       this.#write("replaceState", { routed: byRouter });
@@ -143,7 +152,7 @@ class BackStack {
     this.#traversal = undefined;
     if (!then) return;
     this.#changed = false; // the layers that are left close with their chat
-    then();
+    afterListeners(then);
   }
 
   #onPopState(): void {
@@ -154,8 +163,11 @@ class BackStack {
     else if (url === from.url) {
       const left = this.#active().slice(depth, from.depth).reverse();
       if (left.at(-1)?.home) this.#write("replaceState", { spent: true });
-      // A router that hears of this event later would cancel a navigation that starts now.
-      setTimeout(() => left.forEach(({ close }) => close()));
+      for (const layer of left) {
+        layer.closing = true;
+        afterListeners(layer.close);
+        setTimeout(() => (layer.closing = false), closingMillis);
+      }
     } else if (spent) {
       // The router has put the list on top of the chat's entry. Back from the list must not open the chat again.
       this.#write("replaceState", {});

@@ -65,6 +65,8 @@ export function useScroll(
   const state = useRef({
     following: startsAtEnd,
     jumping: !startsAtEnd,
+    /** Whether the virtualiser has yet to scroll to a goal. A page that is loaded for the old offset would cancel that. */
+    landing: false,
     offset: 0,
     jumps: 0,
     /** Whether a row was appended since the last measurement. */
@@ -93,6 +95,7 @@ export function useScroll(
       !element?.clientHeight ||
       !list.current?.viewportSize ||
       state.jumping ||
+      state.landing ||
       goal ||
       stage.rows !== wanted
     )
@@ -143,6 +146,11 @@ export function useScroll(
         offset: goal.offset,
       });
       setGoal(undefined);
+      state.landing = true;
+      requestAnimationFrame(() => {
+        state.landing = false;
+        settle(true);
+      });
     }
     // New rows at the followed end settle when they are measured, before the next paint.
     else if (appended && atEnd) followEarly();
@@ -156,6 +164,7 @@ export function useScroll(
     moreNewer,
     atEnd,
     timeline.loaded,
+    state,
     settle,
     followEarly,
   ]);
