@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"net/url"
 	"path"
 	"strconv"
 	"strings"
@@ -42,6 +43,8 @@ type Cluster struct {
 	Users []User // whom the sign-in page suggests
 	// BeforeSignIn, if set, runs before each token is issued, possibly concurrently.
 	BeforeSignIn func(context.Context, wire.UserID)
+	// LiveKitURL, if set, returns the app setting "livekit.url" at each load of the page, which may connect there.
+	LiveKitURL func(context.Context) string
 }
 
 // User is a user with a display name.
@@ -117,11 +120,26 @@ func (b *backend) guard(next http.Handler) http.Handler {
 			http.Error(rw, "the demo chat is only at 127.0.0.1 and localhost", http.StatusForbidden)
 			return
 		}
-		rw.Header().Set("Content-Security-Policy", policy)
+		rw.Header().Set("Content-Security-Policy", policy+b.liveKitSources(r))
 		rw.Header().Set("Cross-Origin-Resource-Policy", "same-origin")
 		rw.Header().Set("X-Content-Type-Options", "nosniff")
 		next.ServeHTTP(rw, r)
 	})
+}
+
+// liveKitSources continues the page's connect-src. LiveKit's client uses WebSocket, and HTTP to learn why that failed.
+func (b *backend) liveKitSources(r *http.Request) string {
+	if b.LiveKitURL == nil || r.URL.Path != "/" {
+		return ""
+	}
+	u, err := url.Parse(b.LiveKitURL(r.Context()))
+	if err != nil || u.Host == "" || strings.ContainsAny(u.Host, ";,*") {
+		return ""
+	}
+	if u.Scheme == "wss" || u.Scheme == "https" {
+		return " wss://" + u.Host + " https://" + u.Host
+	}
+	return " ws://" + u.Host + " http://" + u.Host
 }
 
 // origins returns the nodes' URLs with a scheme.

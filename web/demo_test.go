@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"io"
 	"net"
 	"net/http"
@@ -90,5 +91,21 @@ func TestDemo(t *testing.T) {
 				t.Errorf("%s gives away the key, or lets other origins read", c.request)
 			}
 		})
+	}
+}
+
+func TestPolicyAllowsLiveKit(t *testing.T) {
+	for setting, want := range map[string]string{
+		"":                          "",
+		"ws://127.0.0.1:7880":       " ws://127.0.0.1:7880 http://127.0.0.1:7880",
+		"https://media.example/rtc": " wss://media.example https://media.example",
+		"wss://a;sandbox":           "",
+	} {
+		b := &backend{Cluster: Cluster{Nodes: []string{"node:1"}, LiveKitURL: func(context.Context) string { return setting }}}
+		page := httptest.NewRecorder()
+		b.handler().ServeHTTP(page, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "http://localhost/", http.NoBody))
+		if got := page.Header().Get("Content-Security-Policy"); !strings.HasSuffix(got, "connect-src 'self' http://node:1 ws://node:1"+want) {
+			t.Errorf("with livekit.url=%s the policy is %q", setting, got)
+		}
 	}
 }

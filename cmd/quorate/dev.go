@@ -125,6 +125,7 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 // serve serves the demo chat and says that all is ready, until it is told to stop.
 func (d *devCluster) serve(ctx context.Context, profile string) error {
 	backend := d.layout.forDemo()
+	backend.LiveKitURL = d.liveKitURL
 	if d.cmd.Samples {
 		d.addSamples(ctx, &backend)
 	}
@@ -289,6 +290,17 @@ func (d *devCluster) setUpApp(ctx context.Context) error {
 		return fmt.Errorf("change settings of the app: %w", err)
 	}
 	return nil
+}
+
+// liveKitURL returns the app's setting. The page must load while the cluster is down, so a failure counts as none.
+func (d *devCluster) liveKitURL(ctx context.Context) string {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	var app node.AppInfo
+	if err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
+		return ""
+	}
+	return door.ParseLiveKitSettings(app.Settings).URL
 }
 
 func healthy(ctx context.Context, hc *http.Client, address string) bool {
