@@ -7,7 +7,7 @@ import {
   type Conversation,
   type Media,
 } from "@quorate/client";
-import { describe, expect, test } from "vitest";
+import { afterEach, describe, expect, test } from "vitest";
 import { hasChromium } from "../lib/browser.js";
 import { photograph, shows, stored, violations } from "./page.js";
 import { Stage } from "./stage.js";
@@ -41,6 +41,7 @@ describe.runIf(hasChromium)("writing", () => {
   };
   const offline = (cut: boolean) =>
     stage.page.evaluate((cut) => window.setOffline(cut), cut);
+  afterEach(() => offline(false));
   /** Waits until the store has some texts, as it does long before a user could reload. */
   const reload = async (chat: Conversation, ...texts: string[]) => {
     for (const text of texts)
