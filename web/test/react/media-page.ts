@@ -9,7 +9,7 @@ export interface Picked {
   buffer: Buffer;
 }
 
-/** Draws a picture whose quarters are red, green, blue and, in a JPEG or if it is `opaque`, white. The last has lines of text. */
+/** Draws a picture whose quarters are red, green, blue and, in a JPEG or if it is `opaque`, white. A large one has lines of text. */
 export async function drawPicture(
   page: Page,
   name: string,
@@ -86,7 +86,10 @@ export function transfer(
     },
     {
       type,
-      files: files.map(({ buffer, ...one }) => ({ ...one, bytes: [...buffer] })),
+      files: files.map(({ buffer, ...one }) => ({
+        ...one,
+        bytes: [...buffer],
+      })),
     },
   );
 }

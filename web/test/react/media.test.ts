@@ -149,6 +149,7 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
       expect.stringMatching(/^151x101.heic may show where it was taken/),
       expect.stringMatching(/^second.heic/),
     ]);
+    await page.getByText("Not sent yet: From the trip").waitFor();
     expect(await violations(page)).toEqual([]);
     await photograph(page, "media-question");
     await button("Send it anyway").first().click();
@@ -461,7 +462,9 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     const image = { case: "image", value: { url: "https://a.test/" } } as const;
     await button("first.jpg").focus();
     await Promise.all(
-      Array.from({ length: 55 }, () => ann.send({ elements: [{ what: image }] })),
+      Array.from({ length: 55 }, () =>
+        ann.send({ elements: [{ what: image }] }),
+      ),
     );
     await page.keyboard.press("Enter");
     await showing("first.jpg");

@@ -136,7 +136,11 @@ test("a file that the store refuses is reported, and named as lost after a reloa
 
 test("a photo without a type is stripped too, and more than 100 files are refused", async () => {
   const { pending, outbox, files } = tab(new MemoryStore());
-  pending.add("tea", "", Array.from({ length: 101 }, () => notes()));
+  pending.add(
+    "tea",
+    "",
+    Array.from({ length: 101 }, () => notes()),
+  );
   expect([files(), pending.overflow.get()]).toEqual([[], " tea"]);
   pending.add("tea", "", [new File([photo()], "scan")]);
   pending.send("tea", "", {});

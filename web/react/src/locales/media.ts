@@ -9,6 +9,7 @@ export const mediaEn = {
   sendOriginals: "Send original photos, with their location",
   videoUnchanged: "Videos are sent unchanged, with any location in them.",
   preparingFiles: (n: number) => `Preparing ${count(n, "file")}…`,
+  notSentYet: (caption: string) => `Not sent yet: ${caption}`,
   cannotStrip: (name: string) =>
     `${name} may show where it was taken, and this cannot be removed.`,
   sendAnyway: "Send it anyway",
@@ -32,6 +33,7 @@ export const mediaZh: typeof mediaEn = {
   sendOriginals: "发送原图（含位置信息）",
   videoUnchanged: "视频按原样发送，可能含有位置信息。",
   preparingFiles: (n) => `正在处理 ${n} 个文件…`,
+  notSentYet: (caption) => `尚未发送：${caption}`,
   cannotStrip: (name) => `${name} 可能含有拍摄位置，且无法去除。`,
   sendAnyway: "仍然发送",
   fileLost: (name) => `${name} 已不可用，请重新添加。`,

@@ -39,6 +39,8 @@ const type = "quorate-photo";
 const plugins = [Zoom];
 /** More photos are loaded when the user is this close to an end. */
 const margin = 3;
+/** What the toolbar and the caption take of a screen that has the room. */
+const controlsPixels = 128;
 const downloadMillis = 60_000;
 
 /** Shows a chat's photos on the whole screen, with zoom and download. */
@@ -195,10 +197,11 @@ function Slide({
   const { width, height } = loaded ?? media;
   // A long screenshot gets the width of the screen, and scrolls.
   const long = isLong({ width, height });
+  const room = rect.height - (rect.height > 500 ? controlsPixels : 0);
   const scale = Math.min(
     1,
     rect.width / width,
-    long ? 720 / width : rect.height / height,
+    long ? 720 / width : room / height,
   );
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {

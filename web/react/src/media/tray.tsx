@@ -1,3 +1,4 @@
+import { textOf } from "@quorate/client";
 import { useRef, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { useAttachments, type PendingFile } from "../hooks/media/index.js";
@@ -27,12 +28,22 @@ export function AttachmentTray({
   const problems = [...waiting, ...files].filter(
     (one) => !isReady(one) && ["unstripped", "lost"].includes(one.status),
   );
+  const captions = new Set(
+    [...preparing, ...problems].flatMap(
+      ({ message }) => (message && textOf(message.draft)) || [],
+    ),
+  );
   const discard = (id: string) => {
     remove(id);
     ref.current?.parentElement?.querySelector("textarea")?.focus();
   };
   return (
     <div ref={ref} className="qr-tray">
+      {[...captions].map((caption) => (
+        <small key={caption} className="qr-tray-caption" dir="auto">
+          {strings.notSentYet(caption)}
+        </small>
+      ))}
       {preparing.length > 0 && (
         <small role="status">{strings.preparingFiles(preparing.length)}</small>
       )}

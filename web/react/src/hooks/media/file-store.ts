@@ -132,8 +132,7 @@ export class FileStore {
     return this.#contentTurn(async () => {
       const swept = new Set<string>();
       for (const { id, size, clientId } of (await this.read()).removed) {
-        if (!size || (clientId && (await this.isUnsent(clientId))))
-          continue;
+        if (!size || (clientId && (await this.isUnsent(clientId)))) continue;
         await this.#deleteChunks(id, size + chunkBytes); // a recording may be ahead of its record
         swept.add(id);
       }
