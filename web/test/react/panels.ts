@@ -19,7 +19,7 @@ export function panelTests(stage: Stage): void {
       );
     const page = await stage.show(ann);
     await unread().toBe(1n);
-    await button("1 reply").click();
+    await page.getByRole("button", { name: /^1 reply.*1 unread/ }).click();
     await unread().toBe(0n);
     await page.keyboard.type("OK\n");
     await shows(page, ".qr-panel .qr-text").toEqual([

@@ -49,7 +49,11 @@ export function MessageRow({
       aria-current={current}
       onClick={onClick}
     >
-      {sender ? <Avatar id={sender} name={author} url={message.sender?.avatar} /> : chat && <ChatAvatar chat={chat} />}
+      {sender ? (
+        <Avatar id={sender} name={author} url={message.sender?.avatar} />
+      ) : (
+        chat && <ChatAvatar chat={chat} />
+      )}
       <span className="qr-row-body">
         <span className="qr-line">
           <b dir="auto">

@@ -180,7 +180,9 @@ function InChat({
               {query}
             </b>
             <small role="status">
-              {index < 0 ? strings.hitCount(items.length, more) : strings.hitPosition(index + 1, items.length, more)}
+              {index < 0
+                ? strings.hitCount(items.length, more)
+                : strings.hitPosition(index + 1, items.length, more)}
             </small>
           </span>
           <IconButton

@@ -16,7 +16,8 @@ export const findEn = {
   nothingFound: "Nothing found",
   showMoreMatches: (n: number) => `Show ${n} more`,
   moreMatches: "More chats or people may match. Type more of the name.",
-  hitCount: (n: number, more: boolean) => more ? `${n}+ results` : count(n, "result"),
+  hitCount: (n: number, more: boolean) =>
+    more ? `${n}+ results` : count(n, "result"),
   hitPosition: (n: number, loaded: number, more: boolean) =>
     `${n} of ${loaded}${more ? "+" : ""}`,
   olderHit: "Older result",
