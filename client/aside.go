@@ -48,6 +48,11 @@ func (m MessageRef) React(ctx context.Context, emoji string, on bool) error {
 	return onlyError(write(ctx, m.link, m.conversation, &pb.React{Conversation: string(m.conversation), Id: string(m.id), Emoji: emoji, Remove: !on}))
 }
 
+// Report reports the message to the app's moderators. Reporting it again has no effect.
+func (m MessageRef) Report(ctx context.Context, reason string) error {
+	return onlyError(read(ctx, m.link, &pb.Report{Conversation: string(m.conversation), Id: string(m.id), Reason: reason}))
+}
+
 // Reactors pages through who has reacted in one way.
 func (m MessageRef) Reactors(ctx context.Context, emoji string, p Paging) (Listed[wire.UserID], error) {
 	return listedUsers(read(ctx, m.link, &pb.ListReactors{Conversation: string(m.conversation), Id: string(m.id), Emoji: emoji, After: p.After, Limit: limitOf(p.Limit)}))

@@ -117,6 +117,11 @@ func (p People) Pair(ctx context.Context, other wire.UserID) (wire.ConversationI
 	return wire.ConversationID(resp.GetConversation().GetId()), err
 }
 
+// Report reports a user to the app's moderators. Reporting them again has no effect until a moderator has decided.
+func (p People) Report(ctx context.Context, user wire.UserID, reason string) error {
+	return onlyError(read(ctx, p.link, &pb.Report{User: string(user), Reason: reason}))
+}
+
 // Kick lets the app sign a user out on one device. Without one it does so on all, and tokens
 // from before that second open nothing any more.
 func (p People) Kick(ctx context.Context, user wire.UserID, device, reason string) error {

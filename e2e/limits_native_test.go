@@ -30,7 +30,7 @@ func escapedText(n int) string { return strings.Repeat("\x01", n) }
 func (l *limitsRun) nativeCases() []limitCase {
 	group := sync.OnceValue(func() nativeBody { return l.newOfPreset("PRESET_PUBLIC", 199) })
 	return slices.Concat(l.streamCases(group), l.pollCases(group), l.scheduleCases(group), l.forwardCases(group),
-		l.threadCases(group), l.topicCases(), l.callCases(), l.roomCases())
+		l.threadCases(group), l.topicCases(), l.callCases(), l.roomCases(), l.reportCases(group))
 }
 
 // nativeCase is a request of the owner that succeeds, with a given text in its answer.
@@ -68,6 +68,15 @@ func (l *limitsRun) streamCases(group func() nativeBody) []limitCase {
 		l.nativeCase("get_stream", "65536", full),
 		l.nativeCase("stop_message", "", full),
 	}
+}
+
+// reportCases reports the longest message, which is a full stream.
+func (l *limitsRun) reportCases(group func() nativeBody) []limitCase {
+	return []limitCase{l.nativeCase("report", "", func() nativeBody {
+		stream := group().with("id", l.asOwner("send_message", group().with("streaming", true))["id"])
+		l.asOwner("append_message", stream.with("text", strings.Repeat("a\x01", wire.MaxStreamBytes/2)).with("end", true))
+		return stream.with("reason", escapedText(1024))
+	})}
 }
 
 func (l *limitsRun) pollCases(group func() nativeBody) []limitCase {

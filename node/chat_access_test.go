@@ -118,6 +118,8 @@ var accessRows = [][2]string{
 	{"list_calls", `{"conversation":"G"}`},
 	{"get_call_token", `{"conversation":"G","call_id":"ann-calls-member"}`},
 	{"kick_user", `{"user":"ann"}`},
+	{"report", `{"conversation":"G","id":"M"}`},
+	{"report", `{"user":"ann"}`},
 	{"configure_room", `{"conversation":"G","writers":"WHO_MANAGER"}`},
 	{"get_room", `{"conversation":"G"}`},
 	{"set_attributes", `{"conversation":"G","changes":[{"key":"k"}]}`},

@@ -256,6 +256,7 @@ var notifyExcuses = map[string][]string{
 	"Requests to join have a list of their own. An accepted one adds a member, as add_members does.": {
 		"Request.request_join", "Request.decide_join", "LogEntry.join_requested", "LogEntry.join_decided",
 	},
+	"Only moderators get it.":  {"Request.report"},
 	"Only the sender gets it.": {"LogEntry.schedule_failed"},
 	"The log ends with it. The cases destroy groups and topics, but cannot read their logs afterwards.": {"LogEntry.destroyed"},
 	"No request of the protocol causes it. TestWithdrawnWhenNotUnread_TXG101 covers retention and erasure.": {

@@ -49,6 +49,7 @@ var sampleRequests = map[string]string{
 	"ban":                  `{"conversation":"C","users":["ann"]}`,
 	"list_bans":            `{"conversation":"C"}`,
 	"kick_user":            `{"user":"ann"}`,
+	"report":               `{"conversation":"C","id":"M"}`,
 	"send_message":         `{"conversation":"C","body":"aGk="}`,
 	"edit_message":         `{"conversation":"C","id":"M","body":"aGk="}`,
 	"recall_message":       `{"conversation":"C","id":"M"}`,

@@ -17,8 +17,8 @@ import (
 
 type appReportsCmd struct {
 	List   appReportsListCmd   `cmd:"" help:"List the reports that await a decision, oldest first."`
-	Keep   appReportsKeepCmd   `cmd:"" help:"Dismiss a report and keep the message."`
-	Remove appReportsRemoveCmd `cmd:"" help:"Uphold a report and recall the message."`
+	Keep   appReportsKeepCmd   `cmd:"" help:"Dismiss a report. A reported message stays."`
+	Remove appReportsRemoveCmd `cmd:"" help:"Uphold a report. A reported message is recalled; a reported user is not banned."`
 }
 
 const reportsPath = "/v1/app/reports"
@@ -78,6 +78,9 @@ func why(r *moderation.Report) string {
 }
 
 func reportedText(r *moderation.Report) string {
+	if u := r.User; u != nil {
+		return oneLine(strings.TrimSpace(fmt.Sprintf("(user) %s %s", u.ID, u.Name)))
+	}
 	m := client.Message{Body: []byte(r.Message.Text), ContentType: r.Message.ContentType}
 	if r.Message.Bytes != nil {
 		m.Body = r.Message.Bytes
@@ -124,10 +127,20 @@ func (c *judging) judge(ctx context.Context, e *env, v moderation.Verdict) error
 	if c.JSON {
 		return e.printJSON(r)
 	}
-	what := "stays"
-	if v == moderation.Remove {
-		what = "was recalled"
-	}
-	_, err := fmt.Fprintf(e.stdout, "the message of %s %s\n", oneLine(string(r.Message.From)), what)
+	_, err := fmt.Fprintln(e.stdout, verdictText(&r, v))
 	return err
+}
+
+func verdictText(r *moderation.Report, v moderation.Verdict) string {
+	who := oneLine(string(r.Message.From))
+	switch {
+	case r.User != nil && v == moderation.Remove:
+		return fmt.Sprintf(`the report of %s was upheld; to ban them, run "quorate user ban"`, who)
+	case r.User != nil:
+		return fmt.Sprintf("the report of %s was dismissed", who)
+	case v == moderation.Remove:
+		return fmt.Sprintf("the message of %s was recalled", who)
+	default:
+		return fmt.Sprintf("the message of %s stays", who)
+	}
 }

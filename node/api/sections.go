@@ -131,10 +131,11 @@ var sections = []section{
 		{"search_groups", "Search groups", "query"},
 		{"search_members", "Search members", "query"},
 	}},
-	{"Moderation", "Mutes and bans in one conversation.", []entry{
+	{"Moderation", "Mutes and bans in one conversation, and reports to the app's moderators.", []entry{
 		{"mute", "Mute members", "conversation users"},
 		{"ban", "Ban users", "conversation users"},
 		{"list_bans", "List bans", "conversation"},
+		{"report", "Report a message or a user", ""},
 	}},
 	{"Live rooms", "Viewers, shared state and the message budget of a room.", []entry{
 		{"configure_room", "Configure a room", "conversation"},

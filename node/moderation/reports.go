@@ -20,7 +20,7 @@ const ReportClass = "_Report"
 // MaxReasonBytes bounds what somebody says of a report.
 const MaxReasonBytes = 1 << 10
 
-// Report says that a message should not have been written.
+// Report asks the moderators to review a message or a user.
 type Report struct {
 	ID     string      `json:"id"`
 	By     wire.UserID `json:"by,omitempty"` // none: the word list, or the app
@@ -28,8 +28,10 @@ type Report struct {
 	Words  []string    `json:"words,omitempty"` // of the word list
 	At     int64       `json:"at"`              // milliseconds since 1970
 
+	// The report of a user has no conversation, and its message has only From.
 	Conversation wire.ConversationID `json:"conversation"`
 	Message      Reported            `json:"message"`
+	User         *ReportedUser       `json:"user,omitempty"` // nil: a message is reported
 
 	Decision *Decision `json:"decision,omitempty"` // none: it waits for one
 }
@@ -48,7 +50,7 @@ type Reported struct {
 	Files  []string    `json:"files,omitempty"`  // the ids of its uploaded and merged files
 }
 
-// Verdict is what was decided about a message.
+// Verdict is what was decided about a report. For a user, Keep dismisses it, and Remove upholds it and changes nothing else.
 type Verdict string
 
 // The verdicts.
@@ -99,27 +101,33 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 	}
 	full.Message.Files = filesOf(m)
 	full.ID, full.At = full.idOf(m.Edited), r.Millis()
-	document, err := json.Marshal(full)
+	stored, err := r.create(ctx, app, &full)
+	if err != nil {
+		return nil, err
+	}
+	return stored, r.hold(ctx, app, stored, m.Seq)
+}
+
+// create stores a report and returns it, or returns the one that already has its id.
+func (r Reports) create(ctx context.Context, app wire.AppID, report *Report) (*Report, error) {
+	document, err := json.Marshal(report)
 	if err != nil {
 		return nil, err
 	}
 	o, err := r.Store.Save(ctx, &data.Save{
-		Place: data.Place{App: app, Class: ReportClass, ID: full.ID}, By: data.Asker{Node: true}, Mode: data.Create,
+		Place: data.Place{App: app, Class: ReportClass, ID: report.ID}, By: data.Asker{Node: true}, Mode: data.Create,
 		Changes: []data.Change{
 			{Path: ColumnReport, Op: jsonop.Set, Value: document},
 			{Path: columnOpen, Op: jsonop.Set, Value: json.RawMessage("true")},
 		},
 	})
-	var stored *Report
 	if errors.Is(err, data.ErrExists) {
-		stored, err = r.Get(ctx, app, full.ID)
-	} else if err == nil {
-		stored, err = reportOf(o)
+		return r.Get(ctx, app, report.ID)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return stored, r.hold(ctx, app, stored, m.Seq)
+	return reportOf(o)
 }
 
 // idOf is the same for whatever one user says of a message, or the word list of one version of it.

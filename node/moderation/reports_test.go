@@ -2,12 +2,14 @@ package moderation
 
 import (
 	"errors"
+	"strconv"
 	"testing"
 
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/data/datatest"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 func TestReports(t *testing.T) {
@@ -48,6 +50,23 @@ func TestReports(t *testing.T) {
 	}
 	if all, n, err := r.List(t.Context(), app, Wanted{Decided: true, Limit: 10}); err != nil || n != 1 || all[0].Decision.Note != "yes" {
 		t.Errorf("decided: %d, %v", n, err)
+	}
+}
+
+func TestUserReportsAreBounded(t *testing.T) {
+	millis := func() int64 { return 1 }
+	r := Reports{Store: datatest.New(millis), Millis: millis}
+	for n := range maxUserReports {
+		report, err := r.ReportUser(t.Context(), app, "ann", ReportedUser{ID: "eve"}, strconv.Itoa(n))
+		if err == nil {
+			_, err = r.Decide(t.Context(), app, report.ID, Decision{Verdict: Keep, By: "moderator"})
+		}
+		if err != nil {
+			t.Fatalf("report %d: %v", n, err)
+		}
+	}
+	if _, err := r.ReportUser(t.Context(), app, "ann", ReportedUser{ID: "eve"}, "once more"); wire.CodeOf(err) != wire.CodeLimit {
+		t.Errorf("a report past the limit: %v", err)
 	}
 }
 

@@ -24,7 +24,7 @@ const (
 	maxNoteBytes       = 1 << 10
 )
 
-// Reports lets moderators review reported messages.
+// Reports lets moderators review reported messages and users.
 type Reports struct {
 	reports moderation.Reports
 	shards  Proposer
@@ -81,7 +81,7 @@ func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 	case report.Decision.Verdict != moderation.Remove || d.Verdict != moderation.Remove:
 		err = &moderation.DecidedError{Decision: *report.Decision}
 	}
-	if err == nil && d.Verdict == moderation.Remove {
+	if err == nil && d.Verdict == moderation.Remove && report.User == nil {
 		err = h.recall(r.Context(), app, report)
 	}
 	switch {

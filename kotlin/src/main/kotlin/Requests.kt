@@ -112,6 +112,7 @@ import quorate.v1.RejectCall
 import quorate.v1.RemoveDevice
 import quorate.v1.RemoveFriends
 import quorate.v1.RemoveMembers
+import quorate.v1.Report
 import quorate.v1.Request.OpCase
 import quorate.v1.RequestJoin
 import quorate.v1.RoomState
@@ -367,6 +368,8 @@ public object Requests {
         get() = RequestType(OpCase.LIST_CONTACTS, Order.FREE, ListContacts.newBuilder()) { people }
     public val kickUser: RequestType<KickUser.Builder, Done>
         get() = RequestType(OpCase.KICK_USER, Order.USER, KickUser.newBuilder()) { done }
+    public val report: RequestType<Report.Builder, Done>
+        get() = RequestType(OpCase.REPORT, Order.FREE, Report.newBuilder()) { done }
     public val startCall: ConversationRequest<StartCall.Builder, CallStarted>
         get() = ConversationRequest(OpCase.START_CALL, Order.CONVERSATION, StartCall.newBuilder()) { callStarted }
     public val acceptCall: ConversationRequest<AcceptCall.Builder, Done>
