@@ -150,6 +150,7 @@ var layers = map[string]int{
 	"node/internal/tasks":             1,
 	"node/internal/transient":         16,
 	"node/internal/userban":           9,
+	"node/internal/webhookdoc":        0,
 	"node/internal/webtransport":      4,
 	"node/internal/wechat":            2,
 	"node/internal/wechat/wechattest": 1,

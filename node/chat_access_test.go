@@ -78,7 +78,7 @@ var accessRows = [][2]string{
 	{"vote", `{"conversation":"G","id":"POLL","options":[0]}`},
 	{"close_poll", `{"conversation":"G","id":"POLL"}`},
 	{"list_voters", `{"conversation":"G","id":"POLL"}`},
-	{"schedule_message", `{"conversation":"G","send_millis":"LATER","message":{}}`},
+	{"schedule_message", `{"conversation":"G","send_millis":"LATER","message":{"text":"hi"}}`},
 	{"cancel_scheduled", `{"conversation":"G","scheduled_id":"SCHEDULED"}`},
 	{"list_scheduled", `{"conversation":"G"}`},
 	{"set_disappearing", `{"conversation":"G","seconds":60}`},

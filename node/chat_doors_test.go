@@ -61,7 +61,7 @@ func TestChatsWaitForAllNodes(t *testing.T) {
 				{"create_conversation", `{"preset":"PRESET_WORK"}`},
 				{"send_message", `{"conversation":"tea","client_id":"1"}`},
 				{"list_chats", `{}`},
-				{"send_message", `{"conversation":"tea"}`},
+				{"send_message", `{"conversation":"tea","text":"hi"}`},
 			} {
 				outcome, _ := s.call(AppInfo{}, "tom", call[0], call[1])
 				all = append(all, outcome)

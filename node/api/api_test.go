@@ -37,6 +37,30 @@ func TestDecode(t *testing.T) {
 	}
 }
 
+func TestDecodeAs(t *testing.T) {
+	o := operation("list_chats")
+	if _, user, err := o.DecodeAs([]byte(`{"as_user":"张三 100%"}`)); user != "张三 100%" || err != nil {
+		t.Errorf("the user is %q, %v", user, err)
+	}
+	for _, value := range []string{`""`, `null`, `7`, `["ann"]`} {
+		if _, _, err := o.DecodeAs([]byte(`{"as_user":` + value + `}`)); wire.CodeOf(err) != wire.CodeInvalid {
+			t.Errorf("as_user %s: %v", value, err)
+		}
+	}
+	if _, err := o.Decode([]byte(`{"as_user":"ann"}`)); err == nil {
+		t.Error("Decode drops the user, so the request would run as the app")
+	}
+}
+
+func TestEmptyListsOnlyOnRequest(t *testing.T) {
+	o, resp := operation("history"), &pb.Response{Result: &pb.Response_Messages{Messages: &pb.MessagePage{}}}
+	plain, _ := o.Encode(resp)
+	full, _ := o.EncodeWithEmptyLists(resp)
+	if string(plain) != `{}` || string(full) != `{"messages":[]}` {
+		t.Errorf("an empty page is %s, and on request %s", plain, full)
+	}
+}
+
 func TestAnErrorNamesItsField(t *testing.T) {
 	for body, want := range map[string]string{
 		`{"ask_receipts":"true"}`:               "ask_receipts wants true or false",

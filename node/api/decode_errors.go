@@ -19,7 +19,14 @@ func blame(path string, body json.RawMessage, m protoreflect.MessageDescriptor) 
 	if json.Unmarshal(body, &all) != nil {
 		return strings.TrimSuffix(path, ".") + " wants an object"
 	}
+	return blameFields(path, all, m)
+}
+
+func blameFields(path string, all jsonObject, m protoreflect.MessageDescriptor) string {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
+		if name == textField && takesText(m) {
+			continue
+		}
 		f := fieldOf(m, name)
 		if f == nil {
 			return fmt.Sprintf("there is no field %q", path+name)

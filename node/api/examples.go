@@ -44,11 +44,11 @@ func (s *schema) illustrate(value json.RawMessage) {
 			continue
 		}
 		switch member := members[f.Name]; {
-		case f.descriptor.IsList():
+		case member[0] == '[':
 			for _, item := range decodeExamples[[]json.RawMessage](member) {
 				f.Schema.illustrate(item)
 			}
-		case f.descriptor.IsMap():
+		case f.descriptor != nil && f.descriptor.IsMap():
 			items := decodeExamples[jsonObject](member)
 			for _, key := range slices.Sorted(maps.Keys(items)) {
 				f.Schema.illustrate(items[key])

@@ -5,16 +5,21 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
 // The JSON is that of protobuf, but for properties: their values are JSON already, and stand as they are.
+// The server API also adds the fields "text" and "as_user".
 
 // MaxBodyBytes bounds a request's JSON.
 const MaxBodyBytes = 256 << 10
@@ -24,40 +29,113 @@ func holdsJSON(f protoreflect.FieldDescriptor) bool {
 	return f.IsMap() && f.MapValue().Kind() == protoreflect.BytesKind
 }
 
+// EmptyListsParameter is the query parameter that asks for [Operation.EncodeWithEmptyLists].
+const EmptyListsParameter = "empty_lists"
+
+// userField names the user to act as, like the header X-Quorate-User, but needs no percent-encoding.
+const userField = "as_user"
+
 // Decode reads the operation's request; no body is an empty one. The error is a *wire.Error.
+// It refuses "as_user", which must not get lost: see [Operation.DecodeAs].
 func (o Operation) Decode(body []byte) (*pb.Request, error) {
+	req, user, err := o.DecodeAs(body)
+	if user != "" {
+		return nil, wire.Errorf(wire.CodeInvalid, o.Name, "there is no field %q", userField)
+	}
+	return req, err
+}
+
+// DecodeAs is [Operation.Decode] for a body that may name the user to act as. That user is empty if it names none.
+func (o Operation) DecodeAs(body []byte) (*pb.Request, wire.UserID, error) {
 	if body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\xef\xbb\xbf"))); len(body) == 0 {
 		body = []byte("{}")
 	}
-	req := &pb.Request{}
 	if !utf8.Valid(body) {
-		return nil, wire.Errorf(wire.CodeInvalid, o.Name, "the body is not UTF-8")
+		return nil, "", wire.Errorf(wire.CodeInvalid, o.Name, "the body is not UTF-8")
 	}
-	converted, err := convert(body, o.request.Message(), wrap, nil)
+	var fields jsonObject
+	if err := json.Unmarshal(body, &fields); err != nil {
+		return nil, "", o.malformed(err.Error())
+	}
+	user, err := takeUser(fields)
+	if err != nil {
+		return nil, "", wire.Errorf(wire.CodeInvalid, o.Name, "%s %v: give a user's id, or omit the field to act as the app", userField, err)
+	}
+	req := &pb.Request{}
+	converted, err := conversion{wrap, readContent}.fields(maps.Clone(fields), o.request.Message())
+	if _, refused := errors.AsType[*wire.Error](err); refused {
+		return nil, "", protocol.WithOp(o.Name, err)
+	}
 	if err == nil {
 		err = protojson.Unmarshal(converted, req.ProtoReflect().Mutable(o.request).Message().Interface())
 	}
-	if err == nil {
-		return req, nil
+	if err != nil {
+		return nil, "", o.malformed(cmp.Or(blameFields("", fields, o.request.Message()), err.Error()))
 	}
-	why := err.Error()
-	if body[0] == '{' && json.Valid(body) {
-		why = cmp.Or(blame("", body, o.request.Message()), why)
+	return req, user, nil
+}
+
+func (o Operation) malformed(why string) error {
+	return wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %s", why)
+}
+
+// takeUser removes the user to act as from a request. It refuses null and an empty id: a back end
+// that passes on a missing user must not get the app's rights for it.
+func takeUser(fields jsonObject) (wire.UserID, error) {
+	value, named := fields[userField]
+	if !named {
+		return "", nil
 	}
-	return nil, wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %s", why)
+	delete(fields, userField)
+	user, ok := stringOf(value)
+	if !ok {
+		return "", errors.New("is not a text")
+	}
+	return wire.UserID(user), wire.ValidID(user)
+}
+
+// stringOf decodes a JSON string, or null as an empty one. Unlike encoding/json, protojson refuses
+// half a surrogate pair instead of replacing it.
+func stringOf(value json.RawMessage) (text string, ok bool) {
+	var holder pb.Element
+	err := protojson.Unmarshal(fmt.Appendf(nil, `{"text":%s}`, value), &holder)
+	return holder.GetText(), err == nil
 }
 
 func fieldOf(m protoreflect.MessageDescriptor, name string) protoreflect.FieldDescriptor {
 	return cmp.Or(m.Fields().ByName(protoreflect.Name(name)), m.Fields().ByJSONName(name))
 }
 
-// Encode writes the operation's answer.
-func (o Operation) Encode(resp *pb.Response) ([]byte, error) {
+// Encode writes the operation's answer. It leaves out empty lists and maps.
+func (o Operation) Encode(resp *pb.Response) ([]byte, error) { return o.encode(resp, addText) }
+
+// EncodeWithEmptyLists is [Operation.Encode], but includes empty lists and maps.
+func (o Operation) EncodeWithEmptyLists(resp *pb.Response) ([]byte, error) {
+	return o.encode(resp, func(m protoreflect.MessageDescriptor, fields jsonObject) error {
+		addEmptyLists(m, fields)
+		return addText(m, fields)
+	})
+}
+
+func (o Operation) encode(resp *pb.Response, visit visitor) ([]byte, error) {
 	body, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(resp.ProtoReflect().Get(o.answer).Message().Interface())
 	if err != nil {
 		return nil, err
 	}
-	return convert(body, o.answer.Message(), unwrap, addText)
+	return conversion{unwrap, visit}.object(body, o.answer.Message())
+}
+
+func addEmptyLists(m protoreflect.MessageDescriptor, fields jsonObject) {
+	for i := range m.Fields().Len() {
+		f := m.Fields().Get(i)
+		switch name := string(f.Name()); {
+		case fields[name] != nil:
+		case f.IsList():
+			fields[name] = json.RawMessage("[]")
+		case f.IsMap():
+			fields[name] = json.RawMessage("{}")
+		}
+	}
 }
 
 func wrap(value json.RawMessage) (json.RawMessage, error) { return json.Marshal([]byte(value)) }
@@ -71,47 +149,65 @@ type converter func(json.RawMessage) (json.RawMessage, error)
 // jsonObject is a JSON object whose values are not decoded.
 type jsonObject = map[string]json.RawMessage
 
-// convert converts the values of all properties in the JSON of m. It calls message, unless that is
-// nil, with the fields of each chat message.
-func convert(body json.RawMessage, m protoreflect.MessageDescriptor, property converter, message func(jsonObject) error) (json.RawMessage, error) {
-	all, err := convertValues(body, func(name string, value json.RawMessage) (json.RawMessage, error) {
-		f := fieldOf(m, name)
-		inner := func(one json.RawMessage) (json.RawMessage, error) {
-			return convert(one, f.Message(), property, message)
-		}
-		switch {
-		case f != nil && holdsJSON(f):
-			return eachValue(value, property)
-		case f == nil || f.Message() == nil || f.IsMap():
-			return value, nil
-		case f.IsList():
-			return eachElement(value, inner)
-		default:
-			return inner(value)
-		}
-	})
-	if err == nil && message != nil && isMessage(m) {
-		err = message(all)
-	}
-	if err != nil {
+// visitor may change the fields of an object, after those inside it were converted.
+type visitor func(protoreflect.MessageDescriptor, jsonObject) error
+
+// conversion converts between the JSON of the server API and that of protobuf.
+type conversion struct {
+	property converter // for the value of each property
+	visit    visitor
+}
+
+func (c conversion) object(body json.RawMessage, m protoreflect.MessageDescriptor) (json.RawMessage, error) {
+	var all jsonObject
+	if err := json.Unmarshal(body, &all); err != nil {
 		return nil, err
+	}
+	return c.fields(all, m)
+}
+
+func (c conversion) fields(all jsonObject, m protoreflect.MessageDescriptor) (_ json.RawMessage, err error) {
+	for name, value := range all {
+		if all[name], err = c.value(value, fieldOf(m, name)); err != nil {
+			return nil, err
+		}
+	}
+	if all != nil { // otherwise it is null
+		if err := c.visit(m, all); err != nil {
+			return nil, err
+		}
 	}
 	return marshal(all)
 }
 
-func convertValues(object json.RawMessage, f func(string, json.RawMessage) (json.RawMessage, error)) (jsonObject, error) {
+func (c conversion) value(value json.RawMessage, f protoreflect.FieldDescriptor) (json.RawMessage, error) {
+	objectOf := func(m protoreflect.MessageDescriptor) converter {
+		return func(one json.RawMessage) (json.RawMessage, error) { return c.object(one, m) }
+	}
+	switch {
+	case f == nil || f.Message() == nil:
+		return value, nil
+	case holdsJSON(f):
+		return eachValue(value, c.property)
+	case f.IsMap() && f.MapValue().Message() != nil:
+		return eachValue(value, objectOf(f.MapValue().Message()))
+	case f.IsMap():
+		return value, nil
+	case f.IsList():
+		return eachElement(value, objectOf(f.Message()))
+	default:
+		return c.object(value, f.Message())
+	}
+}
+
+func eachValue(object json.RawMessage, f converter) (json.RawMessage, error) {
 	var all jsonObject
 	err := json.Unmarshal(object, &all)
 	for name, value := range all {
 		if err == nil {
-			all[name], err = f(name, value)
+			all[name], err = f(value)
 		}
 	}
-	return all, err
-}
-
-func eachValue(object json.RawMessage, f converter) (json.RawMessage, error) {
-	all, err := convertValues(object, func(_ string, value json.RawMessage) (json.RawMessage, error) { return f(value) })
 	if err != nil {
 		return nil, err
 	}

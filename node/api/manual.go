@@ -27,8 +27,10 @@ const (
 type manual struct {
 	Introduction []string // paragraphs
 	Chapters     []chapter
+	Webhooks     []*webhook
 	Schemas      map[string]*schema
 
+	enums    map[string]*enum
 	comments map[string]string
 	names    map[string]string // of the operations, by their request messages
 }
@@ -59,18 +61,26 @@ type schema struct {
 	required          []string
 }
 
+// enum is a documented set of strings.
+type enum struct {
+	Description string
+	Names       []string
+	Values      []string // each with its meaning
+}
+
 // field is a documented member of a JSON object.
 type field struct {
 	Name, Description string
 	Values            []string                     // of an enum, each with its meaning
 	Schema            *schema                      // of its value or its items, if those are objects
-	descriptor        protoreflect.FieldDescriptor // nil: a string that only the server API has
+	descriptor        protoreflect.FieldDescriptor // nil: the protocol does not have it
+	shape             object                       // its JSON Schema, if it has no descriptor; nil: a string
 }
 
 func newManual() *manual {
 	m := &manual{
 		Introduction: strings.Split(strings.TrimSpace(introduction), "\n\n"), Schemas: map[string]*schema{failureSchema: failure()},
-		comments: comments(wire.Schema), names: map[string]string{},
+		comments: comments(wire.Schema), names: map[string]string{}, enums: map[string]*enum{},
 	}
 	endpoints := map[string]*endpoint{}
 	for _, o := range Operations() {
@@ -86,6 +96,9 @@ func newManual() *manual {
 		for _, row := range s.entries {
 			e := endpoints[row.name]
 			e.Summary, e.Request.IsRequest, e.Request.required = row.summary, true, strings.Fields(row.required)
+			if e.callers != operations.AppOnly {
+				e.Request.Fields = append(e.Request.Fields, field{Name: userField, Description: "The id of the user to act as, instead of the header `X-Quorate-User`."})
+			}
 			c.Endpoints = append(c.Endpoints, e)
 		}
 		m.Chapters = append(m.Chapters, c)
@@ -97,7 +110,9 @@ func newManual() *manual {
 		e.Request.illustrate(x.Request)
 		e.Response.illustrate(x.Response)
 	}
-	for name, value := range decodeExamples[jsonObject](schemaExamples) {
+	examples := decodeExamples[jsonObject](schemaExamples)
+	m.addWebhooks(examples)
+	for name, value := range examples {
 		m.Schemas[name].Example = value
 	}
 	return m
@@ -120,7 +135,12 @@ func (m *manual) schemaOf(holder protoreflect.FieldDescriptor) *schema {
 	s := &schema{Name: name, Description: m.describe(message.Name()), required: strings.Fields(nestedRequired[name])}
 	m.Schemas[name] = s
 	for i := range message.Fields().Len() {
-		s.Fields = append(s.Fields, m.newField(message.Fields().Get(i)))
+		f := m.newField(message.Fields().Get(i))
+		if f.Name == "body" && takesText(message) {
+			s.Fields = append(s.Fields, field{Name: textField, Description: sentTextHelp})
+			f.Description += " It is base64: for plain text, use `text`."
+		}
+		s.Fields = append(s.Fields, f)
 	}
 	if name == "Element" {
 		s.Description += " An element has exactly one of these fields."
@@ -139,17 +159,26 @@ func (m *manual) newField(d protoreflect.FieldDescriptor) field {
 	if d.Message() != nil {
 		f.Schema = m.schemaOf(d)
 	}
-	if enum := d.Enum(); enum != nil {
-		for i := range enum.Values().Len() {
-			name := enum.Values().Get(i).Name()
-			if meaning := m.describe(enum.Name() + "." + name); meaning != "" {
-				f.Values = append(f.Values, fmt.Sprintf("`%s`: %s", name, meaning))
-			} else if i > 0 { // the first stands for an absent field
-				f.Values = append(f.Values, fmt.Sprintf("`%s`", name))
-			}
-		}
+	if d.Enum() != nil {
+		f.Values = m.enumOf(d.Enum()).Values
 	}
 	return f
+}
+
+// enumOf adds an enum of the protocol.
+func (m *manual) enumOf(d protoreflect.EnumDescriptor) *enum {
+	e := &enum{Description: m.describe(d.Name())}
+	for i := range d.Values().Len() {
+		name := d.Values().Get(i).Name()
+		e.Names = append(e.Names, string(name))
+		if meaning := m.describe(d.Name() + "." + name); meaning != "" {
+			e.Values = append(e.Values, fmt.Sprintf("`%s`: %s", name, meaning))
+		} else if i > 0 { // the first stands for an absent field
+			e.Values = append(e.Values, fmt.Sprintf("`%s`", name))
+		}
+	}
+	m.enums[string(d.Name())] = e
+	return e
 }
 
 func (m *manual) describe(name protoreflect.Name) string {
@@ -176,10 +205,10 @@ func (s *schema) Requires(name string) bool { return slices.Contains(s.required,
 func (e *endpoint) Caller() string {
 	switch e.callers {
 	case operations.UsersOnly:
-		return "Runs only as a user: `X-Quorate-User` is required."
+		return "Runs only as a user: `X-Quorate-User` or `as_user` is required."
 	case operations.AppOnly:
 		return "Runs only as the app: leave out `X-Quorate-User`."
 	default:
-		return "Runs as the app, or with `X-Quorate-User` as a user."
+		return "Runs as the app, or with `X-Quorate-User` or `as_user` as a user."
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// textField is added to each message of a response, since its body is base64 and may be JSON.
+// textField is added to each message of a request or response, since its body is base64 and may be JSON.
 const (
 	textField = "text"
 	textHelp  = "the text that readers see, in whatever form it was sent; absent if there is none"
@@ -20,8 +20,8 @@ func isMessage(m protoreflect.MessageDescriptor) bool {
 }
 
 // addText adds the readable text to a message's fields.
-func addText(message jsonObject) error {
-	if message["body"] == nil {
+func addText(m protoreflect.MessageDescriptor, message jsonObject) error {
+	if !isMessage(m) || message["body"] == nil {
 		return nil
 	}
 	var (

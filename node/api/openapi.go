@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -13,7 +14,7 @@ import (
 
 type object = map[string]any
 
-// Document returns the OpenAPI document of all operations.
+// Document returns the OpenAPI document of all operations and webhooks.
 func Document() []byte {
 	m := newManual()
 	paths, schemas := object{}, object{}
@@ -27,8 +28,18 @@ func Document() []byte {
 	for name, s := range m.Schemas {
 		schemas[name] = s.openAPI()
 	}
+	for name, e := range m.enums {
+		schemas[name] = object{"type": "string", "enum": e.Names, "description": withValues(e.Description, e.Values), "examples": e.Names[1:2]}
+	}
+	webhooks := object{}
+	for _, w := range m.Webhooks {
+		tags = append(tags, object{"name": w.Title, "description": w.Description})
+		for name := range w.Types {
+			webhooks[name] = object{"post": w.openAPI(name)}
+		}
+	}
 	b, _ := json.MarshalIndent(object{ // it has nothing that cannot be encoded
-		"openapi": "3.1.0", "tags": tags, "paths": paths, "components": components(schemas),
+		"openapi": "3.1.0", "tags": tags, "paths": paths, "webhooks": webhooks, "components": components(schemas),
 		"info": object{
 			"title": "Quorate server API", "version": "1", "description": strings.Join(m.Introduction, "\n\n"),
 			"license": object{"name": "Apache License 2.0", "identifier": "Apache-2.0"},
@@ -48,9 +59,16 @@ func components(schemas object) object {
 	return object{
 		"schemas": schemas,
 		"parameters": object{
-			"user":         header("X-Quorate-User", user+" Without it, the request runs as the app.", "tom", false),
-			"requiredUser": header("X-Quorate-User", user, "tom", true),
+			"user":         header("X-Quorate-User", user+" Without it or `as_user`, the request runs as the app.", "tom", false),
+			"requiredUser": header("X-Quorate-User", user+" Either it or `as_user` is required.", "tom", false),
 			"key":          header("Idempotency-Key", "For a day, a repeated request with the same key and body runs only once.", "order-17", false),
+			"emptyLists": object{
+				"name": EmptyListsParameter, "in": "query", "schema": object{"type": "boolean", "default": true},
+				"description": "Includes empty lists and maps in the response. The default is for generated clients to send: a request without the parameter does not get them.",
+			},
+			"webhookId":        header("Webhook-Id", "Identifies the request. A repeated event or push has the same id.", "evt_8894d04dda2aeabb02431571524131c0", true),
+			"webhookTimestamp": header("Webhook-Timestamp", "When the request was sent, in Unix seconds.", "1798001835", true),
+			"webhookSignature": header("Webhook-Signature", "The signature of Standard Webhooks. It is absent if the app has set no secret.", "v1,jwCGrWuglsy28+m2SWItq9UIjyyiIBaa8OqeCxKmFCQ=", false),
 		},
 		"responses": object{
 			"Failed": object{"description": "The request was refused, or with a status of 500 or 503 its outcome is unknown.", "content": failure},
@@ -83,7 +101,7 @@ func (e *endpoint) openAPI(tag string) object {
 	}
 	return object{
 		"operationId": e.Name, "tags": []string{tag}, "summary": e.Summary, "description": e.Request.Description + "\n\n" + e.Caller(),
-		"parameters":  append(parameters, ref("parameters", "key")),
+		"parameters":  append(parameters, ref("parameters", "key"), ref("parameters", "emptyLists")),
 		"requestBody": object{"required": len(e.Request.required) > 0, "content": content(e.Request, requests)},
 		"responses": object{
 			"200": object{"description": e.Response.Description, "content": content(e.Response, responses)},
@@ -104,8 +122,10 @@ func (s *schema) openAPI() object {
 		property := object{"type": "string"}
 		if f.descriptor != nil {
 			property = fieldSchema(f.descriptor)
+		} else if f.shape != nil {
+			property = maps.Clone(f.shape)
 		}
-		property["description"] = strings.Join(append([]string{f.Description}, f.Values...), "\n- ")
+		property["description"] = withValues(f.Description, f.Values)
 		properties[f.Name] = property
 	}
 	out := object{"type": "object", "description": s.Description, "properties": properties, "examples": []json.RawMessage{s.Example}}
@@ -113,6 +133,10 @@ func (s *schema) openAPI() object {
 		out["required"] = s.required
 	}
 	return out
+}
+
+func withValues(description string, values []string) string {
+	return strings.Join(append([]string{description}, values...), "\n- ")
 }
 
 func fieldSchema(f protoreflect.FieldDescriptor) object {
@@ -133,11 +157,7 @@ func valueSchema(f protoreflect.FieldDescriptor) object {
 	case protoreflect.MessageKind:
 		return ref("schemas", schemaName(f))
 	case protoreflect.EnumKind:
-		var names []protoreflect.Name
-		for i := range f.Enum().Values().Len() {
-			names = append(names, f.Enum().Values().Get(i).Name())
-		}
-		return object{"type": "string", "enum": names}
+		return ref("schemas", string(f.Enum().Name()))
 	case protoreflect.BoolKind:
 		return object{"type": "boolean"}
 	case protoreflect.BytesKind:

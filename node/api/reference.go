@@ -55,7 +55,7 @@ func (x example) Curl() (string, error) {
 func (f field) Type() string {
 	switch d := f.descriptor; {
 	case d == nil:
-		return "string"
+		return f.shapeType()
 	case holdsJSON(d):
 		return "object"
 	case d.IsMap():
@@ -67,10 +67,30 @@ func (f field) Type() string {
 	}
 }
 
+// shapeType is [field.Type] for a field without a descriptor.
+func (f field) shapeType() string {
+	shape, prefix := f.shape, ""
+	if items, ok := shape["items"].(object); ok {
+		shape, prefix = items, "array of "
+	}
+	switch name, ok := shape["type"].(string); {
+	case f.Schema != nil:
+		return prefix
+	case shape["contentEncoding"] != nil:
+		return prefix + "string (base64)"
+	case ok:
+		return prefix + name
+	default:
+		return prefix + "string"
+	}
+}
+
 func scalarType(d protoreflect.FieldDescriptor) string {
 	switch d.Kind() {
 	case protoreflect.MessageKind:
 		return ""
+	case protoreflect.EnumKind:
+		return "string"
 	case protoreflect.BytesKind:
 		return "string (base64)"
 	case protoreflect.Int64Kind, protoreflect.Uint64Kind:

@@ -25,6 +25,19 @@ const (
 	askedAtOnce = 128       // questions to an app's server on their way from this node
 )
 
+// hookTypes has the acts that the server is asked about, each with a summary.
+//
+//nolint:gochecknoglobals // a table
+var hookTypes = map[gate.Kind]string{
+	gate.Send:   "A user is about to send a message",
+	gate.Edit:   "A user is about to edit a message",
+	gate.Recall: "A user is about to recall a message",
+	gate.Start:  "A user is about to create a conversation",
+	gate.Add:    "A user is about to join, or to add members",
+	gate.Remove: "A user is about to leave, or to remove or ban members",
+	gate.Update: "A user is about to update a conversation",
+}
+
 // BeforeSettings say who is asked before something is done.
 type BeforeSettings struct {
 	URL      string
@@ -54,11 +67,11 @@ func NewBefore(s Settings, dialer *outbound.Dialer, wall clock.Wall, logger *slo
 
 // said is what the server may answer. Nothing, or an empty object, lets the request through.
 type said struct {
-	Refuse bool            `json:"refuse"`
-	Code   int32           `json:"code"`
-	Detail string          `json:"detail"`
-	Text   *string         `json:"text"`  // in place of the message's
-	Typed  json.RawMessage `json:"typed"` // in place of what an SDK of LeanMessage has sent
+	Refuse bool            `json:"refuse,omitempty" help:"refuses the request"`
+	Code   int32           `json:"code,omitempty" help:"your own code for the refusal or change, which the sender gets"`
+	Detail string          `json:"detail,omitempty" help:"an explanation, which the sender gets"`
+	Text   *string         `json:"text,omitempty" help:"replaces the message's text"`
+	Typed  json.RawMessage `json:"typed,omitempty" help:"replaces the whole message, in the JSON of LeanCloud's SDKs"`
 }
 
 // Waits implements [gate.Gate].
@@ -66,7 +79,7 @@ func (*Before) Waits() bool { return true }
 
 // Pass implements [gate.Gate].
 func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
-	if a.By == "" || a.Kind == gate.SignIn {
+	if a.By == "" || hookTypes[a.Kind] == "" {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, b.settings.Before.Patience)

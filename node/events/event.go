@@ -17,33 +17,33 @@ import (
 // types says how events are called; others are told to nobody.
 //
 //nolint:gochecknoglobals // a table
-var types = map[state.EntryKind]string{
-	state.EntryMessage:        "message.sent",
-	state.EntryEdited:         "message.edited",
-	state.EntryRecalled:       "message.recalled",
-	state.EntryCreated:        "conversation.created",
-	state.EntryUpdated:        "conversation.updated",
-	state.EntryAttributes:     "conversation.attributes",
-	state.EntryCounters:       "conversation.counters",
-	state.EntryDestroyed:      "conversation.destroyed",
-	state.EntryCallStarted:    "call.started",
-	state.EntryCallAccepted:   "call.accepted",
-	state.EntryCallRejected:   "call.rejected",
-	state.EntryCallCancelled:  "call.cancelled",
-	state.EntryCallTimedOut:   "call.timed_out",
-	state.EntryMembersAdded:   "members.added",
-	state.EntryMembersRemoved: "members.removed",
-	state.EntryRoleChanged:    "members.role",
-	state.EntryMuted:          "members.muted",
-	state.EntryUnmuted:        "members.unmuted",
-	state.EntryBanned:         "members.banned",
-	state.EntryUnbanned:       "members.unbanned",
+var types = map[state.EntryKind]struct{ name, summary string }{
+	state.EntryMessage:        {"message.sent", "A message was sent"},
+	state.EntryEdited:         {"message.edited", "A message was edited"},
+	state.EntryRecalled:       {"message.recalled", "A message was recalled"},
+	state.EntryCreated:        {"conversation.created", "A conversation was created"},
+	state.EntryUpdated:        {"conversation.updated", "A conversation's name or properties were changed"},
+	state.EntryAttributes:     {"conversation.attributes", "A room's attributes were changed"},
+	state.EntryCounters:       {"conversation.counters", "A room's counters were changed"},
+	state.EntryDestroyed:      {"conversation.destroyed", "A conversation was destroyed, or has expired"},
+	state.EntryCallStarted:    {"call.started", "A call was started"},
+	state.EntryCallAccepted:   {"call.accepted", "A call was accepted"},
+	state.EntryCallRejected:   {"call.rejected", "A call was rejected"},
+	state.EntryCallCancelled:  {"call.cancelled", "A call was cancelled"},
+	state.EntryCallTimedOut:   {"call.timed_out", "A call was not answered in time"},
+	state.EntryMembersAdded:   {"members.added", "Members were added, or have joined"},
+	state.EntryMembersRemoved: {"members.removed", "Members were removed, or have left"},
+	state.EntryRoleChanged:    {"members.role", "A member's rank was changed"},
+	state.EntryMuted:          {"members.muted", "Members were muted"},
+	state.EntryUnmuted:        {"members.unmuted", "Members were unmuted"},
+	state.EntryBanned:         {"members.banned", "Users were banned from a conversation"},
+	state.EntryUnbanned:       {"members.unbanned", "Bans were lifted"},
 
-	state.EntryVoted:           "poll.voted",
-	state.EntryPollClosed:      "poll.closed",
-	state.EntryDisappeared:     "message.disappeared",
-	state.EntryDisappearingSet: "conversation.disappearing",
-	state.EntryScheduleFailed:  "message.schedule_failed",
+	state.EntryVoted:           {"poll.voted", "A vote was cast or retracted"},
+	state.EntryPollClosed:      {"poll.closed", "A poll was closed"},
+	state.EntryDisappeared:     {"message.disappeared", "A message has disappeared"},
+	state.EntryDisappearingSet: {"conversation.disappearing", "The lifetime of new messages was changed"},
+	state.EntryScheduleFailed:  {"message.schedule_failed", "A scheduled message could not be sent"},
 }
 
 //nolint:gochecknoglobals // a table
@@ -53,7 +53,7 @@ var roles = map[state.Role]string{state.RoleMember: "member", state.RoleManager:
 func Types() []string {
 	all := make([]string, 0, len(types))
 	for _, t := range types {
-		all = append(all, t)
+		all = append(all, t.name)
 	}
 	slices.Sort(all)
 	return all
@@ -67,50 +67,50 @@ type event struct {
 }
 
 type data struct {
-	App          wire.AppID          `json:"app"`
-	Conversation wire.ConversationID `json:"conversation"`
-	Community    wire.ConversationID `json:"community,omitempty"`
-	Offset       wire.Offset         `json:"offset"`       // place in the conversation's log
-	By           wire.UserID         `json:"by,omitempty"` // who did it; none: the app
-	Users        []wire.UserID       `json:"users,omitempty"`
-	Role         string              `json:"role,omitempty"`
-	Call         string              `json:"call,omitempty"`   // its id
-	Reason       string              `json:"reason,omitempty"` // of a removal
-	Options      []uint32            `json:"options,omitempty"`
-	Seconds      *int64              `json:"seconds,omitempty"`
-	ScheduledID  uint64              `json:"scheduled_id,omitempty,string"`
-	Failure      string              `json:"failure,omitempty"`
-	Until        int64               `json:"until,omitempty"` // milliseconds since 1970
-	Expired      bool                `json:"expired,omitempty"`
-	Changed      json.RawMessage     `json:"changed,omitempty"`
-	Message      *message            `json:"message,omitempty"`
+	App          wire.AppID          `json:"app" help:"the app's id"`
+	Conversation wire.ConversationID `json:"conversation" help:"the conversation's id. In a hook it may be empty for one that is being created"`
+	Community    wire.ConversationID `json:"community,omitempty" help:"for a topic: the id of its community"`
+	Offset       wire.Offset         `json:"offset" help:"the event's position in the conversation's log; 0 in a hook"`
+	By           wire.UserID         `json:"by,omitempty" help:"the user who acted; absent: the app or the cluster"`
+	Users        []wire.UserID       `json:"users,omitempty" help:"the members or invitees concerned; absent in a mute of all members"`
+	Role         string              `json:"role,omitempty" help:"in members.role: member, manager or owner"`
+	Call         string              `json:"call,omitempty" help:"the call's id"`
+	Reason       string              `json:"reason,omitempty" help:"why members were removed"`
+	Options      []uint32            `json:"options,omitempty" help:"the positions of the chosen options; absent if the vote was retracted or the poll is anonymous"`
+	Seconds      *int64              `json:"seconds,omitempty" help:"the lifetime of new messages; 0: off"`
+	ScheduledID  uint64              `json:"scheduled_id,omitempty,string" help:"the scheduled message that has failed"`
+	Failure      string              `json:"failure,omitempty" help:"why it has failed"`
+	Until        int64               `json:"until,omitempty" help:"when a mute or ban ends, in Unix milliseconds; absent: never"`
+	Expired      bool                `json:"expired,omitempty" help:"the conversation's lifetime has ended"`
+	Changed      json.RawMessage     `json:"changed,omitempty" help:"the name, properties or attributes that were set, with null for a removed one; or all counters"`
+	Message      *message            `json:"message,omitempty" schema:"WebhookMessage" help:"the message concerned"`
 }
 
 // message has the names that the command line's JSON has.
 type message struct {
-	ID          wire.MessageID  `json:"id"`
-	Seq         wire.Seq        `json:"seq"`
-	From        wire.UserID     `json:"from"`
-	Timestamp   int64           `json:"timestamp"` // milliseconds since 1970
-	Text        string          `json:"text"`
-	ContentType string          `json:"content_type,omitempty"`
-	Mentions    []wire.UserID   `json:"mentions,omitempty"`
-	MentionAll  bool            `json:"mention_all,omitempty"`
-	Thread      wire.MessageID  `json:"thread,omitempty"`
-	Poll        *poll           `json:"poll,omitempty"`
-	Disappears  int64           `json:"disappears,omitempty"`
-	Targets     []wire.UserID   `json:"targets,omitempty"`
-	Edited      bool            `json:"edited,omitempty"`
-	Recalled    bool            `json:"recalled,omitempty"`
-	Streaming   bool            `json:"streaming,omitempty"`
-	StreamEnd   string          `json:"stream_end,omitempty"`
-	Typed       json.RawMessage `json:"typed,omitempty"` // of an SDK of LeanMessage
-	Bytes       []byte          `json:"bytes,omitempty"` // of a message that is no text
+	ID          wire.MessageID  `json:"id" help:"the message's id; empty in the hook message.send"`
+	Seq         wire.Seq        `json:"seq" help:"its position among the conversation's messages; 0 in a hook"`
+	From        wire.UserID     `json:"from" help:"the sender's id; empty: the app"`
+	Timestamp   int64           `json:"timestamp" help:"when it was sent, in Unix milliseconds"`
+	Text        string          `json:"text" help:"the text that readers see; empty if there is none"`
+	ContentType string          `json:"content_type,omitempty" help:"the sender's type for the body; absent: text or elements"`
+	Mentions    []wire.UserID   `json:"mentions,omitempty" help:"the ids of the mentioned users"`
+	MentionAll  bool            `json:"mention_all,omitempty" help:"it mentions all members"`
+	Thread      wire.MessageID  `json:"thread,omitempty" help:"for a reply in a thread: the id of the thread's root"`
+	Poll        *poll           `json:"poll,omitempty" schema:"WebhookPoll" help:"the poll with its current counts, if it is one"`
+	Disappears  int64           `json:"disappears,omitempty" help:"when it is deleted, in Unix milliseconds"`
+	Targets     []wire.UserID   `json:"targets,omitempty" help:"the members to whom it is restricted"`
+	Edited      bool            `json:"edited,omitempty" help:"it was edited"`
+	Recalled    bool            `json:"recalled,omitempty" help:"it was recalled, and has no content"`
+	Streaming   bool            `json:"streaming,omitempty" help:"in a hook: the text will be continued"`
+	StreamEnd   string          `json:"stream_end,omitempty" help:"why a streamed message has ended: finished, stopped or timed_out"`
+	Typed       json.RawMessage `json:"typed,omitempty" help:"its elements in the JSON of LeanCloud's SDKs, if it has any"`
+	Bytes       []byte          `json:"bytes,omitempty" help:"the body, if it is not UTF-8"`
 }
 
 // encode returns the body for an entry; none: it is not told.
 func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
-	name := types[e.Kind]
+	name := types[e.Kind].name
 	if name == "" || (e.Kind == state.EntryMessage || e.EndsStream()) && !e.CompletesMessage() {
 		return nil, nil
 	}
@@ -128,7 +128,7 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 		d.Role = roles[e.Role]
 	}
 	if e.CompletesMessage() {
-		name, d.By, d.Expired = types[state.EntryMessage], e.Message.From, false
+		name, d.By, d.Expired = types[state.EntryMessage].name, e.Message.From, false
 	}
 	if e.EndsStream() {
 		d.Message.Edited = e.Message.Edited != e.Stamp

@@ -7,14 +7,14 @@ import (
 )
 
 type poll struct {
-	Question  string   `json:"question"`
-	Options   []string `json:"options"`
-	Counts    []uint32 `json:"counts"`
-	Voters    uint32   `json:"voters"`
-	Multiple  bool     `json:"multiple,omitempty"`
-	Anonymous bool     `json:"anonymous,omitempty"`
-	Closes    int64    `json:"closes,omitempty"` // milliseconds since 1970
-	Closed    bool     `json:"closed,omitempty"`
+	Question  string   `json:"question" help:"the question"`
+	Options   []string `json:"options" help:"the options"`
+	Counts    []uint32 `json:"counts" help:"the votes for each option"`
+	Voters    uint32   `json:"voters" help:"how many users have voted"`
+	Multiple  bool     `json:"multiple,omitempty" help:"a voter may choose several options"`
+	Anonymous bool     `json:"anonymous,omitempty" help:"the voters are not shown"`
+	Closes    int64    `json:"closes,omitempty" help:"when it closes, in Unix milliseconds"`
+	Closed    bool     `json:"closed,omitempty" help:"it is closed"`
 }
 
 func pollOf(m *state.Message) *poll {

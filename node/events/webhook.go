@@ -72,7 +72,7 @@ func (*Webhook) Name() string { return "events" }
 // Tell implements [telling.Outlet].
 func (w *Webhook) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
-		if len(w.types) > 0 && !slices.Contains(w.types, types[e.Kind]) {
+		if len(w.types) > 0 && !slices.Contains(w.types, types[e.Kind].name) {
 			continue
 		}
 		body, err := encode(app, id, e)

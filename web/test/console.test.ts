@@ -113,7 +113,7 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     call(
       "POST",
       "/v1/send_message",
-      { conversation, elements: [{ text }] },
+      { conversation, text },
       { "X-Quorate-User": "tom" },
     );
   const settings = async () =>

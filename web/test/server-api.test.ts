@@ -4,12 +4,12 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect, signToken } from "@quorate/client";
 import { validate } from "@readme/openapi-parser";
-import { Ajv2020 } from "ajv/dist/2020.js";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
 import { installed, shell } from "./lib/manual.js";
+import { schemaCheck } from "./lib/openapi.js";
 import { web } from "./lib/paths.js";
 import { post, type Fields } from "./lib/server-api.js";
 
@@ -55,31 +55,19 @@ const cluster = Cluster.forTests({
 });
 const file = path.join(web, "../node/api/examples.json");
 const examples = JSON.parse(readFileSync(file, "utf8")) as Example[];
-const ajv = new Ajv2020({
-  strict: false,
-  formats: { int64: /^-?\d+$/, uint64: /^\d+$/ },
-});
 let document: Document;
+let expectValid: ReturnType<typeof schemaCheck>;
 
 beforeAll(async () => {
   document = (await (
     await fetch(`${cluster.servers[0]}/v1/openapi.json`)
   ).json()) as Document;
-  const closed = structuredClone(document);
-  for (const schema of Object.values(closed.components.schemas))
-    Object.assign(schema, { additionalProperties: false });
-  ajv.addSchema(closed, "api");
+  expectValid = schemaCheck(document);
 });
 
 const operationOf = ({ operation }: Example) =>
   document.paths[`/v1/${operation}`]!.post;
 const schemaOf = (body: Body) => body.content["application/json"].schema;
-
-function expectValid({ $ref }: Schema, value: unknown): void {
-  expect
-    .soft(ajv.validate(`api${$ref}`, value), `${$ref}: ${ajv.errorsText()}`)
-    .toBe(true);
-}
 
 /** The ids of this run, by those in the examples. */
 const ids = new Map<unknown, unknown>();
@@ -124,7 +112,7 @@ function omissions(
         rest: value.map((other: unknown, j) => (i === j ? one.rest : other)),
       })),
     );
-  if (!schema.$ref) return [];
+  if (!schema.$ref || typeof value === "string") return [];
   const name = path.basename(schema.$ref);
   const { properties, required = [] } = document.components.schemas[name]!;
   return Object.entries(value as Fields).flatMap(([key, inner]) =>
@@ -245,7 +233,12 @@ test("each example gets its response, and is refused without a required field or
   }
   if (process.env.REWRITE)
     writeFileSync(file, JSON.stringify(recorded, null, 2) + "\n");
-  expect([...unchecked]).toEqual(["Failure.error", "Failure.code"]);
+  // webhooks.test.ts checks the schemas of what the cluster sends.
+  expect(
+    [...unchecked].filter(
+      (field) => !/^(Hook|Webhook|PushWebhook)/.test(field),
+    ),
+  ).toEqual(["Failure.error", "Failure.code"]);
 });
 
 test("the server needs no other field, except under a condition", async () => {
@@ -265,19 +258,39 @@ test("the server needs no other field, except under a condition", async () => {
   expect([...needed].sort()).toEqual([
     "ChangeCounters.add", // or set, or remove
     "DeleteTopics.topics", // or all
+    "EditMessage.text", // or other content
     "Element.file", // an element has one of its fields
     "Element.merged",
     "Element.text",
     "ListDevices.user", // for the app
     "LogRef.conversation", // for the app
     "Merged.file_id", // in a message that is sent
+    "MessageToSchedule.text", // or other content
     "PrepareForward.merge", // for several messages
     "ReadLog.log", // for the app
+    "Report.conversation", // or user
+    "Report.id",
+    "Report.user",
     "ScheduleMessage.message", // for a new one
     "ScheduleMessage.send_millis",
     "SearchMessages.query", // or senders, or types
+    "SendMessage.elements", // or other content
+    "SendMessage.poll",
     "SignOut.user", // for the app
   ]);
+});
+
+test("as_user acts as a user, and must agree with the header", async () => {
+  const send = (as_user: string, header?: string) =>
+    post(
+      cluster,
+      "send_message",
+      { conversation: "tea", text: "Hi", as_user },
+      header,
+    );
+  expect((await send("张三")).body.code).toBe("not_member");
+  expect((await send("tom", "tom")).status).toBe(200);
+  expect((await send("tom", "jerry")).body.code).toBe("invalid");
 });
 
 test("the app lists all conversations as the introduction says", async () => {

@@ -81,22 +81,47 @@ func (s *Server) call(op api.Operation, rw http.ResponseWriter, r *http.Request)
 	if err != nil {
 		return nil, wire.Errorf(wire.CodeLimit, op.Name, "read the body, of at most %d bytes: %v", api.MaxBodyBytes, err)
 	}
-	req, err := op.Decode(body)
+	req, named, err := op.DecodeAs(body)
+	if err != nil {
+		return nil, err
+	}
+	user, err := userOf(op, r.Header, named)
+	if err != nil {
+		return nil, err
+	}
+	encode, err := encoderOf(op, r.URL.Query())
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), 2*shardclient.RequestTimeout)
 	defer cancel()
-	caller, err := s.caller(ctx, op, r, req)
+	caller, err := s.caller(ctx, r, user, req)
 	if err != nil {
 		return nil, err
 	}
 	q := operations.Describe(audit.ActorOf(ctx), &caller, req)
 	q.Remote = r.RemoteAddr
 	entry := s.Audit.Begin(&q)
-	body, err = s.dispatch(ctx, op, caller, req)
+	resp, err := s.dispatch(ctx, op, caller, req)
+	if err == nil {
+		body, err = encode(resp)
+	}
 	s.Audit.End(entry, err)
 	return body, err
+}
+
+// encoderOf returns the encoding that a request asks for. Empty lists are not the default, since
+// a program may test whether a list such as "skipped" is present.
+func encoderOf(op api.Operation, query url.Values) (func(*pb.Response) ([]byte, error), error) {
+	value := cmp.Or(query.Get(api.EmptyListsParameter), "false")
+	switch include, err := strconv.ParseBool(value); {
+	case err != nil:
+		return nil, wire.Errorf(wire.CodeInvalid, op.Name, "%s is %q, but must be true or false", api.EmptyListsParameter, value)
+	case include:
+		return op.EncodeWithEmptyLists, nil
+	default:
+		return op.Encode, nil
+	}
 }
 
 // Effect returns the effect of an operation, which the caller of [Server.Handler] must check.
@@ -109,7 +134,7 @@ func Effect(op api.Operation) audit.Effect {
 	return audit.Changes
 }
 
-func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol.Caller, req *pb.Request) ([]byte, error) {
+func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol.Caller, req *pb.Request) (*pb.Response, error) {
 	hideVotes := audit.ActorOf(ctx).ReadOnly && caller.User != ""
 	if hideVotes && req.GetReadLog().GetLog().GetConversation() != "" {
 		return nil, errLogAsUser
@@ -124,18 +149,14 @@ func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol
 		if hideVotes {
 			clearAnonymousVotes(resp)
 		}
-		return op.Encode(resp)
+		return resp, nil
 	case <-ctx.Done():
 		return nil, wire.Errorf(wire.CodeUnavailable, op.Name, "timed out: retry with the same Idempotency-Key")
 	}
 }
 
 // caller returns on whose behalf a request runs, and adds what a client library would have added.
-func (s *Server) caller(ctx context.Context, op api.Operation, r *http.Request, req *pb.Request) (protocol.Caller, error) {
-	user, err := userOf(op, r.Header)
-	if err != nil {
-		return protocol.Caller{}, err
-	}
+func (s *Server) caller(ctx context.Context, r *http.Request, user wire.UserID, req *pb.Request) (_ protocol.Caller, err error) {
 	key := rand.Text() // needed even without the header, since the node may propose twice
 	// The same key with a different body counts as a new request. Otherwise it would be acknowledged but not run.
 	encoded, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // it was decoded, so it encodes
@@ -174,12 +195,12 @@ func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *ope
 	}
 }
 
-// userOf returns the user as whom the app acts. Only a request without the header is the app's own:
+// userOf returns the user as whom the app acts. Only a request that names none is the app's own:
 // a back end that passes on an empty name must not get the app's rights for it.
-func userOf(op api.Operation, h http.Header) (wire.UserID, error) {
+func userOf(op api.Operation, h http.Header, inBody wire.UserID) (wire.UserID, error) {
 	named := h.Values("X-Quorate-User")
 	if len(named) == 0 {
-		return "", nil
+		return inBody, nil
 	}
 	user, err := url.PathUnescape(named[0])
 	if err = cmp.Or(err, wire.ValidID(user)); err == nil && len(named) > 1 {
@@ -187,6 +208,9 @@ func userOf(op api.Operation, h http.Header) (wire.UserID, error) {
 	}
 	if err != nil {
 		return "", wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User %v: give one id, percent-encoded, or omit the header to act as the app", err)
+	}
+	if inBody != "" && inBody != wire.UserID(user) {
+		return "", wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User and as_user name different users: give only one of them")
 	}
 	return wire.UserID(user), nil
 }

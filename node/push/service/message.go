@@ -3,6 +3,8 @@ package service
 import (
 	"bytes"
 	"encoding/json"
+	"reflect"
+	"strings"
 	"time"
 )
 
@@ -25,24 +27,42 @@ func overlay(message map[string]any, own map[string]json.RawMessage) {
 	}
 }
 
-// words are a notice for who has no form of their own: a service worker, a server of the app.
+// plainNotice is a notice for a receiver that has no format of its own: a service worker, or a server of the app.
+type plainNotice struct {
+	ID       string                     `json:"id,omitempty" help:"the same for each repetition, so that it shows only once"`
+	Group    string                     `json:"group,omitempty" help:"what belongs together on the screen, such as a conversation"`
+	Title    string                     `json:"title,omitempty" help:"the title"`
+	Text     string                     `json:"text,omitempty" help:"the text"`
+	Sound    string                     `json:"sound,omitempty" help:"the sound to play"`
+	Channel  string                     `json:"channel,omitempty" help:"the notification channel on Android"`
+	Withdraw []string                   `json:"withdraw,omitempty" help:"in push.withdraw: the ids of the notifications to remove"`
+	Silent   bool                       `json:"silent,omitempty" help:"it is for the app alone, and shows nothing"`
+	Badge    *int                       `json:"badge,omitempty" help:"the number on the app's icon"`
+	More     bool                       `json:"more,omitempty" help:"without a badge: add one to the number on the app's icon"`
+	Data     map[string]json.RawMessage `json:"data,omitempty" help:"the app's own keys"`
+	Until    string                     `json:"until,omitempty" help:"the time after which it is not worth showing, as in RFC 3339"`
+}
+
+// words returns the fields of a [plainNotice] that are set, with the app's own words over them.
 func words(n *Notice) map[string]any {
-	words := map[string]any{}
-	setTexts(words, map[string]string{"id": n.ID, "group": n.Group, "title": n.Title, "text": n.Text, "sound": n.Sound, "channel": n.Channel})
-	n.withdrawIn(words)
-	if n.Silent {
-		words["silent"] = true
+	plain := plainNotice{
+		ID: n.ID, Group: n.Group, Title: n.Title, Text: n.Text, Sound: n.Sound, Channel: n.Channel,
+		Silent: n.Silent, Badge: n.Badge, More: n.More && n.Badge == nil,
 	}
-	if n.Badge != nil {
-		words["badge"] = *n.Badge
-	} else if n.More {
-		words["more"] = true
+	if len(n.Withdraws) > 0 {
+		plain.Withdraw = n.Withdraws
 	}
 	if len(n.Data) > 0 {
-		words["data"] = n.Data
+		plain.Data = n.Data
 	}
 	if !n.Until.IsZero() {
-		words["until"] = n.Until.UTC().Format(time.RFC3339Nano)
+		plain.Until = n.Until.UTC().Format(time.RFC3339Nano)
+	}
+	words := map[string]any{}
+	for field, value := range reflect.ValueOf(plain).Fields() {
+		if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); !value.IsZero() {
+			words[name] = value.Interface()
+		}
 	}
 	overlay(words, n.Own)
 	return words

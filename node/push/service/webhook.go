@@ -9,15 +9,48 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"reflect"
 	"slices"
 	"strconv"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/webhookdoc"
 	"github.com/quorate/quorate/outbound"
 )
 
 // webhookMost is how many tokens one request has.
 const webhookMost = 100
+
+// The types of request.
+const webhookPush, webhookWithdraw = "push", "push.withdraw"
+
+// webhookData is what [webhookWords] returns, unless the app adds words of its own.
+type webhookData struct {
+	plainNotice
+
+	Devices []webhookDevice `json:"devices" schema:"PushWebhookDevice" help:"up to 100 devices to notify"`
+}
+
+type webhookDevice struct {
+	Token  string            `json:"token" help:"the device's push token"`
+	Fields map[string]string `json:"fields,omitempty" help:"what else is known of it, such as its user and device_type"`
+}
+
+type webhookResponse struct {
+	Dead []string `json:"dead,omitempty" help:"the tokens of devices to remove"`
+}
+
+// DescribeWebhook returns the documentation of the push service "webhook".
+func DescribeWebhook() webhookdoc.Webhook {
+	return webhookdoc.Webhook{
+		Title: "Push webhook", Schema: "PushWebhook",
+		Description: "Sent to the URL of the push service `webhook`, for devices that no other service of the app reaches. " +
+			"Answer with 2xx. Statuses 404, 429 and 5xx are retried.",
+		Types:    map[string]string{webhookPush: "Devices should show a notification", webhookWithdraw: "Devices should remove notifications"},
+		Data:     webhookdoc.Object{Schema: "PushWebhookData", Description: "A notification with its devices.", Type: reflect.TypeFor[webhookData]()},
+		Response: webhookdoc.Object{Schema: "PushWebhookResponse", Description: "The optional response to a push.", Type: reflect.TypeFor[webhookResponse]()},
+	}
+}
 
 // webhookCredentials are for a server of the app's own, which sends on to devices by ways that
 // Quorate does not know. It gets requests as the Standard Webhooks have them.
@@ -56,9 +89,9 @@ func (w *webhook) Close()  { w.close() }
 
 func (w *webhook) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	now := w.wall()
-	kind := "push"
+	kind := webhookPush
 	if len(n.Withdraws) > 0 {
-		kind = "push.withdraw"
+		kind = webhookWithdraw
 	}
 	body, err := encode(map[string]any{"type": kind, "timestamp": now.UTC().Format(time.RFC3339Nano), "data": webhookWords(n, tokens)})
 	if err != nil {
@@ -88,13 +121,9 @@ func webhookID(n *Notice, tokens []Token) string {
 
 // webhookWords are what the server gets: a notice, and the devices that it is for.
 func webhookWords(n *Notice, tokens []Token) map[string]any {
-	type device struct {
-		Token  string            `json:"token"`
-		Fields map[string]string `json:"fields,omitempty"`
-	}
-	devices := make([]device, len(tokens))
+	devices := make([]webhookDevice, len(tokens))
 	for i, to := range tokens {
-		devices[i] = device{to.Value, to.Fields}
+		devices[i] = webhookDevice{to.Value, to.Fields}
 	}
 	data := words(n)
 	data["devices"] = devices
@@ -116,9 +145,7 @@ func webhookAnswers(r *reply, tokens []Token) []Answer {
 		a.Detail = "the server does not take the signature: the secret may be wrong, or the clock of this machine"
 	}
 	answers := slices.Repeat([]Answer{a}, len(tokens))
-	var said struct {
-		Dead []string `json:"dead"`
-	}
+	var said webhookResponse
 	if a.Outcome != Sent || json.Unmarshal(r.body, &said) != nil {
 		return answers
 	}

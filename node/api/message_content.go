@@ -1,0 +1,91 @@
+package api
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/wire"
+)
+
+const sentTextHelp = "The message as plain text, at most 5 KiB. Use it instead of `body` or `elements`."
+
+// takesText reports whether a request has the content of a message.
+func takesText(m protoreflect.MessageDescriptor) bool {
+	return m.FullName() == "quorate.v1.SendMessage" || m.FullName() == "quorate.v1.EditMessage"
+}
+
+// readContent turns a message's text into its body, and refuses content that is certainly a mistake.
+func readContent(m protoreflect.MessageDescriptor, message jsonObject) error {
+	if !takesText(m) {
+		return nil
+	}
+	value := message[textField]
+	delete(message, textField)
+	if hasValue(value) {
+		return setText(message, value)
+	}
+	if hasValue(message["body"]) && !isBase64(message["body"]) {
+		return wire.Errorf(wire.CodeInvalid, "", "body wants base64: put plain text in the field text")
+	}
+	if isBlank(m, message) {
+		return wire.Errorf(wire.CodeInvalid, "", `the message has no content: set text or elements, or "body":"" for an empty message`)
+	}
+	return nil
+}
+
+func hasValue(value json.RawMessage) bool {
+	return len(value) > 0 && string(value) != "null" && string(value) != `""` && string(value) != "[]"
+}
+
+func setText(message jsonObject, value json.RawMessage) (err error) {
+	for _, other := range []string{"body", "elements", "poll"} {
+		if hasValue(message[other]) {
+			return wire.Errorf(wire.CodeInvalid, "", "a message has text or %s, not both; for a caption, add a text element to elements", other)
+		}
+	}
+	text, ok := stringOf(value)
+	if !ok {
+		return wire.Errorf(wire.CodeInvalid, "", "text wants a string of whole Unicode characters")
+	}
+	if len(text) > wire.MaxBodyBytes {
+		return wire.Errorf(wire.CodeLimit, "", "text has %d bytes, but the limit is %d", len(text), wire.MaxBodyBytes)
+	}
+	contentType, ok := stringOf(json.RawMessage(cmp.Or(string(message["content_type"]), string(message["contentType"]), "null")))
+	if ok && wire.IsPlain(contentType) && strings.HasPrefix(text, "{") { // as a body, it could be read as elements
+		delete(message, "content_type")
+		delete(message, "contentType")
+		message["elements"] = fmt.Appendf(nil, `[{"text":%s}]`, value)
+		return nil
+	}
+	message["body"], err = json.Marshal([]byte(text))
+	return err
+}
+
+// isBase64 reports whether an encoder can have written a value. Decoders also accept most words,
+// such as "Shipped", because they ignore the unused bits of the last character.
+func isBase64(value json.RawMessage) bool {
+	text, ok := stringOf(value)
+	encoding := base64.RawStdEncoding
+	if strings.ContainsAny(text, "-_") {
+		encoding = base64.RawURLEncoding
+	}
+	_, err := encoding.Strict().DecodeString(strings.TrimRight(text, "=\r\n"))
+	return ok && err == nil
+}
+
+// isBlank reports whether a request only says where a message goes. With any other field, such as
+// custom, streaming or an empty body, a message without text may be meant.
+func isBlank(m protoreflect.MessageDescriptor, message jsonObject) bool {
+	for name, value := range message {
+		isAddress := name == "conversation" || name == "id"
+		if fieldOf(m, name) == nil || !isAddress && hasValue(value) || name == "body" && string(value) != "null" {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,24 @@
+// Package webhookdoc lets the packages that call an app's server describe their requests, from the
+// tables and structs that they send them with. Package api turns that into documentation.
+package webhookdoc
+
+import "reflect"
+
+// Webhook describes the requests to one URL of an app. Each is a Standard Webhooks event, with a type,
+// a timestamp and data.
+//
+// The fields of its structs have the tags json and help. One that holds a struct also has the tag schema,
+// which names that struct. A field without omitempty is required.
+type Webhook struct {
+	Title, Description string
+	Schema             string            // names the request's schema
+	Types              map[string]string // a summary for each type of request
+	Data               Object
+	Response           Object // zero: only the status counts
+}
+
+// Object describes a JSON object.
+type Object struct {
+	Schema, Description string
+	Type                reflect.Type
+}

@@ -1,0 +1,207 @@
+// Makes a node send each webhook of the OpenAPI document, and checks the requests against it.
+import { once } from "node:events";
+import http from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { expect, onTestFinished, test } from "vitest";
+import { Cluster } from "./lib/cluster.js";
+import { schemaCheck } from "./lib/openapi.js";
+import { post, type Fields } from "./lib/server-api.js";
+
+interface Ref {
+  $ref: string;
+}
+interface Body {
+  content: { "application/json": { schema: Ref } };
+}
+interface Document {
+  webhooks: Record<string, { post: { parameters: Ref[]; requestBody: Body } }>;
+  components: {
+    schemas: Record<string, object>;
+    parameters: Record<string, { name: string }>;
+  };
+}
+interface Delivery {
+  headers: http.IncomingHttpHeaders;
+  body: { type: string };
+}
+
+const cluster = Cluster.forTests({ args: ["--nodes=1"] });
+
+async function call(
+  user: string | undefined,
+  operation: string,
+  request: Fields,
+): Promise<unknown> {
+  const { status, body } = await post(cluster, operation, request, user);
+  expect(status, `${operation}: ${JSON.stringify(body)}`).toBe(200);
+  return body.id;
+}
+
+/** Starts the app's server, and returns the requests that it gets. */
+async function receive(): Promise<Delivery[]> {
+  const deliveries: Delivery[] = [];
+  const server = http.createServer((request, response) => {
+    void json(request).then((body) => {
+      deliveries.push({
+        headers: request.headers,
+        body: body as Delivery["body"],
+      });
+      response.end();
+    });
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => {
+    server.close();
+    server.closeAllConnections();
+  });
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const secret = `whsec_${"A".repeat(32)}`;
+  await cluster.admin("PUT", "app/push/webhook", { url, secret });
+  await cluster.admin("PATCH", "app", {
+    settings: {
+      "events.webhook": url,
+      "events.before": url,
+      "events.secret": secret,
+      "push.withdraw": "on",
+      "push.notice":
+        '{"alert":"New","title":"Tea","sound":"bell","badge":"Unread","cups":2}',
+    },
+  });
+  return deliveries;
+}
+
+test("the document describes each event, hook and push as it is delivered", async () => {
+  const document = (await (
+    await fetch(`${cluster.servers[0]}/v1/openapi.json`)
+  ).json()) as Document;
+  const deliveries = await receive();
+  const missing = (...types: string[]) =>
+    types.filter((type) => !deliveries.some(({ body }) => body.type === type));
+  const inTea = (
+    user: string | undefined,
+    operation: string,
+    request: Fields,
+  ) => call(user, operation, { conversation: "tea", ...request });
+
+  await call("tom", "create_conversation", {
+    id: "tea",
+    preset: "PRESET_PUBLIC",
+    members: ["ann", "bob", "cal"],
+  });
+  await call("ann", "set_device", {
+    id: "phone",
+    service: "fcm",
+    token: "of-ann",
+  });
+  // Delivery starts a moment after it is set up.
+  await expect
+    .poll(
+      async () => {
+        await inTea("tom", "send_message", { text: "Tea?" });
+        return missing("message.sent", "push");
+      },
+      { interval: 300 },
+    )
+    .toEqual([]);
+  await inTea("ann", "move_cursor", {
+    read_seq: (await post(cluster, "get_conversation", { conversation: "tea" }))
+      .body.last_seq,
+  });
+
+  let id = await inTea("tom", "send_message", {
+    text: "Tea!",
+    mentions: ["ann"],
+    mention_all: true,
+  });
+  await inTea("bob", "send_message", {
+    elements: [{ location: { latitude: 1 } }],
+    thread: id,
+  });
+  await inTea("bob", "send_message", {
+    body: "/w==",
+    content_type: "a/b",
+    targets: ["tom"],
+  });
+  await inTea("tom", "edit_message", { id, text: "Coffee!" });
+  await inTea("tom", "recall_message", { id });
+  id = await inTea("tom", "send_message", { streaming: true });
+  await inTea("tom", "append_message", { id, text: "Green", end: true });
+  await inTea("tom", "send_message", {
+    text: "Gone soon",
+    disappear_seconds: 1,
+  });
+  id = await inTea("tom", "send_message", {
+    poll: { question: "Which?", options: ["Green", "Black"] },
+  });
+  await inTea("bob", "vote", { id, options: [1] });
+  await inTea("tom", "close_poll", { id });
+  await inTea("tom", "recall_message", { id });
+
+  id = await inTea("tom", "start_call", { users: ["ann", "bob", "cal"] });
+  await inTea("ann", "accept_call", { call_id: id });
+  await inTea("bob", "reject_call", { call_id: id });
+  await inTea("tom", "cancel_call", { call_id: id });
+  await inTea("tom", "start_call", { users: ["bob"], timeout_seconds: 1 });
+
+  await inTea("tom", "update_conversation", { name: "Tea", set: { cups: 2 } });
+  await inTea("tom", "set_disappearing", { seconds: 3600 });
+  await inTea("tom", "set_role", { user: "ann", role: "ROLE_MANAGER" });
+  await inTea("tom", "mute", { users: ["bob"], seconds: 60 });
+  await inTea("tom", "mute", { users: ["bob"], unmute: true });
+  await inTea(undefined, "add_members", { users: ["eve"] });
+  await inTea("joe", "request_join", {});
+  await inTea("tom", "ban", { users: ["eve"], seconds: 60, reason: "Spam" });
+  await inTea("tom", "ban", { users: ["eve"], lift: true });
+  // A scheduled message fails if its sender has left. On a slow machine it may be sent before that.
+  await expect
+    .poll(
+      async () => {
+        await inTea(undefined, "add_members", { users: ["cal"] });
+        await inTea("cal", "schedule_message", {
+          send_millis: Date.now() + 500,
+          message: { text: "Later" },
+        });
+        await inTea("tom", "remove_members", {
+          users: ["cal"],
+          reason: "Bedtime",
+        });
+        return missing("message.schedule_failed");
+      },
+      { interval: 2000 },
+    )
+    .toEqual([]);
+
+  await call("tom", "create_conversation", {
+    id: "show",
+    preset: "PRESET_LIVE",
+  });
+  await call(undefined, "set_attributes", {
+    conversation: "show",
+    changes: [{ key: "dish", value: "Scones" }],
+  });
+  await call(undefined, "change_counters", {
+    conversation: "show",
+    add: { likes: 5 },
+  });
+
+  const types = Object.keys(document.webhooks);
+  await expect
+    .poll(() => missing(...types))
+    .toEqual(["conversation.destroyed"]);
+  await inTea("tom", "destroy_conversation", {});
+  await expect.poll(() => missing(...types)).toEqual([]);
+
+  const expectValid = schemaCheck(document);
+  for (const { headers, body } of deliveries) {
+    expect(types).toContain(body.type);
+    const { parameters, requestBody } = document.webhooks[body.type]!.post;
+    expectValid(requestBody.content["application/json"].schema, body);
+    for (const { $ref } of parameters)
+      expect(headers).toHaveProperty(
+        document.components.parameters[
+          $ref.split("/").at(-1)!
+        ]!.name.toLowerCase(),
+      );
+  }
+});
