@@ -111,7 +111,9 @@ export function Audit() {
                     <>
                       <code>{e.action}</code>{" "}
                       {e.count > 1 && <Badge>× {count(e.count)}</Badge>}
-                      <small>{e.target}</small>
+                      <small>
+                        <span className="id">{e.target}</span>
+                      </small>
                     </>
                   ),
                   App: (e) => (

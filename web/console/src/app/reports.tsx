@@ -18,10 +18,12 @@ interface Report {
   at: number;
   conversation: string;
   message: { from: string; text: string };
+  /** Set if a user is reported, and not a message. */
+  user?: { id: string; name?: string; avatar?: string };
   decision?: { verdict: string; by: string; note?: string };
 }
 
-/** The queue of reported messages, and past decisions. */
+/** The queue of reported messages and users, and past decisions. */
 export function Reports() {
   const decided = !!useRoute().params.decided;
   const [skip = 0, pager] = useCursor<number>();
@@ -45,17 +47,7 @@ export function Reports() {
             empty="No reports."
             columns={{
               Time: (r) => time(r.at),
-              Message: (r) => (
-                <>
-                  <p className="message" dir="auto">
-                    {r.message.text || "(no text)"}
-                  </p>
-                  <small>
-                    <UserLink id={r.message.from} /> in{" "}
-                    <ConversationLink id={r.conversation} />
-                  </small>
-                </>
-              ),
+              Subject: (r) => <Subject report={r} />,
               "Reported by": (r) => (
                 <>
                   {r.by ? (
@@ -65,14 +57,24 @@ export function Reports() {
                   ) : (
                     "The app"
                   )}
-                  <small>{r.words?.join(", ") ?? r.reason}</small>
+                  <small>
+                    <bdi className="id">{r.words?.join(", ") ?? r.reason}</bdi>
+                  </small>
                 </>
               ),
               [decided ? "Decision" : "Actions"]: (r) =>
                 r.decision ? (
                   <>
-                    <Badge>{r.decision.verdict}</Badge> by {r.decision.by}
-                    <small>{r.decision.note}</small>
+                    <Badge>
+                      {verdictOf(
+                        r,
+                        r.decision.verdict === "remove",
+                      ).label.toLowerCase()}
+                    </Badge>{" "}
+                    by {r.decision.by}
+                    <small>
+                      <bdi className="id">{r.decision.note}</bdi>
+                    </small>
                   </>
                 ) : (
                   <>
@@ -93,12 +95,48 @@ export function Reports() {
   );
 }
 
+function Subject({
+  report: { user, message, conversation },
+}: {
+  report: Report;
+}) {
+  return user ? (
+    <>
+      <Badge>user</Badge> <UserLink id={user.id} />
+      <small className="message" dir="auto">
+        {[user.name, user.avatar].filter(Boolean).join("\n")}
+      </small>
+    </>
+  ) : (
+    <>
+      <p className="message" dir="auto">
+        {message.text || "(no text)"}
+      </p>
+      <small>
+        <UserLink id={message.from} /> in <ConversationLink id={conversation} />
+      </small>
+    </>
+  );
+}
+
+function verdictOf(
+  { user }: Report,
+  remove?: boolean,
+): { label: string; title: string } {
+  if (user) {
+    const label = remove ? "Uphold" : "Dismiss";
+    return { label, title: `${label} the report of ${user.id}` };
+  }
+  return remove
+    ? { label: "Remove", title: "Remove the message for everyone" }
+    : { label: "Keep", title: "Keep the message" };
+}
+
 function Verdict({ report, remove }: { report: Report; remove?: boolean }) {
   const by = useIdentity().name;
   return (
     <Action
-      label={remove ? "Remove" : "Keep"}
-      title={remove ? "Remove the message for everyone" : "Keep the message"}
+      {...verdictOf(report, remove)}
       kind={remove ? "danger" : undefined}
       run={(api, values) =>
         api.call("POST", url`/v1/app/reports/${report.id}`, {
@@ -108,9 +146,13 @@ function Verdict({ report, remove }: { report: Report; remove?: boolean }) {
         })
       }
     >
-      <p className="message" dir="auto">
-        {report.message.text}
-      </p>
+      {report.user ? (
+        <p>This only closes the report. To ban the user, open their page.</p>
+      ) : (
+        <p className="message" dir="auto">
+          {report.message.text}
+        </p>
+      )}
       <Field label="Note" name="note" help="Optional, for other moderators." />
     </Action>
   );

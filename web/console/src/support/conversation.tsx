@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { Fragment, useState } from "react";
 import { count, enumWord, time } from "../format.js";
 import { useQuery } from "../query.js";
 import { Action } from "../ui/action.js";
@@ -6,14 +6,12 @@ import { Card, Facts, JsonDetails } from "../ui/card.js";
 import { Badge, Loaded } from "../ui/notice.js";
 import { pageSize, Table, useCursor } from "../ui/table.js";
 import { Erase } from "./erase.js";
-import { UserLink } from "./links.js";
+import { directChatUsers, UserLink, type Named } from "./links.js";
 
-interface Info {
-  name?: string;
+interface Info extends Named {
   kind?: string;
   creator?: string;
   created_millis?: string;
-  member_count?: number;
   last_seq?: string;
   policy?: object;
   properties?: object;
@@ -30,8 +28,9 @@ interface Message {
 /** One conversation with its members and bans. Its messages are read only on request. */
 export function Conversation({ id }: { id: string }) {
   const query = useQuery<Info>("/v1/get_conversation", {
-    body: { conversation: id, members: 1 },
+    body: { conversation: id, members: 2 },
   });
+  const users = query.data && directChatUsers(id, query.data);
   const [reading, setReading] = useState(false);
   return (
     <>
@@ -41,8 +40,14 @@ export function Conversation({ id }: { id: string }) {
             <>
               <Facts
                 of={{
-                  Name: c.name,
-                  Kind: enumWord(c.kind),
+                  Name:
+                    users?.map((user, i) => (
+                      <Fragment key={user}>
+                        {i > 0 && " and "}
+                        <UserLink id={user} />
+                      </Fragment>
+                    )) ?? c.name,
+                  Kind: users ? "direct chat" : enumWord(c.kind),
                   Creator: <UserLink id={c.creator} />,
                   Created: time(c.created_millis),
                   Members: count(c.member_count),

@@ -8,7 +8,7 @@ import { pageSize, Table, useCursor } from "../ui/table.js";
 import { Conversation } from "./conversation.js";
 import { ConversationLink, UserLink } from "./links.js";
 
-/** Finds a conversation by its id or name. */
+/** Finds a conversation by its id or name. A direct chat's names are the ids of its users. */
 export function Conversations() {
   const { id, name } = useRoute().params;
   return (
@@ -42,10 +42,16 @@ function Matches({ name }: { name?: string }) {
   const where =
     name &&
     JSON.stringify({
-      name: {
-        $regex: name.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"),
-        $options: "i",
-      },
+      $or: [
+        {
+          name: {
+            $regex: name.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"),
+            $options: "i",
+          },
+        },
+        { m: name, objectId: { $regex: "^~" } },
+        { m: name, unique: true, name: { $in: ["", null] } },
+      ],
     });
   const query = useQuery<{
     results: {
@@ -72,7 +78,7 @@ function Matches({ name }: { name?: string }) {
                   name={jsonText(c.name ?? "")}
                 />
               ),
-              ID: (c) => <code>{c.objectId}</code>,
+              ID: (c) => <code className="id">{c.objectId}</code>,
               Creator: (c) => <UserLink id={c.c} />,
               Created: (c) => time(c.createdAt),
             }}

@@ -226,8 +226,8 @@ function Memberships({ user }: { user: string }) {
             rows={memberships}
             empty="No conversations."
             columns={{
-              Conversation: (m) => <NamedConversation id={m.conversation} />,
-              ID: (m) => <code>{m.conversation}</code>,
+              Conversation: (m) => <ConversationLink id={m.conversation} />,
+              ID: (m) => <code className="id">{m.conversation}</code>,
               Joined: (m) => time(m.joined_millis),
             }}
           />
@@ -236,11 +236,4 @@ function Memberships({ user }: { user: string }) {
       {pager(query.data?.next)}
     </Card>
   );
-}
-
-function NamedConversation({ id }: { id: string }) {
-  const { data } = useQuery<{ name?: string }>("/v1/get_conversation", {
-    body: { conversation: id, members: 1 },
-  });
-  return <ConversationLink id={id} name={data?.name} />;
 }
