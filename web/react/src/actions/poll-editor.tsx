@@ -121,23 +121,25 @@ export function PollEditor({
             }
           />
         </label>
-        {problem && (
-          <p id={alert} className="qr-danger" role="alert">
-            {strings.pollProblems[problem.kind]}
-          </p>
-        )}
-        <div className="qr-buttons">
-          <button
-            type="button"
-            className="qr-button"
-            onClick={() => {
-              discard();
-              onClose();
-            }}
-          >
-            {strings.discard}
-          </button>
-          <button className="qr-button qr-primary">{strings.pollSend}</button>
+        <div className="qr-form-end">
+          {problem && (
+            <p id={alert} className="qr-danger" role="alert">
+              {strings.pollProblems[problem.kind]}
+            </p>
+          )}
+          <div className="qr-buttons">
+            <button
+              type="button"
+              className="qr-button"
+              onClick={() => {
+                discard();
+                onClose();
+              }}
+            >
+              {strings.discard}
+            </button>
+            <button className="qr-button qr-primary">{strings.pollSend}</button>
+          </div>
         </div>
       </form>
     </Dialog>
