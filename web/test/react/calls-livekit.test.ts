@@ -213,6 +213,7 @@ describe.runIf(hasChromium)("calls in the demo", () => {
       await cy.context().grantPermissions(["microphone", "camera"]);
       await button(cy, "Camera").click();
       await sees(di);
+      await status(cy).toEqual(["In call"]);
 
       const { url, token } = await api<{ url: string; token: string }>(
         "get_call_token",
