@@ -79,8 +79,9 @@ export function transfer(
         );
       const init = { bubbles: true, cancelable: true };
       return !target.dispatchEvent(
+        // Firefox ignores the `clipboardData` of a ClipboardEvent's constructor.
         type === "paste"
-          ? new ClipboardEvent(type, { ...init, clipboardData: data })
+          ? Object.assign(new Event(type, init), { clipboardData: data })
           : new DragEvent(type, { ...init, dataTransfer: data }),
       );
     },

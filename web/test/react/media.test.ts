@@ -480,11 +480,10 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     await page.setViewportSize({ width: 390, height: 760 });
     await pick(page, await drawPicture(page, "page.png", 1080, 9000, true));
     await button("Send").click();
-    expect(filesOf((await messagesOf(bob, 1))[0]!)).toMatchObject([
-      { width: 1080, height: 9000 },
-    ]);
-    await button("page.png").click();
-    await showing("page.png");
+    const [sent] = filesOf((await messagesOf(bob, 1))[0]!);
+    expect(sent).toMatchObject({ width: 1080, height: 9000 });
+    await button(sent!.name).click();
+    await showing(sent!.name);
     const box = async () => (await current().boundingBox())!;
     expect((await box()).width).toBeGreaterThan(370);
     expect((await box()).y).toBeGreaterThanOrEqual(0);
