@@ -39,6 +39,8 @@ export function launchFirefox(): Promise<Browser> {
     firefoxUserPrefs: {
       "network.dns.disabled": true,
       "network.proxy.type": 0,
+      // Without a sound card, playback ends with a decoding error.
+      "media.cubeb.force_mock_context": true,
       "media.navigator.streams.fake": true,
       "media.navigator.permission.disabled": true,
     },
