@@ -154,7 +154,9 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await click(ann, "Group settings");
     await ann.locator("dialog input[type=file]").setInputFiles(photo);
     await ann.locator("dialog img").waitFor();
-    await ann.getByRole("textbox", { name: "Announcement" }).fill("We meet at noon");
+    await ann
+      .getByRole("textbox", { name: "Announcement" })
+      .fill("We meet at noon");
     await press(ann, "Save");
     await cat.locator(".qr-header img").waitFor();
     await shows(cat, ".qr-announcement").toEqual(["We meet at noon"]);
