@@ -107,7 +107,9 @@ const byReason: Record<Exclude<Denial["reason"], "slowMode">, Text> = {
 export function denialText(
   { reason, until }: Denial,
   strings: AllStrings,
-  formats: Pick<Formats, "format">,
+  formats: Pick<Formats, "format"> = {
+    format: (_, millis) => new Date(Number(millis)).toLocaleString(),
+  },
 ): string {
   if (reason === "slowMode")
     return strings.deniedSlowMode(

@@ -15,7 +15,6 @@ import {
 import { beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { denialText, errorText } from "../../react/src/error-text.js";
-import { Formats } from "../../react/src/formats.js";
 import { requireAll } from "../../react/src/hooks/people/action.js";
 import { RightsCache } from "../../react/src/hooks/people/rights-watch.js";
 import type { Action, Rights } from "../../react/src/hooks/people/rules.js";
@@ -297,9 +296,7 @@ test("fault 12: rights follow mutes, slow mode, removal and the time to recall",
   await reasons().toEqual(["muted", "muted"]);
   const muted = rights();
   expect(muted).not.toBe(before);
-  expect(denialText(muted.denial("send")!, zh, new Formats("zh"))).toMatch(
-    /^你已被禁言至 \d/,
-  );
+  expect(denialText(muted.denial("send")!, zh)).toMatch(/^你已被禁言至 \d/);
   await expect.poll(() => rights() !== muted).toBe(true); // so components render again
   await reasons().toEqual([undefined, undefined]);
 
