@@ -171,8 +171,9 @@ web/node_modules/.package-lock.json: web/package-lock.json
 	@touch $@
 
 # Follows docs/tutorial.md and the README's first program in a new directory, with the packed packages and Chromium.
+# It also installs them in projects with Jest and Next.js.
 tutorial: build web/node_modules/.package-lock.json
-	cd web && TUTORIAL=1 npx vitest run tutorial
+	cd web && TUTORIAL=1 npx vitest run tutorial packaging
 
 # Scrolls through 50,000 messages in Chromium, and measures the cost of a new one.
 web-bench: build web/node_modules/.package-lock.json

@@ -7,6 +7,15 @@ export default defineConfig(
   { ignores: ["*/dist", "client/src/gen", "*/page"] },
   js.configs.recommended,
   {
+    files: ["test/packaging/**/*.{js,jsx}"],
+    languageOptions: {
+      parserOptions: { ecmaFeatures: { jsx: true } },
+      globals: { require: false, process: false, test: false, expect: false },
+    },
+    // The plain rule does not see names that JSX uses.
+    rules: { "no-unused-vars": ["error", { varsIgnorePattern: "^[A-Z]" }] },
+  },
+  {
     files: ["**/*.{ts,tsx}"],
     extends: [ts.configs.recommendedTypeChecked],
     plugins: { "react-hooks": reactHooks },

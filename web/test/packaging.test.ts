@@ -1,0 +1,157 @@
+// Installs the packed packages in new projects outside the checkout. It installs from the npm registry.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import {
+  Timeline,
+  connect,
+  signToken,
+  textOf,
+  type Conversation,
+} from "@quorate/client";
+import {
+  afterAll,
+  beforeAll,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+} from "vitest";
+import { WebSocket } from "ws";
+import { hasChromium, launch } from "./lib/browser.js";
+import { Cluster } from "./lib/cluster.js";
+import { shell } from "./lib/manual.js";
+import { web } from "./lib/paths.js";
+import { until } from "./lib/until.js";
+import { shows, stored } from "./react/page.js";
+
+// It takes a minute, so only "make tutorial" runs it.
+describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
+  const cluster = Cluster.forTests();
+  const env = {
+    // "npm run" and Vitest set variables that an app's developer does not have.
+    ...Object.fromEntries(
+      Object.entries(process.env).filter(
+        ([name]) => !/^(npm_|NODE_ENV|NODE_PATH|FORCE_COLOR)/.test(name),
+      ),
+    ),
+    NEXT_TELEMETRY_DISABLED: "1",
+  };
+  let home: string;
+
+  beforeAll(async () => {
+    home = mkdtempSync(path.join(tmpdir(), "quorate-packaging-"));
+    await shell(
+      `npm pack --silent --workspace client --workspace react --pack-destination ${home}`,
+      web,
+      env,
+    );
+  }, 600_000);
+  afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+  /** Copies a project of test/packaging, and installs the packages in it. */
+  async function install(project: string): Promise<string> {
+    const dir = path.join(home, project);
+    cpSync(path.join(web, "test/packaging", project), dir, { recursive: true });
+    await shell(
+      "npm install --no-audit --no-fund --ignore-scripts --prefer-offline ../quorate-*.tgz",
+      dir,
+      env,
+    );
+    return dir;
+  }
+
+  async function optionsOf(user: string) {
+    const { id: app, key } = cluster.app;
+    const token = await signToken({ app, key, user });
+    return { servers: cluster.servers, app, token };
+  }
+
+  /** Returns a new group of Bob and a user, as Bob sees it. */
+  async function groupWith(user: string): Promise<Conversation> {
+    const bob = await connect({ ...(await optionsOf("bob")), WebSocket });
+    onTestFinished(() => bob.close());
+    const { id } = await bob.call("createConversation", {
+      name: "Tea",
+      members: [user],
+    });
+    return bob.conversation(id);
+  }
+
+  async function answer(chat: Conversation, expected: string): Promise<void> {
+    const timeline = new Timeline(chat);
+    onTestFinished(() => timeline.close());
+    await expect
+      .poll(() => timeline.messages.map(textOf), { timeout: 180_000 })
+      .toEqual([expected]);
+    await chat.send("Bob answers");
+  }
+
+  test("runs under Jest, with React 18", { timeout: 600_000 }, async () => {
+    const dir = await install("jest");
+    const chat = await groupWith("ann");
+    const SETUP = JSON.stringify({
+      user: "ann",
+      options: await optionsOf("ann"),
+      conversation: chat.id,
+    });
+    const [output] = await Promise.all([
+      shell("npx jest 2>&1 || echo failed", dir, { ...env, SETUP }).then(
+        (text) => (expect(text).toMatch(/Tests: +2 passed, 2 total/), text),
+      ),
+      answer(chat, "From Jest 你好"),
+    ]);
+    expect(output).not.toMatch(/console\.(error|warn)|failed/);
+  });
+
+  test.runIf(hasChromium)(
+    "runs in a production build of Next.js",
+    { timeout: 600_000 },
+    async () => {
+      const dir = await install("next");
+      await shell("npx next build", dir, env);
+      const chat = await groupWith("cat");
+      const { id: app, key } = cluster.app;
+      const { servers } = cluster;
+      const SETUP = JSON.stringify({ user: "cat", app, key, servers });
+      const next = spawn(
+        "node_modules/.bin/next",
+        ["start", "--hostname", "127.0.0.1", "--port", "0"],
+        { cwd: dir, env: { ...env, SETUP } },
+      );
+      onTestFinished(async () => {
+        if (next.kill()) await once(next, "exit");
+      });
+      let printed = "";
+      next.stdout.on("data", (text: Buffer) => (printed += text.toString()));
+      const [url] = await until(() => /http:\/\/127[\d.:]+/.exec(printed));
+
+      const browser = await launch();
+      onTestFinished(() => browser.close());
+      const page = await browser.newPage({ locale: "en" });
+      page.setDefaultTimeout(120_000);
+      const errors: Error[] = [];
+      page.on("pageerror", (error) => errors.push(error));
+      await page.goto(url);
+      await page.locator(".qr-chat-row").click();
+      const input = page.getByLabel("Message", { exact: true });
+      await input.fill("From Next.js");
+      await input.press("Enter");
+      await answer(chat, "From Next.js");
+      await chat.send({
+        contentType: "text/markdown",
+        body: new TextEncoder().encode("**on demand**"),
+      });
+      await shows(page, stored).toEqual(["From Next.js", "Bob answers"]);
+      await shows(page, ".qr-markdown strong").toEqual(["on demand"]);
+
+      // Back closes the chat, and Next.js's router keeps the page.
+      await page.evaluate(() => history.back());
+      await page.locator(".qr-placeholder").waitFor();
+      expect(page.url()).toBe(`${url}/`);
+      expect(errors).toEqual([]);
+    },
+  );
+});
