@@ -2,6 +2,7 @@
 import {
   Befriend,
   Join,
+  MemoryStore,
   QuorateError,
   Role,
   Who,
@@ -15,6 +16,7 @@ import {
 import { beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { denialText, errorText } from "../../react/src/error-text.js";
+import { LocalRecords } from "../../react/src/hooks/local-records.js";
 import { requireAll } from "../../react/src/hooks/people/action.js";
 import { RightsCache } from "../../react/src/hooks/people/rights-watch.js";
 import type { Action, Rights } from "../../react/src/hooks/people/rules.js";
@@ -45,7 +47,14 @@ beforeAll(async () => {
   const errors: unknown[] = [];
   const report = (error: unknown) => void errors.push(error);
   const userLog = new UserLog(ann, report);
-  cache = new RightsCache({ client: ann, user: "ann", userLog, report });
+  const records = new LocalRecords(ann, new MemoryStore(), () => false);
+  cache = new RightsCache({
+    client: ann,
+    user: "ann",
+    userLog,
+    records,
+    report,
+  });
   return async () => {
     cache.close();
     userLog.close();
@@ -335,6 +344,24 @@ test("slow mode is known after a reload, and nothing is locked before the load",
   const denial = (await follow(id))().denial("send");
   expect(denial?.reason).toBe("slowMode");
   expect(denial!.until! - Date.now()).toBeGreaterThan(3_500_000);
+});
+
+test("slow mode is known after a change of the policy and a reload", async () => {
+  const { id: conversation } = await bob.call("createConversation", {
+    members: ["ann"],
+    policy: { slowSeconds: 3600 },
+  });
+  const reason = async () =>
+    (await follow(conversation))().denial("send")?.reason;
+  expect(await reason()).toBeUndefined();
+  await ann.conversation(conversation).send("one");
+  await expect.poll(reason).toBe("slowMode");
+  await api("set_policy", { conversation, policy: { slow_seconds: 600 } });
+  cache.close();
+  expect(await reason()).toBe("slowMode");
+  await expect(ann.conversation(conversation).send("two")).rejects.toThrow(
+    "slow mode",
+  );
 });
 
 test("fault 12: the cluster's refusals are told apart, and every code has a Chinese text", async () => {

@@ -1,6 +1,7 @@
 import {
   CallState,
   Preset,
+  Role,
   codeOf,
   communityOf,
   type Client,
@@ -9,6 +10,7 @@ import {
 } from "@quorate/client";
 import { Cell } from "../cell.js";
 import { followLog, isNoAccess } from "../follow-log.js";
+import type { LocalRecords } from "../local-records.js";
 import { Rights, type Standing } from "./rules.js";
 import type { UserLog } from "./user-log.js";
 
@@ -17,6 +19,7 @@ interface Source {
   client: Client;
   user: string;
   userLog: UserLog;
+  records: LocalRecords;
   report: (error: unknown) => void;
 }
 
@@ -56,8 +59,12 @@ class RightsWatch extends Cell<Rights> {
           else if (info?.policy?.preset === Preset.PAIR) void this.#load();
         } else if (what.case === "joined") {
           if (what.value.conversation === group) this.#follow();
-        } else if (what.case === "contactChanged")
-          if (info?.policy?.preset === Preset.PAIR) void this.#load();
+        } else if (
+          what.case === "contactChanged" &&
+          info?.policy?.preset === Preset.PAIR &&
+          info.members.includes(what.value.user)
+        )
+          void this.#load();
       }),
     ];
     if (client.error) this.#update({});
@@ -109,8 +116,23 @@ class RightsWatch extends Cell<Rights> {
 
   #note(entry: LogEntry): void {
     this.#noteRoomMute(entry);
-    if (this.#standing.info?.policy?.slowSeconds && this.#isSend(entry))
-      this.#update({ lastSent: Number(entry.timestampMillis) });
+    const { info, role } = this.get();
+    if (
+      !info?.policy?.slowSeconds ||
+      role >= Role.MANAGER ||
+      !this.#isSend(entry)
+    )
+      return;
+    const lastSent = Number(entry.timestampMillis);
+    this.#update({ lastSent });
+    this.source.records
+      .set(this.#lastSentKey, lastSent)
+      .catch(this.source.report);
+  }
+
+  /** The device keeps the last send, because the log does not say whether slow mode was on before a change of the policy. */
+  get #lastSentKey(): string {
+    return `last sent ${this.conversation}`;
   }
 
   #noteRoomMute({ what }: LogEntry): void {
@@ -132,7 +154,7 @@ class RightsWatch extends Cell<Rights> {
   }
 
   async #load(): Promise<void> {
-    const { client, user } = this.source;
+    const { client, user, records } = this.source;
     const { signal } = this.#following!;
     const load = ++this.#loads;
     const talk = client.conversation(this.conversation);
@@ -155,8 +177,18 @@ class RightsWatch extends Cell<Rights> {
       ]);
       const member = (found.member = members[0]);
       found.blocked = others?.people[0]?.contact?.blocked;
-      if (!this.#standing.info && (!member || info.policy?.slowSeconds))
-        found.lastSent = await this.#readRecent(info, signal);
+      const slow = info.policy?.slowSeconds;
+      const [logged, stored] = await Promise.all([
+        !this.#standing.info && (!member || slow)
+          ? this.#readRecent(info, signal)
+          : 0,
+        slow ? records.get<number>(this.#lastSentKey).catch(() => 0) : 0,
+      ]);
+      found.lastSent = Math.max(
+        logged ?? 0,
+        stored ?? 0,
+        this.#standing.lastSent ?? 0,
+      );
       const until = member ? Number(member.mutedUntilMillis) : this.#roomMute;
       found.mutedUntil = until < 0 ? Infinity : until;
     } catch (error) {
