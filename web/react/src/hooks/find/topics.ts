@@ -59,10 +59,22 @@ const topicsQuery =
         if (moved.user === user && ids.includes(moved.conversation)) reload();
       }),
     );
-    followLog(client, community, signal, reload, ({ what }) => {
-      if (what.case === "topicChanged") reload();
-    }).catch(report);
+    // The first read waits for the subscription, so that opening a group costs one request.
+    let started = false;
+    const subscribed = new Promise<void>((resolve) => {
+      const onStart = () => {
+        if (started) reload();
+        started = true;
+        resolve();
+      };
+      void followLog(client, community, signal, onStart, ({ what }) => {
+        if (what.case === "topicChanged") reload();
+      })
+        .catch(report)
+        .then(resolve);
+    });
     return async () => {
+      await subscribed;
       const { items } = await readPages(maxPages, async (after) => {
         const { topics, next } = await client.call(
           "listTopics",
