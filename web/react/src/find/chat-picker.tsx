@@ -6,10 +6,11 @@ import { Dialog } from "../dialog.js";
 import { useChatSearch } from "../hooks/find/chat-search.js";
 import { useChats, useClient } from "../hooks/index.js";
 import { useAction } from "../hooks/people/action.js";
+import { nameOf } from "../hooks/people/contact.js";
 import { Icon } from "../icon.js";
 import { PagedList } from "../paged-list.js";
 import { ErrorNote } from "../people/form.js";
-import { ChatLabel, PersonLabel, nameOf } from "./found-row.js";
+import { ChatLabel, PersonLabel } from "./found-row.js";
 import type { ChatPickerProps } from "./props.js";
 import { SearchField } from "./search-field.js";
 

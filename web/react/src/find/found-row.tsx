@@ -2,6 +2,7 @@ import { Online, type Chat, type Person } from "@quorate/client";
 import type { ReactNode } from "react";
 import { ChatAvatar, titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
+import { nameOf } from "../hooks/people/contact.js";
 import { findMatches } from "../search-matches.js";
 
 /** How much of a text is shown before its first match, and from there on, in characters. */
@@ -33,11 +34,6 @@ export function Highlight({
   }
   // The key replaces the whole element, because a page translator may have replaced its text nodes.
   return <span key={query + text}>{[...parts, text.slice(at, limit)]}</span>;
-}
-
-/** Returns the name under which the user knows somebody. */
-export function nameOf({ user, profile, contact }: Person): string {
-  return contact?.remark || profile?.name || user;
 }
 
 /** The avatar and the name of a chat, for the inside of a row. */

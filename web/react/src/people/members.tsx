@@ -9,6 +9,7 @@ import {
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { MenuItem } from "../dialog.js";
+import { SearchField } from "../find/search-field.js";
 import { useMembers } from "../hooks/members.js";
 import { useGroupActions } from "../hooks/people/group.js";
 import { useRights, type Action } from "../hooks/people/rights.js";
@@ -170,16 +171,11 @@ function MemberList({ conversation }: { conversation: string }): ReactNode {
   return (
     <>
       {(query !== undefined || members.items.length >= searchFrom) && (
-        <label className="qr-search">
-          <Icon name="search" />
-          <input
-            type="search"
-            aria-label={strings.searchMembers}
-            placeholder={strings.searchMembers}
-            value={query ?? ""}
-            onChange={({ target }) => setQuery(target.value)}
-          />
-        </label>
+        <SearchField
+          label={strings.searchMembers}
+          value={query ?? ""}
+          onChange={setQuery}
+        />
       )}
       <PagedList
         {...members}
