@@ -25,6 +25,10 @@ export function Dialog({
   const strings = useStrings();
   const ref = useRef<HTMLDialogElement>(null);
   const pressedBackdrop = useRef(false);
+  const [edited] = useState(() => new Set<HTMLInputElement>());
+  /** A stray click beside the dialog must not discard what the user has typed. */
+  const hasInput = () =>
+    [...edited].some((field) => field.isConnected && field.value !== "");
   useCloseOnBack(onClose);
   useLayoutEffect(() => {
     const dialog = ref.current!;
@@ -54,8 +58,12 @@ export function Dialog({
         event.stopPropagation();
         if (anchor) moveFocus(event, "button");
       }}
+      onInput={({ target }) => {
+        const field = target as HTMLInputElement;
+        if (/^text/.test(field.type)) edited.add(field);
+      }}
       onPointerDown={({ target }) =>
-        (pressedBackdrop.current = target === ref.current)
+        (pressedBackdrop.current = target === ref.current && !hasInput())
       }
       onClick={({ target }) =>
         (anchor || (pressedBackdrop.current && target === ref.current)) &&

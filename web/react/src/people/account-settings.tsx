@@ -1,5 +1,5 @@
 import { Audience, Befriend, type Device } from "@quorate/client";
-import { useState, type ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import {
   useDevices,
@@ -7,6 +7,8 @@ import {
   type ProfileChanges,
 } from "../hooks/people/account.js";
 import { useAction } from "../hooks/people/action.js";
+import { useSession } from "../hooks/provider.js";
+import type { Session } from "../hooks/session.js";
 import { Icon, IconButton } from "../icon.js";
 import {
   Button,
@@ -27,12 +29,21 @@ export function AccountSettings(): ReactNode {
   );
 }
 
+/** What the user has typed outlives the form, which a switch of tabs unmounts. */
+const unsaved = new WeakMap<Session, ProfileChanges>();
+
 function ProfileForm(): ReactNode {
   const { strings } = useConfig();
   const { person, save } = useOwnProfile();
   const { busy, error, run } = useAction();
-  const [changes, setChanges] = useState<ProfileChanges>({});
+  const session = useSession();
+  const [changes, setChanges] = useState<ProfileChanges>(
+    unsaved.get(session) ?? {},
+  );
   const [saved, setSaved] = useState<ProfileChanges>();
+  useEffect(() => {
+    unsaved.set(session, saved === changes ? {} : changes);
+  }, [session, saved, changes]);
   const [seen, setSeen] = useState(person);
   // The saved values stand in until the cluster has sent the new profile.
   if (seen !== person) {
@@ -55,7 +66,10 @@ function ProfileForm(): ReactNode {
       onSubmit={(event) => {
         event.preventDefault();
         run(
-          () => save(changes),
+          async () => {
+            await save(changes);
+            if (unsaved.get(session) === changes) unsaved.delete(session);
+          },
           () => setSaved(changes),
         );
       }}

@@ -101,6 +101,7 @@ function FriendList(): ReactNode {
       more={lists.some((list) => list.more)}
       error={lists.find((list) => list.error)?.error}
       loadMore={() => lists.forEach((list) => list.loadMore())}
+      reload={() => lists.forEach((list) => list.reload())}
       empty={strings.noFriends}
       keyOf={({ key }) => key}
     >
