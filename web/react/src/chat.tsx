@@ -15,7 +15,7 @@ import {
 } from "./navigation.js";
 import { RequestBadge } from "./people/badges.js";
 import { Profiles } from "./people/profiles.js";
-import { ChatRoot, type ChatRootProps } from "./root.js";
+import { Root, type ChatRootProps } from "./root.js";
 import { SidebarViews, type SidebarView } from "./sidebar.js";
 
 /** The props of `Chat`. */
@@ -27,14 +27,26 @@ export interface ChatProps extends Omit<ChatRootProps, "children"> {
   header?: ReactNode;
   /** Shown below the chat list. */
   footer?: ReactNode;
+  /** The sidebar's tabs beside the chat list. With none, it has no tab bar. Default: all. */
+  tabs?: readonly ("threads" | "mentions" | "contacts" | "settings")[];
 }
 
 /** A complete messenger that fills its parent. If that is narrow, it shows either the list or a conversation. */
 export function Chat(props: ChatProps): ReactNode {
+  const { backButton = true, header, footer } = props;
+  // These may have the app's button to sign in again.
+  const {
+    whenSignedOut = (
+      <>
+        {header}
+        {footer}
+      </>
+    ),
+  } = props;
   return (
-    <ChatRoot {...props}>
+    <Root {...props} backButton={backButton} whenSignedOut={whenSignedOut}>
       <Layout {...props} />
-    </ChatRoot>
+    </Root>
   );
 }
 
@@ -43,13 +55,16 @@ function Layout({
   onConversationChange,
   header,
   footer,
+  tabs,
 }: ChatProps): ReactNode {
   const { strings, Contacts, AccountSettings } = useConfig();
   const [chosen, setChosen] = useState<{ id: string; at?: MessageTarget }>({
     id: "",
   });
   const open = conversation ?? chosen.id;
-  const navigate = useChatHistory(open, conversation !== undefined, () =>
+  const controlled = conversation !== undefined;
+  const closable = !controlled || !!onConversationChange;
+  const navigate = useChatHistory(closable ? open : "", controlled, () =>
     select(""),
   );
   const select = useStable((id: string, at?: MessageTarget): void => {
@@ -103,7 +118,12 @@ function Layout({
         <div className="qr-layout" data-open={open !== ""}>
           <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>
             <Guard>{header}</Guard>
-            <SidebarViews views={views} />
+            <SidebarViews
+              views={views.filter(
+                ({ key }, index) =>
+                  index === 0 || !tabs || tabs.some((tab) => tab === key),
+              )}
+            />
             <Guard>{footer}</Guard>
           </nav>
           {open ? (

@@ -6,9 +6,11 @@ import { MessageBoundary } from "./message/boundary.js";
 export function Failure({
   text,
   onRetry,
+  children,
 }: {
   text: string;
   onRetry: () => void;
+  children?: ReactNode;
 }): ReactNode {
   const strings = useStrings();
   return (
@@ -17,6 +19,7 @@ export function Failure({
       <button type="button" className="qr-button" onClick={onRetry}>
         {strings.retry}
       </button>
+      {children}
     </div>
   );
 }
@@ -24,9 +27,12 @@ export function Failure({
 /** Keeps a component that throws from blanking the page. It renders again when `version` changes, or when the user asks. */
 export function Guard({
   version,
+  essential,
   children,
 }: {
   version?: unknown;
+  /** Shown with the failure: controls that the user must not lose. */
+  essential?: ReactNode;
   children: ReactNode;
 }): ReactNode {
   const strings = useStrings();
@@ -39,7 +45,9 @@ export function Guard({
         <Failure
           text={strings.cannotShow}
           onRetry={() => setAttempt(attempt + 1)}
-        />
+        >
+          {essential}
+        </Failure>
       }
     >
       {children}

@@ -33,6 +33,7 @@ import { LocaleContext, useSession } from "./hooks/provider.js";
 import { isSignedOut } from "./hooks/session.js";
 import { IconButton } from "./icon.js";
 import { en, type Strings } from "./locales/en.js";
+import { withDefaults } from "./locales/translation.js";
 import { zh } from "./locales/zh.js";
 import { refuseDrop } from "./media/drop.js";
 import { MediaProvider } from "./media/host.js";
@@ -71,8 +72,10 @@ export interface ChatRootProps extends CallSettings {
    * so readers contact no host. By default the user's messages have none.
    */
   linkPreview?: LoadLinkPreview;
-  /** Whether the browser's Back button closes dialogs, panels and the chat. Turn it off in an embedded widget. Default: true. */
+  /** Whether the browser's Back button closes dialogs, panels and the chat. Default: true in `Chat`, and false in `ChatRoot`. */
   backButton?: boolean;
+  /** Replaces the content after the user's login was ended. Default: in `Chat` its header and footer. */
+  whenSignedOut?: ReactNode;
   className?: string;
   children?: ReactNode;
 }
@@ -100,7 +103,20 @@ const bannerDelayMillis = 2000;
 const toastMillis = 10_000;
 
 /** Gives the components inside it their theme and language, shows errors, and tells the cluster when the page is hidden. */
-export function ChatRoot({
+export function ChatRoot({ children, ...props }: ChatRootProps): ReactNode {
+  // It may be a widget on a page that has its own history and its own call screens.
+  const calls = props.calls ?? !!props.callMedia;
+  return (
+    <Root {...props} calls={calls}>
+      <Profiles>
+        <Guard>{children}</Guard>
+      </Profiles>
+    </Root>
+  );
+}
+
+/** What `ChatRoot` and `Chat` share. */
+export function Root({
   theme,
   dir,
   strings,
@@ -109,7 +125,8 @@ export function ChatRoot({
   mediaUrl,
   uploadAvatar,
   linkPreview,
-  backButton = true,
+  backButton = false,
+  whenSignedOut,
   calls,
   callMedia,
   className = "",
@@ -124,7 +141,7 @@ export function ChatRoot({
     () => ({
       ...defaults,
       ...components,
-      strings: { ...(chinese ? zh : en), ...strings },
+      strings: withDefaults(strings, chinese ? zh : en),
       formats,
       reactions,
       backButton,
@@ -160,16 +177,24 @@ export function ChatRoot({
         onDragOver={refuseDrop}
         onDrop={refuseDrop}
       >
-        <ConnectionBanner />
-        {!hidden && <CallHost />}
-        {!hidden && (
-          <MediaProvider>
-            <Profiles>
+        <Guard>
+          <ConnectionBanner />
+        </Guard>
+        {hidden ? (
+          <Guard>{whenSignedOut}</Guard>
+        ) : (
+          <>
+            <Guard>
+              <CallHost />
+            </Guard>
+            <MediaProvider>
               <Guard>{children}</Guard>
-            </Profiles>
-          </MediaProvider>
+            </MediaProvider>
+          </>
         )}
-        <ErrorToast />
+        <Guard>
+          <ErrorToast />
+        </Guard>
       </div>
     </ConfigContext.Provider>
   );

@@ -1,5 +1,11 @@
 // The ways in which an app can set up `Chat`, for the tests of navigation and of failing components.
-import { Chat, type ChatProps, type Components } from "@quorate/react";
+import {
+  Chat,
+  ChatRoot,
+  ConversationView,
+  type ChatProps,
+  type Components,
+} from "@quorate/react";
 import {
   useEffect,
   useMemo,
@@ -14,6 +20,10 @@ export interface Setup {
   /** Who knows the open chat: `Chat`, the app's state, or a router. */
   owner: "kit" | "state" | "hash" | "router";
   backButton?: boolean;
+  tabs?: ChatProps["tabs"];
+  footer?: string;
+  /** Shows only this conversation, in a `ChatRoot`. */
+  widget?: string;
   /** These components throw. */
   broken?: (keyof Components)[];
 }
@@ -67,7 +77,12 @@ function Broken(): ReactNode {
   throw new Error("broken on purpose");
 }
 
-export function ChatWithSetup({ owner, backButton, broken }: Setup): ReactNode {
+export function ChatWithSetup({
+  owner,
+  broken,
+  widget,
+  ...props
+}: Setup): ReactNode {
   const [conversation, onConversationChange] = useState("");
   const routes = {
     kit: {},
@@ -79,7 +94,12 @@ export function ChatWithSetup({ owner, backButton, broken }: Setup): ReactNode {
     () => Object.fromEntries(broken?.map((name) => [name, Broken]) ?? []),
     [broken],
   );
-  return (
-    <Chat {...routes[owner]} backButton={backButton} components={components} />
-  );
+  if (widget)
+    return (
+      <ChatRoot>
+        <div data-conversation={widget} />
+        <ConversationView conversation={widget} />
+      </ChatRoot>
+    );
+  return <Chat {...routes[owner]} {...props} components={components} />;
 }

@@ -10,6 +10,7 @@ import type { SavedCall } from "../hooks/calls/active-call.js";
 import { useCallMedia, useCalls } from "../hooks/calls/calls.js";
 import { Cell } from "../hooks/cell.js";
 import { useSession } from "../hooks/provider.js";
+import { IconButton } from "../icon.js";
 import { useTone } from "./ring.js";
 
 /** The mounted roots, each with its session. */
@@ -39,8 +40,8 @@ export function CallHost(): ReactNode {
 }
 
 function Screens(): ReactNode {
-  const { IncomingCall, CallScreen } = useConfig();
-  const { incoming, current } = useCalls();
+  const { strings, IncomingCall, CallScreen } = useConfig();
+  const { incoming, current, hangUp } = useCalls();
   const [call] = incoming;
   useTone(current?.phase === "ringing" ? "outgoing" : undefined);
   useResumeAfterReload();
@@ -52,7 +53,16 @@ function Screens(): ReactNode {
         </Guard>
       )}
       {current && (
-        <Guard>
+        <Guard
+          essential={
+            <IconButton
+              icon="hangUp"
+              className="qr-call-end"
+              label={strings.callHangUp}
+              onClick={hangUp}
+            />
+          }
+        >
           <CallScreen call={current} />
         </Guard>
       )}

@@ -20,7 +20,7 @@ export interface CallSettings {
   callMedia?: CallMedia;
   /**
    * True offers calls even without `callMedia`, and so without sound. False also hides incoming calls, for an app
-   * with its own call screens. Default: incoming calls ring, and users can start calls if there is `callMedia`.
+   * with its own call screens. Default: true if there is `callMedia`. Without it, `Chat` only shows incoming calls.
    */
   calls?: boolean;
 }

@@ -11,12 +11,21 @@ const volume = 0.12;
 /** A beep that starts or stops at once would click. */
 const fadeSeconds = 0.02;
 
+/** A call must still work where the browser has no audio, or refuses one more context. */
+function openAudio(): AudioContext | undefined {
+  try {
+    return new AudioContext();
+  } catch {
+    return undefined;
+  }
+}
+
 /** Plays a tone while it is named. It is one looped buffer, which needs no timer in a hidden tab. */
 export function useTone(name: keyof typeof tones | undefined): void {
   useEffect(() => {
-    if (!name || typeof AudioContext === "undefined") return;
+    const context = name && openAudio();
+    if (!context) return;
     const { hz, beeps, length, period } = tones[name];
-    const context = new AudioContext();
     const rate = context.sampleRate;
     const buffer = context.createBuffer(1, period * rate, rate);
     const beep = Float32Array.from({ length: length * rate }, (_, i) => {
