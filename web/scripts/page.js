@@ -34,6 +34,6 @@ await build({
   target: "es2022",
   lineLimit: 200,
   banner: {
-    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), and React, virtua, react-markdown and their dependencies (MIT and ISC).',
+    js: '// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), React, virtua, react-markdown, yet-another-react-lightbox and their dependencies (MIT and ISC), and emoji names from Emojibase (MIT) and Unicode CLDR (Unicode-3.0).',
   },
 });

@@ -33,5 +33,11 @@ describe.runIf(installed("openapi-python-client"))(
       );
       expect(output).toMatch(/^ok$/m);
     });
+
+    test.runIf(installed("ruff"))("its test program passes ruff", async () => {
+      expect(await shell("ruff check --no-cache test/python", web)).toContain(
+        "All checks passed",
+      );
+    });
   },
 );
