@@ -86,15 +86,17 @@ function Layout({
     const left = previous.current;
     previous.current = open;
     if (open || !left) return;
-    const row = `[data-conversation="${CSS.escape(communityOf(left) ?? left)}"]`;
+    const all = (selector: string) => [
+      ...sidebar.current!.querySelectorAll<HTMLElement>(selector),
+    ];
+    const rows = all("[data-conversation]").filter(
+      ({ dataset }) => dataset.conversation === (communityOf(left) ?? left),
+    );
     // A covered element does not take the focus.
-    for (const selector of [row, ".qr-list"])
-      for (const element of sidebar.current!.querySelectorAll<HTMLElement>(
-        selector,
-      )) {
-        element.focus({ preventScroll: true });
-        if (element === document.activeElement) return;
-      }
+    for (const element of [...rows, ...all(".qr-list")]) {
+      element.focus({ preventScroll: true });
+      if (element === document.activeElement) return;
+    }
   }, [open]);
   const views: SidebarView[] = [
     ...useFindViews(communityOf(open) ?? open, select),

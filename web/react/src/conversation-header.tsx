@@ -4,13 +4,8 @@ import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { Menu, MenuItem } from "./dialog.js";
 import { useChatFields } from "./hooks/chats.js";
-import {
-  useConnection,
-  useName,
-  usePerson,
-  useRights,
-  useTyping,
-} from "./hooks/index.js";
+import { useConnection, useName, usePerson, useTyping } from "./hooks/index.js";
+import { useRights } from "./hooks/people/rights.js";
 import { useSession } from "./hooks/provider.js";
 import { IconButton } from "./icon.js";
 import { useNavigation } from "./navigation.js";

@@ -4,6 +4,7 @@ import { Guard } from "./guard.js";
 import { useCloseOnBack } from "./history.js";
 import { Icon, IconButton, type IconName } from "./icon.js";
 import { moveFocus } from "./keyboard.js";
+import { showModal } from "./layout.js";
 
 interface DialogProps {
   label: string;
@@ -32,7 +33,7 @@ export function Dialog({
   useCloseOnBack(onClose);
   useLayoutEffect(() => {
     const dialog = ref.current!;
-    dialog.showModal();
+    const close = showModal(dialog);
     dialog
       .querySelector<HTMLElement>(".qr-field input, .qr-search input")
       ?.focus();
@@ -41,7 +42,7 @@ export function Dialog({
     addEventListener("resize", move);
     return () => {
       removeEventListener("resize", move);
-      dialog.close();
+      close();
     };
   }, [anchor]);
   return (

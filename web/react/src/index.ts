@@ -1,38 +1,9 @@
 "use client";
 
+// Only `export *` belongs here. When an app imports a name through a named re-export, esbuild puts
+// everything that this file exports and an on-demand screen uses into the first load.
 export * from "./hooks/index.js";
-
-export { Avatar } from "./avatar.js";
-export { Chat, type ChatProps } from "./chat.js";
-export { ChatList, ChatRow, type ChatListProps } from "./chat-list.js";
-export { Composer } from "./composer.js";
-export { useStrings, type Components } from "./config.js";
-export { ConversationHeader } from "./conversation-header.js";
-export {
-  ConversationView,
-  type ConversationViewProps,
-} from "./conversation-view.js";
-export { denialText, errorText } from "./error-text.js";
-export { en, type Strings } from "./locales/en.js";
-export { zh } from "./locales/zh.js";
-export { Attachment } from "./message/attachment.js";
-export { MessageContent } from "./message/content.js";
-export { Markdown } from "./message/markdown.js";
-export { MessageView } from "./message/view.js";
-export { MessageList, type MessageListProps } from "./message-list/list.js";
-export { NewChat } from "./new-chat.js";
-export { ChatRoot, type ChatRootProps } from "./root.js";
-export { Search, type SearchProps } from "./search.js";
-export { Thread, type ThreadProps } from "./thread.js";
-export type * from "./props.js";
-export { useCloseOnBack } from "./history.js";
-export {
-  useNavigation,
-  type MessageTarget,
-  type Navigation,
-  type SidePanel,
-} from "./navigation.js";
-
+export * from "./core.js";
 export * from "./actions/components.js";
 export type * from "./actions/props.js";
 export * from "./calls/components.js";

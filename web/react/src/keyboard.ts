@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from "react";
+import { scrollIntoView } from "./layout.js";
 
 /** Reports whether a key belongs to an input method. Safari ends the composition before its Enter, and marks the key only by code 229. */
 export function isComposing({ nativeEvent }: KeyboardEvent): boolean {
@@ -25,5 +26,5 @@ export function moveFocus(event: KeyboardEvent, selector: string): void {
   if (!next) return;
   event.preventDefault();
   next.focus({ preventScroll: true });
-  next.scrollIntoView({ block: "nearest" });
+  scrollIntoView(next);
 }

@@ -2,6 +2,43 @@ import { useEffect, useState, type ComponentType, type ReactNode } from "react";
 import { useStrings } from "./config.js";
 import { Dialog } from "./dialog.js";
 import { Failure, Guard } from "./guard.js";
+import { useConnection } from "./hooks/connection.js";
+import { hasLayout } from "./layout.js";
+import type * as screens from "./screens.js";
+
+type Screens = Omit<typeof screens, "scalePhoto">;
+
+/** Loads the chunk with the rarely used screens. */
+export const loadScreens = (): Promise<typeof screens> =>
+  import("./screens.js");
+
+/** Returns a component of screens.ts, which is loaded on demand. */
+export function screen<Name extends keyof Screens>(name: Name): Screens[Name] {
+  const load = async () => (await loadScreens())[name] as ComponentType<object>;
+  return onDemand(load) as Screens[Name];
+}
+
+/** The first chats and messages load before this. */
+const prefetchMillis = 2000;
+
+/**
+ * Loads the on-demand screens in the background, so that they open without a connection too.
+ * It waits for a connection, because a browser may remember a failed import until the next reload.
+ */
+export function usePrefetch(): void {
+  const connected = useConnection().status === "connected";
+  useEffect(() => {
+    const { connection } = navigator as { connection?: { saveData?: boolean } };
+    if (!connected || connection?.saveData || !hasLayout()) return;
+    const prefetch = () =>
+      loadScreens()
+        .then(() => import("./media/gallery.js"))
+        .then(() => import("./compose/emoji-picker.js"))
+        .catch(() => {}); // a screen reports the failure when it is opened
+    const timer = setTimeout(() => void prefetch(), prefetchMillis);
+    return () => clearTimeout(timer);
+  }, [connected]);
+}
 
 /**
  * Returns a component whose code is loaded when it is first rendered. Unlike `React.lazy`, it

@@ -1,9 +1,10 @@
 import { useEffect, useRef, type ReactNode } from "react";
-import { Virtualizer, type VirtualizerHandle } from "virtua";
+import type { VirtualizerHandle } from "virtua";
 import { useStrings } from "./config.js";
 import { errorText } from "./error-text.js";
 import { Guard } from "./guard.js";
 import { moveFocus } from "./keyboard.js";
+import { VirtualList } from "./virtual-list.js";
 
 interface PagedListProps<T> {
   label: string;
@@ -76,8 +77,8 @@ export function PagedList<T>({
         moveFocus(event, "button:enabled:not(.qr-row-menu)")
       }
     >
-      <Virtualizer
-        ref={list}
+      <VirtualList
+        handle={list}
         as="ul"
         item="li"
         data={items}
@@ -89,7 +90,7 @@ export function PagedList<T>({
             <Guard version={item}>{children(item)}</Guard>
           </div>
         )}
-      </Virtualizer>
+      </VirtualList>
       <p className="qr-hint" role="status">
         {error
           ? errorText(error, strings)

@@ -42,6 +42,7 @@ import { MessageContent } from "./message/content.js";
 import { Markdown } from "./message/markdown.js";
 import { MessageView } from "./message/view.js";
 import { NewChat } from "./new-chat.js";
+import { usePrefetch } from "./on-demand.js";
 import { Profiles } from "./people/profiles.js";
 import { useToday } from "./today.js";
 
@@ -166,6 +167,7 @@ export function Root({
     ],
   );
   useForeground();
+  usePrefetch();
   const hidden = isSignedOut(useConnection().error);
   return (
     <ConfigContext.Provider value={config}>

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { useStrings } from "./config.js";
 import { duration } from "./formats.js";
-import { useAttachments, type Attachments } from "./hooks/media/index.js";
+import { useAttachments, type Attachments } from "./hooks/media/attachments.js";
 import { useSession } from "./hooks/provider.js";
 import { useStable } from "./hooks/resource.js";
 import { IconButton } from "./icon.js";

@@ -1,5 +1,5 @@
 // The defaults of the replaceable components for writing a message.
-import { onDemand } from "../on-demand.js";
+import { onDemand, screen } from "../on-demand.js";
 
 /** Lets the user find and choose an emoji. Its code and data are loaded on demand. */
 export const EmojiPicker = /* @__PURE__ */ onDemand(
@@ -7,19 +7,13 @@ export const EmojiPicker = /* @__PURE__ */ onDemand(
 );
 
 /** Sets the lifetime of a conversation's new messages, or of the user's next one. */
-export const DisappearingDialog = /* @__PURE__ */ onDemand(
-  async () => (await import("./disappearing-dialog.js")).DisappearingDialog,
-);
+export const DisappearingDialog = /* @__PURE__ */ screen("DisappearingDialog");
 
 /** Asks when to send a composer's draft. */
-export const ScheduleDialog = /* @__PURE__ */ onDemand(
-  async () => (await import("./schedule-dialog.js")).ScheduleDialog,
-);
+export const ScheduleDialog = /* @__PURE__ */ screen("ScheduleDialog");
 
 /** Lists the user's scheduled messages, to send now, change or delete. */
-export const ScheduledList = /* @__PURE__ */ onDemand(
-  async () => (await import("./scheduled-list.js")).ScheduledList,
-);
+export const ScheduledList = /* @__PURE__ */ screen("ScheduledList");
 
 export { LinkPreviewCard } from "./link-preview-card.js";
 export { MentionPicker } from "./mention-picker.js";

@@ -94,7 +94,7 @@ export function EmojiPicker({
               value={query}
               onChange={({ target }) => {
                 setQuery(target.value);
-                list.current?.scrollTo(0, 0);
+                if (list.current) list.current.scrollTop = 0;
               }}
               onKeyDown={onSearchKey}
             />

@@ -13,9 +13,11 @@ import { useMentionSuggestions } from "../hooks/compose/mentions.js";
 import type { ComposerState } from "../hooks/composer.js";
 import { IconButton } from "../icon.js";
 import { isComposing } from "../keyboard.js";
+import { hasLayout } from "../layout.js";
 
 /** On a touch screen Enter begins a new line, and the focus would bring up the keyboard. */
-export const isTouchScreen = () => matchMedia("(pointer: coarse)").matches;
+export const isTouchScreen = () =>
+  hasLayout() && matchMedia("(pointer: coarse)").matches;
 
 /** The text field of a composer, with the pickers for mentions and emoji. */
 export function Input({
@@ -129,7 +131,7 @@ export function Input({
 }
 
 function fitHeight(input: HTMLTextAreaElement | null): void {
-  if (!input || CSS.supports("field-sizing", "content")) return;
+  if (!input || !hasLayout() || CSS.supports("field-sizing", "content")) return;
   input.style.height = "";
   if (input.value) input.style.height = `${input.scrollHeight}px`;
 }

@@ -1,5 +1,6 @@
 import { useEffect, type ReactNode } from "react";
 import { useConfig } from "../config.js";
+import { scrollIntoView } from "../layout.js";
 import type { MentionPickerProps } from "./props.js";
 
 /** The members who match a mention that is being typed. */
@@ -11,9 +12,7 @@ export function MentionPicker({
 }: MentionPickerProps): ReactNode {
   const { strings, Avatar } = useConfig();
   useEffect(() => {
-    document
-      .getElementById(`${id}-${active}`)
-      ?.scrollIntoView({ block: "nearest" });
+    scrollIntoView(document.getElementById(`${id}-${active}`));
   }, [id, active]);
   return (
     <div

@@ -15,8 +15,10 @@ import {
 import Zoom from "yet-another-react-lightbox/plugins/zoom";
 import { useConfig } from "../config.js";
 import { errorText } from "../error-text.js";
-import { useClient, useFileLink, usePhotos } from "../hooks/index.js";
+import { useClient, useFileLink } from "../hooks/index.js";
+import { usePhotos } from "../hooks/media/photos.js";
 import { Icon } from "../icon.js";
+import { showModal } from "../layout.js";
 import { isLong } from "../message/attachment.js";
 import { SenderName } from "../message/sender.js";
 import { Link } from "../message/text.js";
@@ -77,10 +79,7 @@ export function Gallery({
 
   // A dialog is above the kit's other dialogs, and has its theme.
   const [dialog, setDialog] = useState<HTMLDialogElement | null>(null);
-  useLayoutEffect(() => {
-    dialog?.showModal();
-    return () => dialog?.close();
-  }, [dialog]);
+  useLayoutEffect(() => (dialog ? showModal(dialog) : undefined), [dialog]);
   const [failure, setFailure] = useState<unknown>();
   const problem = failure ?? error;
   return (

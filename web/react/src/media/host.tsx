@@ -9,13 +9,14 @@ import { Guard } from "../guard.js";
 import { useCloseOnBack } from "../history.js";
 import type { ScalePhoto } from "../hooks/media/photo.js";
 import { useSession } from "../hooks/provider.js";
+import { loadScreens } from "../on-demand.js";
 import { MediaContext, type MediaHost } from "./context.js";
 import { Playback } from "./playback.js";
 import type { GalleryProps } from "./props.js";
 
 /** If this code cannot be loaded, photos are still stripped. */
 const scale: ScalePhoto = async (...photo) =>
-  (await import("./scale.js")).scalePhoto(...photo);
+  (await loadScreens()).scalePhoto(...photo);
 
 /** Holds the gallery and the playing voice message above the list, which unmounts rows as it scrolls. */
 export function MediaProvider({

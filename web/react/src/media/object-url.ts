@@ -21,7 +21,7 @@ export function useObjectUrl(content?: FileContent): string | undefined {
     make().catch(() => {}); // sending reports a file that cannot be read
     return () => {
       mounted = false;
-      URL.revokeObjectURL(url);
+      if (url) URL.revokeObjectURL(url);
     };
   }, [content]);
   return made && made.content === content ? made.url : undefined;

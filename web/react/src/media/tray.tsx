@@ -1,7 +1,8 @@
 import { textOf } from "@quorate/client";
 import { useRef, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
-import { useAttachments, type PendingFile } from "../hooks/media/index.js";
+import { useAttachments } from "../hooks/media/attachments.js";
+import type { PendingFile } from "../hooks/media/pending-files.js";
 import { isReady, maxPendingFiles } from "../hooks/media/pending-files.js";
 import { Icon, IconButton } from "../icon.js";
 import { LocalAudio } from "../message/player.js";

@@ -1,5 +1,6 @@
 import { Preset, type Chat, type TimelineTarget } from "@quorate/client";
 import {
+  forwardRef,
   memo,
   useCallback,
   useEffect,
@@ -9,20 +10,17 @@ import {
   type KeyboardEvent,
   type ReactNode,
 } from "react";
-import { Virtualizer, type CustomContainerComponentProps } from "virtua";
+import type { CustomContainerComponentProps } from "virtua";
 import { useConfig, useStrings } from "../config.js";
 import { useChatFields } from "../hooks/chats.js";
-import {
-  useChat,
-  useMarkRead,
-  useMessages,
-  useNotices,
-  useSelection,
-} from "../hooks/index.js";
+import { useNotices } from "../hooks/actions/notices.js";
+import { useSelection } from "../hooks/actions/selection.js";
+import { useChat, useMarkRead, useMessages } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { useResource, useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
 import { moveFocus, onEscape } from "../keyboard.js";
+import { VirtualList } from "../virtual-list.js";
 import { Announcer } from "./announcer.js";
 import { noticesBefore } from "./notice-runs.js";
 import { usePosition } from "./positions.js";
@@ -193,8 +191,8 @@ const OpenList = memo(function OpenList({
         {rows.length === 0 && notices.length > 0 && (
           <Notices notices={notices} />
         )}
-        <Virtualizer
-          ref={scroll.list}
+        <VirtualList
+          handle={scroll.list}
           as={Rows}
           data={rows}
           shift={scroll.shift}
@@ -228,7 +226,7 @@ const OpenList = memo(function OpenList({
               onOpenThread: onOpenThread && openThread,
             });
           }}
-        </Virtualizer>
+        </VirtualList>
       </div>
       {rows.length > 0 && hint && <p className="qr-banner">{hint}</p>}
       {selected && (
@@ -257,9 +255,15 @@ const OpenList = memo(function OpenList({
 });
 
 /** The virtualiser turns clicks off while it scrolls, which is all the time during a stream. This leaves them on. */
-function Rows({ style, ...props }: CustomContainerComponentProps): ReactNode {
-  return <div {...props} style={{ ...style, pointerEvents: undefined }} />;
-}
+const Rows = forwardRef<HTMLDivElement, CustomContainerComponentProps>(
+  function Rows({ style, children }, ref) {
+    return (
+      <div ref={ref} style={{ ...style, pointerEvents: undefined }}>
+        {children}
+      </div>
+    );
+  },
+);
 
 function UnreadCount({ conversation }: { conversation: string }): ReactNode {
   const strings = useStrings();

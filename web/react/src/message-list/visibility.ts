@@ -11,10 +11,13 @@ const threshold = [0, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.35, 0.5];
 
 /** Reports the messages that have been on screen in a visible page. */
 export class VisibilityTracker {
-  readonly #observer = new IntersectionObserver(
-    (entries) => this.#update(entries),
-    { threshold },
-  );
+  /** jsdom has none. There, every rendered row counts as on screen. */
+  readonly #observer =
+    typeof IntersectionObserver === "undefined"
+      ? undefined
+      : new IntersectionObserver((entries) => this.#update(entries), {
+          threshold,
+        });
   readonly #messages = new Map<Element, () => Message>();
   /** The unreported rows in the viewport, and whether each was visible at the last check. */
   readonly #candidates = new Map<Element, boolean>();
@@ -29,19 +32,23 @@ export class VisibilityTracker {
   /** Watches a row until it was seen, or until the returned function is called. */
   observe(row: Element, message: () => Message): () => void {
     this.#messages.set(row, message);
-    this.#observer.observe(row);
+    if (this.#observer) this.#observer.observe(row);
+    else {
+      this.#candidates.set(row, false);
+      this.#schedule();
+    }
     return () => this.#forget(row);
   }
 
   close(): void {
-    this.#observer.disconnect();
+    this.#observer?.disconnect();
     if (this.#reports.cancel()) this.#report();
     clearTimeout(this.#timer);
     document.removeEventListener("visibilitychange", this.#onVisibilityChange);
   }
 
   #forget(row: Element): void {
-    this.#observer.unobserve(row);
+    this.#observer?.unobserve(row);
     this.#messages.delete(row);
     this.#candidates.delete(row);
   }

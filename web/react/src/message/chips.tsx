@@ -1,11 +1,9 @@
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { UnreadMarks } from "../find/unread-marks.js";
-import {
-  useMessageActions,
-  useRights,
-  useThreadUnread,
-} from "../hooks/index.js";
+import { useThreadUnread } from "../hooks/find/threads.js";
+import { useMessageActions } from "../hooks/index.js";
+import { useRights } from "../hooks/people/rights.js";
 import { Icon } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
 

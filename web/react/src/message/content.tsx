@@ -1,7 +1,8 @@
 import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
-import { isMarkdown, linkPreviewOf, sourceOf } from "../hooks/index.js";
+import { linkPreviewOf } from "../hooks/compose/link-preview.js";
+import { isMarkdown, sourceOf } from "../hooks/index.js";
 import { albumOf } from "../media/album.js";
 import { findLinks } from "./links.js";
 import { PollView } from "./poll.js";

@@ -10,6 +10,7 @@ import { useStrings } from "../config.js";
 import { duration } from "../formats.js";
 import type { FileContent } from "../hooks/media/content.js";
 import { IconButton } from "../icon.js";
+import { hasLayout } from "../layout.js";
 import { useMediaHost } from "../media/context.js";
 import { useObjectUrl } from "../media/object-url.js";
 import { pauseOthers, type Track } from "../media/playback.js";
@@ -73,7 +74,7 @@ export function AudioPlayer({
   const ref = useRef<HTMLDivElement>(null);
   const current = playback.isCurrent(id);
   useEffect(() => {
-    if (!current || !ref.current) return;
+    if (!current || !ref.current || !hasLayout()) return;
     const observer = new IntersectionObserver((entries) =>
       playback.setOnScreen(id, entries.at(-1)!.isIntersecting),
     );

@@ -2,7 +2,7 @@ import type { Poll } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Confirm } from "../dialog.js";
-import { usePoll } from "../hooks/index.js";
+import { usePoll } from "../hooks/actions/poll.js";
 import { Icon } from "../icon.js";
 import type { MessageContentProps } from "../props.js";
 

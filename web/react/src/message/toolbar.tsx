@@ -1,11 +1,8 @@
 import { useRef, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Confirm, Menu, MenuItem } from "../dialog.js";
-import {
-  sourceOf,
-  useAllowedActions,
-  useMessageActions,
-} from "../hooks/index.js";
+import { useAllowedActions } from "../hooks/actions/allowed.js";
+import { sourceOf, useMessageActions } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { IconButton, type IconName } from "../icon.js";
 import type { MessageViewProps } from "../props.js";

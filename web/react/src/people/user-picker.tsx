@@ -12,6 +12,7 @@ import { useName } from "../hooks/people.js";
 import { nameOf } from "../hooks/people/contact.js";
 import { useUserSuggestions } from "../hooks/people/suggestions.js";
 import { IconButton } from "../icon.js";
+import { scrollIntoView } from "../layout.js";
 import type { UserPickerProps } from "./props.js";
 
 /** Latin, Chinese and Arabic commas. */
@@ -48,7 +49,7 @@ export function UserPicker({
     });
   const active = Math.min(moved ?? (query ? 0 : -1), options.length - 1);
   useEffect(() => {
-    document.getElementById(id + active)?.scrollIntoView({ block: "nearest" });
+    scrollIntoView(document.getElementById(id + active));
   }, [id, active]);
 
   const add = (users: string[], rest = "") => {

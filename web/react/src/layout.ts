@@ -1,0 +1,36 @@
+// Apps test their pages in jsdom, which has no layout and no modal dialogs. The kit runs there without a setup file.
+
+/** Reports whether elements have sizes. A test's stub of ResizeObserver does not give them any. */
+export function hasLayout(): boolean {
+  return (
+    typeof ResizeObserver !== "undefined" &&
+    !navigator.userAgent.includes("jsdom")
+  );
+}
+
+/** Scrolls as little as needed to show an element. */
+export function scrollIntoView(element: Element | null): void {
+  element?.scrollIntoView?.({ block: "nearest" });
+}
+
+/** Opens a modal dialog, and returns a function that closes it. */
+export function showModal(dialog: HTMLDialogElement): () => void {
+  if (typeof dialog.showModal === "function") {
+    dialog.showModal();
+    return () => dialog.close();
+  }
+  const opener = document.activeElement as HTMLElement | null;
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "Escape") return;
+    event.stopPropagation();
+    dialog.dispatchEvent(new Event("cancel"));
+  };
+  dialog.open = true;
+  dialog.querySelector("button")?.focus();
+  dialog.addEventListener("keydown", onKeyDown);
+  return () => {
+    dialog.removeEventListener("keydown", onKeyDown);
+    dialog.open = false;
+    opener?.focus();
+  };
+}
