@@ -4,7 +4,7 @@ import reactHooks from "eslint-plugin-react-hooks";
 import ts from "typescript-eslint";
 
 export default defineConfig(
-  { ignores: ["*/dist", "client/src/gen", "*/page"] },
+  { ignores: ["*/dist", "client/src/gen", "*/page", "test/packaging/types"] },
   js.configs.recommended,
   {
     files: ["test/packaging/**/*.{js,jsx}"],

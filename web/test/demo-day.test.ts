@@ -2,16 +2,28 @@
 import path from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
-import { hasChromium, launch } from "./lib/browser.js";
+import { browsers, type BrowserName } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
-import { photograph, sendPicture, shows, stored } from "./react/page.js";
+import {
+  photograph,
+  sendPicture,
+  shows,
+  stored,
+  typeInto,
+} from "./react/page.js";
 
 const photo = path.join(
   import.meta.dirname,
   "../../cmd/quorate/dev_sample.jpg",
 );
 
-describe.runIf(hasChromium)("a day in the demo chat", () => {
+for (const name of ["Chromium", "Firefox"] as const)
+  describe.runIf(browsers[name].installed)(
+    `a day in the demo chat, in ${name}`,
+    () => day(name),
+  );
+
+function day(browserName: BrowserName): void {
   const cluster = Cluster.forTests({ args: ["--nodes=1", "--samples"] });
   const problems: string[] = [];
   let browser: Browser;
@@ -20,10 +32,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
   let cat: Page;
 
   beforeAll(async () => {
-    browser = await launch([
-      "--use-fake-device-for-media-stream",
-      "--use-fake-ui-for-media-stream",
-    ]);
+    browser = await browsers[browserName].launch();
     [ann, bob, cat] = [
       await signIn("ann"),
       await signIn("bob"),
@@ -47,7 +56,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
         problems.push(line.text());
     });
     await page.goto(cluster.chat);
-    await page.getByLabel("Your name").fill(user);
+    await typeInto(page.getByLabel("Your name"), user);
     await click(page, "Sign in");
     await page.getByText("On node").waitFor();
     return page;
@@ -65,7 +74,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     page.getByRole("tab", { name }).click();
 
   async function pick(page: Page, text: string, name: string): Promise<void> {
-    await page.getByRole("combobox", { name: "People" }).fill(text);
+    await typeInto(page.getByRole("combobox", { name: "People" }), text);
     await page
       .getByRole("option", { name })
       .filter({ hasNotText: "Use as an ID" })
@@ -79,14 +88,14 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
   }
 
   async function say(page: Page, text: string): Promise<void> {
-    await page.getByRole("textbox", { name: "Message" }).fill(text);
+    await typeInto(page.getByRole("textbox", { name: "Message" }), text);
     await page.keyboard.press("Enter");
     await shows(page, stored).toContain(text);
   }
 
   test("they set up profiles, and become friends", async () => {
     await tab(ann, "Settings");
-    await ann.getByRole("textbox", { name: "Name" }).fill("Ann Lee");
+    await typeInto(ann.getByRole("textbox", { name: "Name" }), "Ann Lee");
     await ann.locator(".qr-photo-field input").setInputFiles(photo);
     await ann.locator(".qr-photo-field img").waitFor();
     await click(ann, "Save");
@@ -126,7 +135,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await click(ann, "New chat");
     await pick(ann, "", "bob");
     await pick(ann, "ca", "cat");
-    await ann.getByLabel("Group name").fill("Sunday walk");
+    await typeInto(ann.getByLabel("Group name"), "Sunday walk");
     await press(ann, "Start");
     await shows(ann, ".qr-title").toEqual(["Sunday walk"]);
     await say(ann, "Shall we climb the beacon?");
@@ -143,9 +152,9 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
       .toEqual([280]);
     await click(ann, "Attach");
     await click(ann, "Poll");
-    await ann.getByLabel("Question").fill("When?");
-    await ann.getByRole("textbox", { name: "Option 1" }).fill("Nine");
-    await ann.getByRole("textbox", { name: "Option 2" }).fill("Noon");
+    await typeInto(ann.getByLabel("Question"), "When?");
+    await typeInto(ann.getByRole("textbox", { name: "Option 1" }), "Nine");
+    await typeInto(ann.getByRole("textbox", { name: "Option 2" }), "Noon");
     await ann.getByRole("dialog").locator(".qr-primary").click();
     for (const page of [bob, cat])
       await page.getByRole("button", { name: /^Noon/ }).click();
@@ -154,9 +163,10 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await click(ann, "Group settings");
     await ann.locator("dialog input[type=file]").setInputFiles(photo);
     await ann.locator("dialog img").waitFor();
-    await ann
-      .getByRole("textbox", { name: "Announcement" })
-      .fill("We meet at noon");
+    await typeInto(
+      ann.getByRole("textbox", { name: "Announcement" }),
+      "We meet at noon",
+    );
     await press(ann, "Save");
     await cat.locator(".qr-header img").waitFor();
     await shows(cat, ".qr-announcement").toEqual(["We meet at noon"]);
@@ -177,7 +187,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
       .waitFor({ state: "detached" });
 
     await open(cat, "Alice");
-    await cat.getByRole("searchbox").fill("beacon");
+    await typeInto(cat.getByRole("searchbox"), "beacon");
     await cat.locator(".qr-result").click();
     await shows(cat, ".qr-title").toEqual(["Sunday walk"]);
   });
@@ -198,7 +208,7 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
       .locator(".qr-main")
       .getByText("You have blocked this user.")
       .waitFor();
-    await cat.getByRole("searchbox").clear();
+    await typeInto(cat.getByRole("searchbox"), "");
     await open(cat, "Sunday walk");
     await click(cat, "Members");
     await click(cat, "Leave group");
@@ -214,8 +224,8 @@ describe.runIf(hasChromium)("a day in the demo chat", () => {
     await second.getByText("You were signed out.").waitFor();
     expect(await second.content()).not.toContain("Stop calling");
     await second.reload();
-    await second.getByLabel("Your name").fill("cat");
+    await typeInto(second.getByLabel("Your name"), "cat");
     await click(second, "Sign in");
     await shows(second, stored).toEqual(["Stop calling"]);
   });
-});
+}

@@ -1,7 +1,7 @@
 // Installs the packed packages in new projects outside the checkout. It installs from the npm registry.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import {
@@ -11,6 +11,7 @@ import {
   textOf,
   type Conversation,
 } from "@quorate/client";
+import { build } from "esbuild";
 import {
   afterAll,
   beforeAll,
@@ -27,6 +28,8 @@ import { web } from "./lib/paths.js";
 import { until } from "./lib/until.js";
 import { shows, stored } from "./react/page.js";
 
+const wait = Number(process.env.WAIT ?? 120_000);
+
 // It takes a minute, so only "make tutorial" runs it.
 describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
   const cluster = Cluster.forTests();
@@ -38,6 +41,8 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
       ),
     ),
     NEXT_TELEMETRY_DISABLED: "1",
+    DEBUG_PRINT_LIMIT: "0",
+    WAIT: String(wait),
   };
   let home: string;
 
@@ -84,7 +89,7 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
     const timeline = new Timeline(chat);
     onTestFinished(() => timeline.close());
     await expect
-      .poll(() => timeline.messages.map(textOf), { timeout: 180_000 })
+      .poll(() => timeline.messages.map(textOf), { timeout: 2 * wait })
       .toEqual([expected]);
     await chat.send("Bob answers");
   }
@@ -99,12 +104,62 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
     });
     const [output] = await Promise.all([
       shell("npx jest 2>&1 || echo failed", dir, { ...env, SETUP }).then(
-        (text) => (expect(text).toMatch(/Tests: +2 passed, 2 total/), text),
+        (text) => (expect(text).toMatch(/Tests: +5 passed, 5 total/), text),
       ),
       answer(chat, "From Jest 你好"),
     ]);
     expect(output).not.toMatch(/console\.(error|warn)|failed/);
   });
+
+  test(
+    "has types for every entry point, with React 18's",
+    { timeout: 600_000 },
+    async () => {
+      const dir = await install("types");
+      const tsc = `${web}/node_modules/.bin/tsc --noEmit --strict --skipDefaultLibCheck --jsx react-jsx --target es2022`;
+      await shell("cp app.ts app.mts && cp app.ts app.cts", dir);
+      for (const options of [
+        "--module preserve --moduleResolution bundler app.ts",
+        "--module node16 --moduleResolution node16 app.mts app.cts",
+      ])
+        expect(
+          await shell(`${tsc} ${options} 2>&1 || echo failed`, dir, env),
+        ).toBe("");
+    },
+  );
+
+  test(
+    "gives no DOM code to a program that imports only the hooks",
+    { timeout: 600_000 },
+    async () => {
+      const dir = await install("types");
+      for (const contents of [
+        `export * from "@quorate/react/hooks"`,
+        `module.exports = require("@quorate/react/hooks")`,
+      ]) {
+        const { metafile } = await build({
+          stdin: { contents, resolveDir: dir },
+          absWorkingDir: dir,
+          conditions: [], // without "module", `require` finds the CommonJS copy
+          bundle: true,
+          metafile: true,
+          write: false,
+        });
+        const files = Object.keys(metafile.inputs);
+        expect(files.join()).toContain("hooks/provider.js");
+        const packages = files.flatMap(
+          (file) => file.match(/(?<=node_modules\/)(@[^/]+\/)?[^/]+/)?.[0] ?? [],
+        );
+        expect(new Set(packages)).toEqual(
+          new Set(["react", "@bufbuild/protobuf", "@quorate/client", "@quorate/react"]),
+        );
+        for (const file of files.filter((one) => one.includes("@quorate/react")))
+          expect(readFileSync(path.join(dir, file), "utf8"), file).not.toMatch(
+            /jsx-runtime|\b(document|window|navigator)\.\w/,
+          );
+      }
+    },
+  );
 
   test.runIf(hasChromium)(
     "runs in a production build of Next.js",
@@ -131,7 +186,7 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
       const browser = await launch();
       onTestFinished(() => browser.close());
       const page = await browser.newPage({ locale: "en" });
-      page.setDefaultTimeout(120_000);
+      page.setDefaultTimeout(wait);
       const errors: Error[] = [];
       page.on("pageerror", (error) => errors.push(error));
       await page.goto(url);

@@ -46,3 +46,18 @@ export function launchFirefox(): Promise<Browser> {
     },
   });
 }
+
+/** The browsers in which the main paths run. Each has a fake microphone and camera. */
+export const browsers = {
+  Chromium: {
+    installed: hasChromium,
+    launch: () =>
+      launch([
+        "--use-fake-device-for-media-stream",
+        "--use-fake-ui-for-media-stream",
+      ]),
+  },
+  Firefox: { installed: hasFirefox, launch: launchFirefox },
+};
+
+export type BrowserName = keyof typeof browsers;

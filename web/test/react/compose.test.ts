@@ -1,4 +1,4 @@
-// Writing a message in Chromium: drafts, mentions, emoji, links, rights and timed messages.
+// Writing a message: drafts, mentions, emoji, links, rights and timed messages.
 import {
   Preset,
   Who,
@@ -7,9 +7,9 @@ import {
   type Conversation,
   type Media,
 } from "@quorate/client";
-import { afterEach, describe, expect, test } from "vitest";
-import { hasChromium } from "../lib/browser.js";
-import { photograph, shows, stored, violations } from "./page.js";
+import { afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { browsers, hasChromium } from "../lib/browser.js";
+import { photograph, shows, stored, typeInto, violations } from "./page.js";
 import { Stage } from "./stage.js";
 
 const history = async (of: Conversation) =>
@@ -20,8 +20,8 @@ const newest = (of: Conversation) =>
     return message && { ...message, text: textOf(message) };
   });
 
-describe.runIf(hasChromium)("writing", () => {
-  const stage = new Stage("development");
+/** Returns what the tests do with a stage's composer. */
+function composerOf(stage: Stage) {
   const button = (name: string | RegExp) =>
     stage.page.getByRole("button", { name, exact: true });
   const input = () => stage.page.locator(".qr-main .qr-composer-bar textarea");
@@ -41,7 +41,6 @@ describe.runIf(hasChromium)("writing", () => {
   };
   const offline = (cut: boolean) =>
     stage.page.evaluate((cut) => window.setOffline(cut), cut);
-  afterEach(() => offline(false));
   /** Waits until the store has some texts, as it does long before a user could reload. */
   const reload = async (chat: Conversation, ...texts: string[]) => {
     for (const text of texts)
@@ -61,6 +60,23 @@ describe.runIf(hasChromium)("writing", () => {
     await photograph(stage.page, `compose-${name}`);
   };
 
+  return {
+    button,
+    input,
+    typed,
+    notes,
+    options,
+    send,
+    act,
+    offline,
+    reload,
+    look,
+  };
+}
+
+function draftTest(stage: Stage): void {
+  const { button, input, typed, notes, act, offline, reload } =
+    composerOf(stage);
   test("fault 6: a draft with its mention and reply, and a thread's, survive a reload while offline", async () => {
     const [ann, bob] = await stage.group();
     const { id } = await bob.send("Tea?");
@@ -71,14 +87,14 @@ describe.runIf(hasChromium)("writing", () => {
     });
     const page = await stage.show(ann);
     await typed().toBe("old");
-    await input().fill("Yes @B");
+    await typeInto(input(), "Yes @B");
     await page.getByRole("option", { name: /Bob/ }).click();
     await act(1, "Reply");
     await page.locator(".qr-replies").click();
     const inThread = page.locator(".qr-panel textarea");
     await inThread.waitFor();
     await offline(true);
-    await inThread.fill("or black");
+    await typeInto(inThread, "or black");
     // Leaving the page begins a save in the cluster, which never arrives.
     await page.evaluate(() =>
       document.dispatchEvent(new Event("visibilitychange")),
@@ -109,6 +125,49 @@ describe.runIf(hasChromium)("writing", () => {
       draft: "new",
     });
     await typed().toBe("new");
+  });
+}
+
+describe.runIf(browsers.Firefox.installed)("writing in Firefox", () =>
+  draftTest(new Stage("development", "Firefox")),
+);
+
+describe.runIf(hasChromium)("writing", () => {
+  const stage = new Stage("development");
+  const {
+    button,
+    input,
+    typed,
+    notes,
+    options,
+    send,
+    act,
+    offline,
+    reload,
+    look,
+  } = composerOf(stage);
+  afterEach(() => offline(false));
+
+  draftTest(stage);
+
+  test("on-demand screens open after the connection is lost", async () => {
+    const [ann] = await stage.group();
+    await reload(ann);
+    const { page } = stage;
+    await page.waitForFunction(() =>
+      performance
+        .getEntriesByType("resource")
+        .some(({ name }) => name.includes("emoji-picker")),
+    );
+    await page.context().setOffline(true);
+    onTestFinished(() => page.context().setOffline(false));
+    await offline(true);
+    await button("New chat").click();
+    await page.getByRole("combobox", { name: "People" }).waitFor();
+    await button("Close").click();
+    await button("Emoji").click();
+    await page.getByRole("dialog").getByRole("searchbox").waitFor();
+    await page.keyboard.press("Escape");
   });
 
   test("fault 6: offline edits wait and say so, the last wins, and Cancel cancels", async () => {
@@ -226,7 +285,9 @@ describe.runIf(hasChromium)("writing", () => {
   });
 
   test("fault 12: the composer gives way to the reason, and keeps the draft", async () => {
-    const [ann, bob] = await stage.group({ policy: { slowSeconds: 2, mute: Who.OWNER } });
+    const [ann, bob] = await stage.group({
+      policy: { slowSeconds: 2, mute: Who.OWNER },
+    });
     const users = [bob.client.user];
     const page = await stage.show(bob);
     const reason = () => shows(page, ".qr-composer-denied [role=status]");

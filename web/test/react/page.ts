@@ -1,7 +1,7 @@
 // What the tests of the kit and of the demo do with a page.
 import path from "node:path";
 import axe from "axe-core";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 /** Selects the texts of the messages that the cluster has. */
@@ -10,6 +10,13 @@ export const stored = ".qr-message:not(.qr-unsent) .qr-text";
 /** Polls the texts of the elements that match a selector. */
 export const shows = (page: Page, selector: string) =>
   expect.poll(() => page.locator(selector).allTextContents());
+
+/** Replaces a field's text, key by key. In Firefox, Playwright's `fill` does not reach React. */
+export async function typeInto(field: Locator, text: string): Promise<void> {
+  await field.selectText();
+  if (text) await field.pressSequentially(text);
+  else await field.press("Backspace");
+}
 
 /** Polls the widths of the sent pictures. One that has not loaded has 0. */
 export const pictures = (page: Page) =>

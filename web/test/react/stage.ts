@@ -15,7 +15,7 @@ import {
 import type { Page } from "playwright-core";
 import { afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
-import { launch } from "../lib/browser.js";
+import { browsers, type BrowserName } from "../lib/browser.js";
 import { bundlePage } from "../lib/bundle.js";
 import { Cluster } from "../lib/cluster.js";
 import type { View } from "./app.js";
@@ -42,7 +42,10 @@ export class Stage {
   #users = 0;
 
   /** React's development build runs each effect twice, and checks keys and nesting. */
-  constructor(build: "development" | "production") {
+  constructor(
+    build: "development" | "production",
+    name: BrowserName = "Chromium",
+  ) {
     const problems: string[] = [];
     afterEach(() => expect(problems.splice(0)).toEqual([]));
     beforeAll(async () => {
@@ -60,10 +63,7 @@ export class Stage {
           .end(body);
       }).listen(0, "127.0.0.1");
       await once(server, "listening");
-      const browser = await launch([
-        "--use-fake-device-for-media-stream",
-        "--use-fake-ui-for-media-stream",
-      ]);
+      const browser = await browsers[name].launch();
       const page = (this.page = await browser.newPage({
         viewport: { width: 1100, height: 700 },
         locale: "en-GB",
