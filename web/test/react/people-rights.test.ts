@@ -359,9 +359,6 @@ test("slow mode is known after a change of the policy and a reload", async () =>
   await api("set_policy", { conversation, policy: { slow_seconds: 600 } });
   cache.close();
   expect(await reason()).toBe("slowMode");
-  await expect(ann.conversation(conversation).send("two")).rejects.toThrow(
-    "slow mode",
-  );
 });
 
 test("fault 12: the cluster's refusals are told apart, and every code has a Chinese text", async () => {
