@@ -214,15 +214,36 @@ function useForeground(): void {
   }, [client, report]);
 }
 
+/**
+ * Reports whether the browser has gone offline and the node has not answered since. The client needs
+ * many seconds to notice that. The browser's word is not enough: a node on this machine still answers.
+ */
+function useNetworkLost(): boolean {
+  const { client } = useSession();
+  const [lost, setLost] = useState(false);
+  useEffect(() => {
+    const found = () => setLost(false);
+    const probe = () => {
+      setLost(true);
+      client.call("listChats", { limit: 1 }).then(found, found);
+    };
+    window.addEventListener("offline", probe);
+    return () => window.removeEventListener("offline", probe);
+  }, [client]);
+  return lost;
+}
+
 function ConnectionBanner(): ReactNode {
   const strings = useStrings();
   const { status, error } = useConnection();
+  const lost = useNetworkLost() && status === "connected";
+  const waiting = lost || status === "connecting";
   const [overdue, setOverdue] = useState(false);
   useEffect(() => {
-    if (status !== "connecting") return setOverdue(false);
+    if (!waiting) return setOverdue(false);
     const timer = setTimeout(() => setOverdue(true), bannerDelayMillis);
     return () => clearTimeout(timer);
-  }, [status]);
+  }, [waiting]);
   return (
     <div role="status">
       {status === "ended" && (
@@ -230,6 +251,7 @@ function ConnectionBanner(): ReactNode {
           {strings.signedOut(errorText(error, strings))}
         </p>
       )}
+      {overdue && lost && <p className="qr-banner">{strings.reconnecting}</p>}
       {overdue && error && (
         <details className="qr-banner">
           <summary>{strings.reconnecting}</summary>

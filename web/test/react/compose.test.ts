@@ -170,6 +170,67 @@ describe.runIf(hasChromium)("writing", () => {
     await page.keyboard.press("Escape");
   });
 
+  test("a draft that was saved while the page unloaded does not return after it is sent", async () => {
+    const [ann, bob] = await stage.group();
+    const page = await stage.show(ann);
+    const draft = () =>
+      expect.poll(
+        async () => (await ann.client.call("listChats", {})).chats[0]?.draft,
+      );
+    await input().fill("Tea?");
+    // The save of an unloading page reaches the cluster, but not the store.
+    await ann.client.call("setChats", {
+      conversations: [ann.id],
+      draft: "Tea?",
+    });
+    await expect
+      .poll(() =>
+        page.evaluate((user) => window.readKitRecords(user), ann.client.user),
+      )
+      .toContain("Tea?");
+    await page.evaluate(() => {
+      IDBDatabase.prototype.transaction = () => {
+        throw new Error("the page is unloading");
+      };
+    });
+    await reload(ann);
+    await typed().toBe("Tea?");
+    await shows(page, ".qr-title").toEqual(["Tea"]);
+    await button("Send").click();
+    await newest(bob).toMatchObject({ text: "Tea?" });
+    await draft().toBe("");
+    await typed().toBe("");
+  });
+
+  test("the banner shows when the browser goes offline, until the node answers", async () => {
+    const [ann] = await stage.group();
+    const page = await stage.show(ann);
+    await send("Tea?");
+    await shows(page, stored).toEqual(["Tea?"]);
+    // The socket stays open, as it does in a tunnel.
+    const restore = await page.evaluateHandle(() => {
+      const held: (() => void)[] = [];
+      const original = Object.getOwnPropertyDescriptor(
+        WebSocket.prototype,
+        "send",
+      )!;
+      WebSocket.prototype.send = function (data) {
+        const copy = structuredClone(data);
+        held.push(() => this.send(copy));
+      };
+      window.dispatchEvent(new Event("offline"));
+      return () => {
+        Object.defineProperty(WebSocket.prototype, "send", original);
+        for (const send of held) send();
+      };
+    });
+    await shows(page, "p.qr-banner").toEqual([
+      "No connection. Messages will be sent later.",
+    ]);
+    await restore.evaluate((restore) => restore());
+    await shows(page, ".qr-banner").toEqual([]);
+  });
+
   test("fault 6: offline edits wait and say so, the last wins, and Cancel cancels", async () => {
     const [ann, bob] = await stage.group();
     const { id } = await ann.send("one");

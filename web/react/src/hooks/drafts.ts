@@ -8,7 +8,7 @@ import type { LocalRecords } from "./local-records.js";
 export interface DraftState {
   /** Undefined until the user types on this device. */
   text?: string;
-  /** The cluster's draft, as this device last read or wrote it. Undefined after a failed save. */
+  /** The cluster's draft, as this device last read or wrote it. Undefined if that is not known, as after a failed save. */
   saved?: string;
   /** When `saved` was written, by the cluster's clock, until the cluster acknowledges that. */
   savingMillis?: number;
@@ -135,8 +135,15 @@ export class Drafts {
       ...(isOver(stored.replyTo) && { replyTo: undefined }),
       ...(isOver(stored.edit?.message) && { edit: undefined }),
     };
+    // A page that unloads may save its text in the cluster without recording that.
+    const saved = stored.saved === stored.text ? stored.saved : undefined;
     const meanwhile = this.get(conversation, thread);
-    this.#show(conversation, thread, { ...stored, ...expired, ...meanwhile });
+    this.#show(conversation, thread, {
+      ...stored,
+      saved,
+      ...expired,
+      ...meanwhile,
+    });
     if (meanwhile || Object.keys(expired).length > 0)
       this.#store(conversation, thread);
     if (thread || stored.text === undefined || this.#syncs.has(conversation))
