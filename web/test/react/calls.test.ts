@@ -416,5 +416,14 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     expect(requests).toContain("changeCounters");
     for (const needless of ["moveCursor", "sendMessage"])
       expect(requests).not.toContain(needless);
+
+    // A room is not in the chat list, so its host needs another way back.
+    await button(host, "New chat").click();
+    await button(host, "Join a group").click();
+    const recent = host.getByRole("button", { name: "Tea live" });
+    await recent.waitFor();
+    await check(host, "recent-rooms");
+    await recent.click();
+    await button(host, "1 viewer").waitFor();
   });
 });

@@ -2,6 +2,7 @@ import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Dialog } from "../dialog.js";
 import { useLiveRoom, useViewers } from "../hooks/calls/live-room.js";
+import { useRememberRoom } from "../hooks/calls/recent-rooms.js";
 import { Icon } from "../icon.js";
 import { useNavigation } from "../navigation.js";
 import { PagedList } from "../paged-list.js";
@@ -11,6 +12,7 @@ import type { LiveRoomBarProps, ViewersProps } from "./props.js";
 export function LiveRoomBar({ conversation }: LiveRoomBarProps): ReactNode {
   const { strings, Viewers } = useConfig();
   const { viewers, likes, like, error } = useLiveRoom(conversation);
+  useRememberRoom(conversation);
   const [listing, setListing] = useState(false);
   // The message list says why the room is closed to the user.
   if (error) return null;

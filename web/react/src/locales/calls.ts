@@ -45,6 +45,7 @@ export const callsEn = {
   roomNoViewers: "No viewers to show",
   roomLike: "Like",
   roomLikes: "Likes",
+  recentRooms: "Recent live rooms",
 };
 
 /** The same in Simplified Chinese. */
@@ -92,4 +93,5 @@ export const callsZh: typeof callsEn = {
   roomNoViewers: "没有可显示的观众",
   roomLike: "点赞",
   roomLikes: "点赞数",
+  recentRooms: "最近访问的直播间",
 };

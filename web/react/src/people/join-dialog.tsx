@@ -1,7 +1,8 @@
 import { Join, Kind, type Info } from "@quorate/client";
 import { useState, type ReactNode } from "react";
-import { useStrings } from "../config.js";
+import { useConfig, useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { useRecentRooms } from "../hooks/calls/recent-rooms.js";
 import { useFindGroup, useGroupActions } from "../hooks/people/group.js";
 import { useRights } from "../hooks/people/rights.js";
 import { Button, FormDialog, TextField } from "./form.js";
@@ -37,7 +38,35 @@ export function JoinDialog({
         autoCapitalize="none"
       />
       <small>{strings.groupIdHint}</small>
+      {!conversation && <RecentRooms {...props} />}
     </FormDialog>
+  );
+}
+
+function RecentRooms({ onJoined, onClose }: JoinDialogProps): ReactNode {
+  const { strings, Avatar } = useConfig();
+  const rooms = useRecentRooms();
+  if (!onJoined || rooms.length === 0) return null;
+  return (
+    <section aria-label={strings.recentRooms}>
+      <small>{strings.recentRooms}</small>
+      {rooms.map(({ id, name }) => (
+        <button
+          key={id}
+          type="button"
+          className="qr-row"
+          onClick={() => {
+            onClose();
+            onJoined(id);
+          }}
+        >
+          <Avatar id={id} name={name || id} />
+          <span className="qr-row-body">
+            <b dir="auto">{name || id}</b>
+          </span>
+        </button>
+      ))}
+    </section>
   );
 }
 

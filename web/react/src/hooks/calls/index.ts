@@ -9,3 +9,8 @@ export { useCallMedia, useCalls, useStartCall } from "./calls.js";
 export { useLiveRoom, useViewers, type LiveRoomState } from "./live-room.js";
 export type * from "./media.js";
 export { callSignalType } from "./presence.js";
+export {
+  useRecentRooms,
+  useRememberRoom,
+  type RecentRoom,
+} from "./recent-rooms.js";
