@@ -142,7 +142,7 @@ function OpenComposer({
       ))}
       {!denied && <AttachmentTray {...place} />}
       {denied ? (
-        <Denied denial={denied} text={text} />
+        <Denied conversation={conversation} denial={denied} text={text} />
       ) : recording ? (
         <VoiceRecorder
           {...place}

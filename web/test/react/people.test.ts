@@ -282,6 +282,38 @@ describe.runIf(hasChromium)("people and groups", () => {
     await shows(page, ".qr-member b").toEqual(["Annie", "Bob"]);
   });
 
+  test("a friend without a chat is offered for forwarding, and is unblocked from the chat", async () => {
+    const [ann, bob] = await stage.group();
+    const cat = await stage.user("Cat");
+    await cat.call("addFriend", { user: ann.client.user });
+    await ann.client.call("decideFriend", { user: cat.user, accept: true });
+    await bob.send("Tea?");
+    const page = await stage.show(ann);
+    await page.locator(stored).hover();
+    await button("More actions").click();
+    await press("Forward");
+    await dialog().getByRole("checkbox", { name: /Cat/ }).click();
+    await press("Forward");
+    await page.locator(".qr-chat-entry", { hasText: "Cat" }).click();
+    await ann.client.call("blockUsers", { users: [cat.user] });
+    await button("Unblock").waitFor();
+    await inspect("blocked");
+    await button("Unblock").click();
+    await page.getByRole("textbox", { name: "Message" }).waitFor();
+  });
+
+  test("a chat that cannot be read gives the reason in the user's language", async () => {
+    const [ann] = await stage.group();
+    const cat = await stage.user("Cat");
+    const page = await stage.show(cat.conversation(ann.id), {
+      locale: "zh-CN",
+      pageSize: 20,
+    });
+    await shows(page, ".qr-scroller .qr-hint").toEqual([
+      "你不是该会话的成员。",
+    ]);
+  });
+
   test("a public group is found by its id, and requests to join are decided", async () => {
     const [ann, { client: bob }] = await stage.group({
       policy: { join: Join.APPROVAL },

@@ -2,13 +2,16 @@ import type { Message } from "@quorate/client";
 import { useEffect, useReducer, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { denialText, errorText } from "../error-text.js";
+import { useChat } from "../hooks/chats.js";
 import { useDisappearing } from "../hooks/compose/disappearing.js";
 import type { PendingEdit } from "../hooks/compose/edits.js";
 import { useLinkPreview } from "../hooks/compose/link-preview.js";
 import { useScheduled } from "../hooks/compose/scheduled.js";
 import type { ComposerState } from "../hooks/composer.js";
 import { useConnection } from "../hooks/connection.js";
+import { useContactActions } from "../hooks/people/contact.js";
 import type { Denial } from "../hooks/people/rights.js";
+import { useSession } from "../hooks/provider.js";
 import { Icon, IconButton } from "../icon.js";
 import { findLinks } from "../message/links.js";
 import { previewOf } from "../message/preview.js";
@@ -195,11 +198,31 @@ function Countdown({ denial }: { denial: Denial }): ReactNode {
   return <small role="timer">{denialText(denial, strings, formats)}</small>;
 }
 
+function Unblock({ conversation }: { conversation: string }): ReactNode {
+  const strings = useStrings();
+  const { report } = useSession();
+  const peer = useChat(conversation)?.peer;
+  const { setBlocked } = useContactActions(peer ?? "");
+  return (
+    peer && (
+      <button
+        type="button"
+        className="qr-button"
+        onClick={() => void setBlocked(false).catch(report)}
+      >
+        {strings.unblock}
+      </button>
+    )
+  );
+}
+
 /** Stands in for the input while the user may not write. */
 export function Denied({
+  conversation,
   denial,
   text,
 }: {
+  conversation: string;
   denial: Denial;
   text: string;
 }): ReactNode {
@@ -207,6 +230,7 @@ export function Denied({
   return (
     <div className="qr-composer-denied">
       <p role="status">{denialText(denial, strings, formats)}</p>
+      {denial.reason === "blocked" && <Unblock conversation={conversation} />}
       {text.trim() && (
         <details>
           <summary>{strings.draftKept}</summary>

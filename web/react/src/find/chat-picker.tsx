@@ -1,4 +1,4 @@
-import type { Chat, Person } from "@quorate/client";
+import { Relation, type Chat, type Person } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { titleOf } from "../chat-list.js";
 import { useStrings } from "../config.js";
@@ -7,6 +7,7 @@ import { useChatSearch } from "../hooks/find/chat-search.js";
 import { useChats, useClient } from "../hooks/index.js";
 import { useAction } from "../hooks/people/action.js";
 import { nameOf } from "../hooks/people/contact.js";
+import { useContacts } from "../hooks/people/requests.js";
 import { Icon } from "../icon.js";
 import { PagedList } from "../paged-list.js";
 import { ErrorNote } from "../people/form.js";
@@ -22,6 +23,12 @@ const keyOf = (choice: Choice) =>
   isChat(choice) && !choice.peer
     ? `chat ${choice.conversation}`
     : `user ${isChat(choice) ? choice.peer : choice.user}`;
+
+/** Returns the chats, and then the people who have no direct chat among them. */
+function merge(chats: readonly Chat[], people: readonly Person[]): Choice[] {
+  const peers = new Set(chats.map(({ peer }) => peer));
+  return [...chats, ...people.filter(({ user }) => !peers.has(user))];
+}
 
 /** A dialog in which the user chooses chats or people. */
 export function ChatPicker({
@@ -39,17 +46,18 @@ export function ChatPicker({
   const { busy, error, run } = useAction();
   const list = useChats();
   const found = useChatSearch(query);
-  const peers = new Set(found.chats.map(({ peer }) => peer));
+  const friends = useContacts(Relation.FRIENDS);
   const results = query.trim()
     ? {
         ...found,
-        items: [
-          ...found.chats,
-          ...found.people.filter(({ user }) => !peers.has(user)),
-        ],
+        items: merge(found.chats, found.people),
         more: false,
       }
-    : { items: list.chats, loading: !list.current, more: list.more };
+    : {
+        items: merge(list.chats, list.more ? [] : friends.items),
+        loading: !list.current,
+        more: list.more || friends.more,
+      };
   const toggle = (choice: Choice) => {
     const others = chosen.filter((one) => keyOf(one) !== keyOf(choice));
     if (others.length < chosen.length) setChosen(others);
@@ -81,7 +89,7 @@ export function ChatPicker({
           key={query}
           {...results}
           label={strings.chats}
-          loadMore={list.loadMore}
+          loadMore={list.more ? list.loadMore : friends.loadMore}
           empty={query.trim() ? strings.nothingFound : strings.noChats}
           note={found.partial ? strings.moreMatches : undefined}
           keyOf={keyOf}

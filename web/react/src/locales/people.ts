@@ -306,7 +306,7 @@ export const peopleZh: typeof peopleEn = {
   kindPublic: "公开群",
   kindPublicHint: "知道群 ID 的人可以申请加入，由管理员审批。",
   kindCommunity: "社群",
-  kindCommunityHint: "知道群 ID 的人都可以加入，可以创建话题。",
+  kindCommunityHint: "知道群 ID 的人都可以加入，可以创建频道。",
   kindLive: "直播间",
   kindLiveHint:
     "知道 ID 的人都可以观看和发言。它不会出现在会话列表中，请记下 ID。",

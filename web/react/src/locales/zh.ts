@@ -36,7 +36,7 @@ export const zh: AllStrings = {
   mentioned: "有人@我",
   unread: (n) => `${n} 条未读`,
   newChat: "发起聊天",
-  people: "成员",
+  people: "用户",
   peopleHint: "用户 ID（区分大小写），用逗号分隔",
   unnamedGroup: "未命名群聊",
   groupName: "群名称",
@@ -71,7 +71,7 @@ export const zh: AllStrings = {
   confirmLeave: "退出后将无法查看此群的消息。",
 
   // Messages
-  messages: "消息列表",
+  messages: "聊天记录",
   noMessages: "暂无消息",
   newMessages: "新消息",
   jumpToLatest: "回到最新消息",

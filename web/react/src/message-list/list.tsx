@@ -12,6 +12,7 @@ import {
 } from "react";
 import type { CustomContainerComponentProps } from "virtua";
 import { useConfig, useStrings } from "../config.js";
+import { errorText } from "../error-text.js";
 import { useChatFields } from "../hooks/chats.js";
 import { useNotices } from "../hooks/actions/notices.js";
 import { useSelection } from "../hooks/actions/selection.js";
@@ -162,7 +163,7 @@ const OpenList = memo(function OpenList({
   if (focused) kept.push(indexAt(rows, focused));
   const unreadIndex = firstUnread ? indexAt(rows, firstUnread.seq) : -1;
   const hint =
-    timeline.error?.message ??
+    (timeline.error && errorText(timeline.error, strings)) ??
     (rows.length === 0 &&
       (timeline.loading
         ? strings.loading
