@@ -27,6 +27,12 @@ const notificationsLevel = 18
 // KnowsNotifications reports whether every node has reached format level 18.
 func KnowsNotifications(t *Table) bool { return Knows(t, notificationsLevel) }
 
+// keylessLevel is the format level with edges that have no keys.
+const keylessLevel = 19
+
+// KnowsKeyless reports whether every node has reached format level 19.
+func KnowsKeyless(t *Table) bool { return Knows(t, keylessLevel) }
+
 // mergeLevel is the format level with three-way imports, unique indexes and auto-increment columns.
 const mergeLevel = 15
 
@@ -80,7 +86,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 18
+const FormatLevel = 19
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
