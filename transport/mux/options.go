@@ -99,6 +99,11 @@ type Options struct {
 	// closed at once. Default 1024.
 	MaxStreams int
 
+	// TunnelMethod is the method of streams that each carry one client; 0: there is none. They
+	// count against MaxTunnels in place of MaxStreams. Default 131072.
+	TunnelMethod uint8
+	MaxTunnels   int
+
 	// Window is how many bytes of one stream may be under way in one
 	// direction. Default 256 KiB.
 	Window int
@@ -139,6 +144,7 @@ func (o Options) withDefaults() Options {
 	o.MaxStreamBytes = cmp.Or(o.MaxStreamBytes, 16<<20)
 	o.MaxCalls = cmp.Or(o.MaxCalls, 16384)
 	o.MaxStreams = cmp.Or(o.MaxStreams, 1024)
+	o.MaxTunnels = cmp.Or(o.MaxTunnels, 1<<17)
 	o.Window = cmp.Or(o.Window, 256<<10)
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)

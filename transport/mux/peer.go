@@ -55,7 +55,8 @@ type peer struct {
 		calls    map[uint64]func([]byte, error)
 		opened   map[uint64]*Stream
 		accepted map[uint64]*Stream
-		waiting  []*Stream // for room in the queue
+		tunnels  struct{ opened, accepted int } // how many of those are tunnels
+		waiting  []*Stream                      // for room in the queue
 		rivals   rivalry
 		closed   bool
 	}
@@ -299,7 +300,7 @@ func (p *peer) dropLocked(cause error) (fail func()) {
 		}
 		clear(table)
 	}
-	p.mu.waiting = nil
+	p.mu.waiting, p.mu.tunnels.opened, p.mu.tunnels.accepted = nil, 0, 0
 	return func() {
 		err := unavailable(p.id, cause)
 		for _, done := range calls {

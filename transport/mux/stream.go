@@ -210,6 +210,11 @@ type remote struct {
 	p      *peer
 	id     uint64
 	opener bool // this side opened it
+	tunnel bool // its method is Options.TunnelMethod
+}
+
+func (p *peer) newRemote(id uint64, opener bool, method uint8) remote {
+	return remote{p: p, id: id, opener: opener, tunnel: method != 0 && method == p.m.opts.TunnelMethod}
 }
 
 func (r remote) tableLocked() map[uint64]*Stream {
@@ -219,22 +224,57 @@ func (r remote) tableLocked() map[uint64]*Stream {
 	return r.p.mu.accepted
 }
 
+func (r remote) tunnelsLocked() *int {
+	if r.opener {
+		return &r.p.mu.tunnels.opened
+	}
+	return &r.p.mu.tunnels.accepted
+}
+
+// fullLocked reports whether there is no room for another stream of this kind.
+func (r remote) fullLocked() bool {
+	if r.tunnel {
+		return *r.tunnelsLocked() >= r.p.m.opts.MaxTunnels
+	}
+	return len(r.tableLocked())-*r.tunnelsLocked() >= r.p.m.opts.MaxStreams
+}
+
+func (r remote) addLocked(s *Stream) {
+	r.tableLocked()[r.id] = s
+	if r.tunnel {
+		*r.tunnelsLocked()++
+	}
+}
+
+// removeLocked reports whether the stream was still in the table.
+func (r remote) removeLocked(s *Stream) bool {
+	if r.tableLocked()[r.id] != s {
+		return false
+	}
+	delete(r.tableLocked(), r.id)
+	if r.tunnel {
+		*r.tunnelsLocked()--
+	}
+	return true
+}
+
 func (p *peer) open(method uint8, body []byte) (*Stream, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if err := p.wantLocked(); err != nil {
 		return nil, err
 	}
+	r := p.newRemote(p.mu.nextID+1, true, method)
 	switch {
 	case len(body) > MaxMessageBytes:
 		return nil, ErrTooLarge
-	case len(p.mu.opened) >= p.m.opts.MaxStreams, p.mu.q.bytes(classStream) > p.m.opts.MaxStreamBytes:
+	case r.fullLocked(), p.mu.q.bytes(classStream) > p.m.opts.MaxStreamBytes:
 		return nil, ErrOverloaded
 	}
 	p.mu.nextID++
 	s := newStream(p.m.opts.Window)
-	s.way = remote{p: p, id: p.mu.nextID, opener: true}
-	p.mu.opened[p.mu.nextID] = s
+	s.way = r
+	r.addLocked(s)
 	var h head
 	first := append(appendID(h[:0], kindOpen, p.mu.nextID), method)
 	// In the class of its messages, which must not overtake it.
@@ -276,10 +316,9 @@ func (r remote) end(s *Stream) {
 	p := r.p
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if r.tableLocked()[r.id] != s {
+	if !r.removeLocked(s) {
 		return
 	}
-	delete(r.tableLocked(), r.id)
 	var h head
 	p.mu.q.put(classStream, appendStream(h[:0], kindEnd, r.id, r.opener), nil) // after its messages
 	hint(p.wake)
@@ -300,7 +339,7 @@ func (l *link) accept(d message) error {
 		return fmt.Errorf("%w: window of %d bytes", errMessage, d.bytes)
 	}
 	s := newStream(int(d.bytes))
-	r := remote{p: p, id: d.id}
+	r := p.newRemote(d.id, false, d.method)
 	s.way = r
 	p.mu.Lock()
 	if p.mu.link != l {
@@ -311,8 +350,8 @@ func (l *link) accept(d message) error {
 		p.mu.Unlock()
 		return fmt.Errorf("%w: stream %d opened twice", errMessage, d.id)
 	}
-	p.mu.accepted[d.id] = s
-	full := len(p.mu.accepted) > p.m.opts.MaxStreams
+	full := r.fullLocked()
+	r.addLocked(s)
 	p.mu.Unlock()
 	if full {
 		return s.Close()
@@ -380,10 +419,8 @@ func (p *peer) ended(d message) {
 		return
 	}
 	p.mu.Lock()
-	if d.byOpener {
-		delete(p.mu.accepted, d.id)
-	} else {
-		delete(p.mu.opened, d.id)
+	if r, ok := s.way.(remote); ok {
+		r.removeLocked(s)
 	}
 	p.mu.Unlock()
 	s.finish(io.EOF)

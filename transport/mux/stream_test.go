@@ -280,3 +280,29 @@ func TestTooManyStreams(t *testing.T) {
 		}
 	})
 }
+
+func TestTunnelsHaveTheirOwnLimit(t *testing.T) {
+	bubble(t, func(t *testing.T, w *world) {
+		w.start("n2", &handler{stream: echoStreams})
+		opts := &w.nodes["n2"].opts
+		opts.MaxStreams, opts.TunnelMethod, opts.MaxTunnels = 2, 9, 4
+		w.start("n1", &handler{})
+		for range 2 { // closed streams free their places
+			var all []*Stream
+			for i, method := range []uint8{9, 9, 9, 9, 1, 1, 9, 1} {
+				s, err := w.nodes["n1"].Open(t.Context(), "n2", method, nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				all = append(all, s)
+				_ = s.Send([]byte("x"))
+				if _, err := s.Recv(); (err == nil) != (i < 6) {
+					t.Errorf("stream %d: %v", i, err)
+				}
+			}
+			for _, s := range all {
+				_ = s.Close()
+			}
+		}
+	})
+}
