@@ -79,7 +79,7 @@ func (t *Table) findDomain(name string) int {
 // a node whose name has no public certificate. So once any name has one, such a node is represented by
 // another of its role, or else by that name. The URL of a proxy stays as it is.
 func (t *Table) ClientAddresses(n *Node) Addresses {
-	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.Certificate.Pair != "" })
+	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() })
 	if first < 0 || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
 		return n.Addresses
 	}
@@ -105,5 +105,8 @@ func (t *Table) ClientAddresses(n *Node) Addresses {
 
 func (t *Table) certified(n *Node) bool {
 	d := t.Domain(n.Addresses.HTTP)
-	return d != nil && d.Certificate.Pair != ""
+	return d != nil && d.issued()
 }
+
+// issued does not look at the pair, which a keyless edge has only of its own domains.
+func (d *Domain) issued() bool { return d.Certificate != DomainCertificate{} }

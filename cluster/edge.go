@@ -21,6 +21,8 @@ type Edge struct {
 	Host string `json:"host"`
 	// JoinID recognises the retry of a [Join]. It is that command's Store.
 	JoinID string `json:"join_id,omitempty"`
+	// Scope is that of its join token. It may be nil, and must not be changed.
+	Scope *EdgeScope `json:"scope,omitempty"`
 }
 
 // Edges returns the edge nodes, sorted by id, without those that were removed.
@@ -63,8 +65,8 @@ func (r *record) hasEdges() bool {
 }
 
 // addEdge is what a [Join] does with an edge's ticket.
-func (c Join) addEdge(t *Table) Result {
-	e := Edge{Node: c.Node, JoinID: c.Store}
+func (c Join) addEdge(t *Table, scope *EdgeScope) Result {
+	e := Edge{Node: c.Node, JoinID: c.Store, Scope: scope}
 	e.State, e.Addresses.Gossip = NodeJoining, ""
 	e.Host, _, _ = net.SplitHostPort(e.Addresses.HTTP)
 	switch err := t.checkNewcomer(&e.Node); {

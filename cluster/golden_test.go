@@ -69,6 +69,8 @@ func sampleCommands() []Command {
 			Order: DomainOrder{Next: 6000, Attempts: 1, Error: "no", RateLimited: true, Token: "token", Response: "response"},
 		}},
 		AddOperatorKey{OperatorKey{Name: "ann", Hash: "1e1f", ReadOnly: true, Created: 2000, CreatedBy: "ann", Expires: 3000, Link: true, Parent: "1a1b"}},
+		Invite{Ticket: Ticket{Hash: "2a2b", Until: 2000, Edge: true, Scope: &EdgeScope{Apps: []wire.AppID{b.Apps[0].ID}, Domains: []string{"a.test"}}}, Now: 1000},
+		Join{Hash: "2a2b", Now: 1500, Node: Node{Addresses: Addresses{HTTP: "a.test:7400"}, FormatMin: 1, FormatMax: 19}, Store: "05fa"},
 	}
 }
 
@@ -82,6 +84,9 @@ func TestGoldenCommands(t *testing.T) {
 		}
 		if invite, _ := c.(Invite); invite.Ticket.Edge {
 			name += "_edge"
+		}
+		if aboutKeyless(c) {
+			name += "_scope"
 		}
 		if add, _ := c.(AddOperatorKey); add.Key.Link {
 			name += "_link"
@@ -109,7 +114,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

@@ -15,6 +15,8 @@ type Ticket struct {
 	Until int64       `json:"until"`          // milliseconds since 1970
 	Node  wire.NodeID `json:"node,omitempty"` // who has used it
 	Edge  bool        `json:"edge,omitempty"` // it admits only an edge
+
+	Scope *EdgeScope `json:"scope,omitempty"` // of that edge; may be nil
 }
 
 // maxTickets is how many tickets may be good at a time.
@@ -79,7 +81,7 @@ func (c Join) apply(t *Table) Result {
 	var res Result
 	if ticket.Edge {
 		c.Node.ID = cmp.Or(c.Node.ID, t.freeName("e", len(t.rec.Edges)+len(t.rec.RemovedEdges)))
-		res = c.addEdge(t)
+		res = c.addEdge(t, ticket.Scope)
 	} else {
 		c.Node.ID = cmp.Or(c.Node.ID, t.freeName("n", len(t.rec.Nodes)))
 		res = c.add(t)

@@ -33,7 +33,9 @@ const settingBalance = "balance"
 func (p *Policy) settings() []PolicySetting {
 	return []PolicySetting{
 		{settingBalance, "on", "Keep replicas and leaders evenly spread, and split shards when nodes join.", &p.Balance},
-		{SettingEdgesOperator, "on", "Edge nodes serve the operator app, and so know its master key. Turn it off if your users are in other apps.", new(bool)},
+		{SettingEdgesDomains, "", "The ACME names whose certificates an edge without keys gets besides its own, such as that of a load balancer.", new([]string)},
+		{SettingEdgesKeys, "on", "Edge nodes have the apps' keys and run the sessions. If off, they pass their clients on to the storage nodes.", new(bool)},
+		{SettingEdgesOperator, "on", "Edge nodes serve the operator app, and those with keys know its master key. Turn it off if your users are in other apps.", new(bool)},
 		{"lost.after", "10m", "Replace the replicas of a node that has been down this long. 0: never.", &p.LostAfter},
 		{SettingReplicas, strconv.Itoa(DefaultReplicas), "The number of replicas of each shard and uploaded file: 3 tolerate one failure, and 5 tolerate two.", &p.Replicas},
 		{"scrub.every", "168h", "Read all data back and compare the replicas at this interval. 0: never.", &p.ScrubEvery},
@@ -83,6 +85,10 @@ func (s PolicySetting) read(value string) (err error) {
 	case *int: // more replicas than the meta group has voters would tolerate no further failure
 		if *into, err = strconv.Atoi(value); err != nil || *into != DefaultReplicas && *into != maxMetaVoters {
 			return fmt.Errorf("%s is %q, expected %d or %d", s.Name, value, DefaultReplicas, maxMetaVoters)
+		}
+	case *[]string:
+		if *into, err = parseDomains(value); err != nil {
+			return fmt.Errorf("%s is a list with commas: %w", s.Name, err)
 		}
 	case *uint64:
 		if *into, err = strconv.ParseUint(value, 10, 32); err != nil {

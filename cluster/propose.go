@@ -73,6 +73,9 @@ func needsUpgrade(t *Table, c Command) bool {
 	if leveled, ok := c.(leveledCommand); ok {
 		return !Knows(t, leveled.level())
 	}
+	if aboutKeyless(c) {
+		return !KnowsKeyless(t)
+	}
 	if _, ok := c.(lifeCommand); ok && !KnowsLife(t) || addsSigningKey(c) && !Knows(t, signingLevel) {
 		return true
 	}

@@ -25,7 +25,8 @@ const (
 	recordAccess  = 8  // there are operator keys
 	recordACME    = 9  // there is an ACME account
 	recordLinks   = 10 // there are keys of sign-in links
-	recordVersion = recordLinks
+	recordScopes  = 11 // edges or their join tokens are limited to apps or domains
+	recordVersion = recordScopes
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -105,6 +106,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if r.hasScopes() {
+		return recordScopes
+	}
 	if slices.ContainsFunc(r.OperatorKeys, func(k OperatorKey) bool { return k.Link }) {
 		return recordLinks
 	}

@@ -156,6 +156,8 @@ func TestReferenceOfSettings(t *testing.T) {
 		switch {
 		case s.Name == cluster.SettingReplicas:
 			values = "3, 5"
+		case s.Name == cluster.SettingEdgesDomains:
+			values = "DNS names, with commas"
 		case cluster.CheckPolicy(s.Name, "off") == nil:
 			values = "on, off"
 		case cluster.CheckPolicy(s.Name, "1h") == nil:

@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// The cluster settings of edges without keys.
+const (
+	// SettingEdgesKeys says whether edges get the apps' keys.
+	SettingEdgesKeys = "edges.keys"
+	// SettingEdgesDomains lists the ACME names that keyless edges share, such as that of a load balancer.
+	SettingEdgesDomains = "edges.domains"
+)
+
+// EdgeScope is what a join token limits its edge to. It never changes. An edge with a scope has no
+// keys whatever [SettingEdgesKeys] says, because one with keys could not be limited.
+type EdgeScope struct {
+	Apps    []wire.AppID `json:"apps,omitempty"`    // empty: all that edges serve
+	Domains []string     `json:"domains,omitempty"` // empty: its host, and [SettingEdgesDomains]
+}
+
+// Keyless reports whether a node is an edge without keys, which tunnels its clients to the storage nodes.
+func (t *Table) Keyless(id wire.NodeID) bool {
+	i, ok := findEdge(t.rec.Edges, id)
+	return ok && (t.rec.Edges[i].Scope != nil || t.Setting(SettingEdgesKeys) == "off")
+}
+
+// EdgeServes reports whether an app's clients may connect through an edge.
+func (t *Table) EdgeServes(id wire.NodeID, app wire.AppID) bool {
+	e, ok := t.Edge(id)
+	return ok && t.EdgesServe(app) && (e.Scope.allApps() || slices.Contains(e.Scope.Apps, app))
+}
+
+// Covers reports whether an edge with this scope serves all apps of another. Nil is the widest scope.
+func (s *EdgeScope) Covers(other *EdgeScope) bool {
+	return s.allApps() || !other.allApps() && !slices.ContainsFunc(other.Apps, func(app wire.AppID) bool { return !slices.Contains(s.Apps, app) })
+}
+
+func (s *EdgeScope) allApps() bool { return s == nil || len(s.Apps) == 0 }
+
+// EdgeDomains returns the names whose ACME certificates an edge gets while it has no keys. They do not
+// depend on the addresses that it announces, which a thief could change.
+func (t *Table) EdgeDomains(e *Edge) []string {
+	if e.Scope != nil && len(e.Scope.Domains) > 0 {
+		return e.Scope.Domains
+	}
+	shared, _ := parseDomains(t.Setting(SettingEdgesDomains)) // it was checked when it was set
+	return append(shared, strings.ToLower(e.Host))
+}
+
+var domainName = regexp.MustCompile(`^[a-z0-9-]{1,63}(\.[a-z0-9-]{1,63})+$`)
+
+// parseDomains reads names with commas between them.
+func parseDomains(text string) (names []string, _ error) {
+	if text == "" {
+		return nil, nil
+	}
+	for name := range strings.SplitSeq(strings.ToLower(text), ",") {
+		if name = strings.TrimSpace(name); !domainName.MatchString(name) {
+			return nil, fmt.Errorf("%.300q is not a DNS name such as chat.example.org", name)
+		}
+		names = append(names, name)
+	}
+	return names, nil
+}
+
+// aboutKeyless reports whether a command must wait until every node can enforce it.
+func aboutKeyless(c Command) bool {
+	switch c := c.(type) {
+	case Invite:
+		return c.Ticket.Scope != nil
+	case PutSetting:
+		return c.Value != "" && IsKeylessSetting(c.Key)
+	default:
+		return false
+	}
+}
+
+// IsKeylessSetting reports whether a cluster setting needs [KnowsKeyless].
+func IsKeylessSetting(name string) bool {
+	return name == SettingEdgesKeys || name == SettingEdgesDomains
+}
+
+func (r *record) hasScopes() bool {
+	return slices.ContainsFunc(r.Edges, func(e Edge) bool { return e.Scope != nil }) ||
+		slices.ContainsFunc(r.Tickets, func(k Ticket) bool { return k.Scope != nil })
+}
