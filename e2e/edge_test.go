@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -53,5 +54,52 @@ func TestEdges(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
+	}
+}
+
+// TestKeylessEdges has real sockets at an edge that loses its keys, and at one that never had any.
+func TestKeylessEdges(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 27300, "--nodes", "1", "--edges", "1")
+	if out, _ := c.Try(nil, "doctor"); !strings.Contains(out, "edges.keys=off") {
+		t.Errorf("doctor does not recommend the setting:\n%s", out)
+	}
+	for _, flags := range []string{"--role=edge --apps=", "--role=edge --apps=unknown", "--role=edge --domains=10.0.0.1", "--apps=" + c.App.ID} {
+		if out, err := c.Try(nil, append([]string{"cluster", "token"}, strings.Fields(flags)...)...); err == nil {
+			t.Errorf("%s: %s", flags, out)
+		}
+	}
+	token, port := strings.TrimSpace(c.Run(nil, "cluster", "token", "--role", "edge", "--apps", c.App.ID, "--domains", "chat.example.org")), room(t, 27350)
+	e2 := Process{Name: "e2", Dir: filepath.Join(t.TempDir(), "edge"), HTTP: fmt.Sprint("http://127.0.0.1:", port), QUIC: fmt.Sprint("127.0.0.1:", port)}
+	c.Nodes, c.logDir = append(c.Nodes, e2), filepath.Dir(c.profile)
+	c.serve(2, "--join", token, "--dir", e2.Dir, "--port", fmt.Sprint(port))
+	t.Cleanup(c.Stop)
+	c.Run(nil, "cluster", "set", "edges.keys=off")
+	c.await("the edges are up and keyless", func() bool {
+		log, _ := os.ReadFile(filepath.Join(c.Nodes[1].Dir, "quorate.log"))
+		return bytes.Contains(log, []byte("no longer has keys")) && strings.Count(c.Run(nil, "node", "list", "--json"), `"state":"up"`) == 3
+	})
+
+	conv := create(t, c, []string{c.QUIC(1)})
+	for _, server := range []string{c.QUIC(1), c.HTTP(1), c.QUIC(2), c.HTTP(2)} {
+		c.Run([]string{server}, "message", "send", "--as", "tom", conv, "through "+server)
+		if got := c.Run([]string{server}, "message", "list", "--as", "jerry", conv); !strings.Contains(got, "through "+server) {
+			t.Errorf("%s lists %q", server, got)
+		}
+	}
+	var file struct {
+		URL    string `json:"url"`
+		Upload string `json:"upload_url"`
+	}
+	c.rest(t, http.MethodPost, c.HTTP(1)+"/1.1/fileTokens", strings.NewReader(`{"name":"song.mp3"}`), &file)
+	song := bytes.Repeat([]byte("la "), 3_000_000)
+	if err := c.send(t, strings.Replace(file.Upload, "leave=", "leave=wrong", 1), bytes.NewReader(song[:100_000])); !strings.Contains(fmt.Sprint(err), "403") {
+		t.Errorf("a refusal that comes before the end of an upload: %v", err)
+	}
+	if err := c.send(t, file.Upload, bytes.NewReader(song)); err != nil || !strings.HasPrefix(file.Upload, c.HTTP(1)+"/") {
+		t.Fatalf("upload to %s: %v", file.Upload, err)
+	}
+	if got := c.rest(t, http.MethodGet, strings.Replace(file.URL, c.HTTP(1), c.HTTP(2), 1), nil, nil); !bytes.Equal(got, song) {
+		t.Errorf("the file has %d bytes, want %d", len(got), len(song))
 	}
 }

@@ -28,8 +28,12 @@ import (
 // addEdge lets an edge join and starts it. It is not among c.nodes, which are the storage nodes.
 func (c *testCluster) addEdge() *testNode {
 	c.t.Helper()
-	first := c.nodes[0].node
-	told, err := first.redeemToken(c.t.Context(), joinRequest(sure(first.joins.CreateEdgeToken(c.t.Context(), time.Minute)), fmt.Sprint("e", len(c.edges)+1)))
+	return c.addEdgeWith(sure(c.nodes[0].node.joins.CreateEdgeToken(c.t.Context(), time.Minute)))
+}
+
+func (c *testCluster) addEdgeWith(token Token) *testNode {
+	c.t.Helper()
+	told, err := c.nodes[0].node.redeemToken(c.t.Context(), joinRequest(token, fmt.Sprint("e", len(c.edges)+1)))
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -49,6 +49,9 @@ func (c *leanConn) ReadMessage() ([]byte, error) {
 		}
 		c.mu.Unlock()
 		timer := time.NewTimer(time.Until(at))
+		if at.IsZero() {
+			timer.Stop()
+		}
 		select {
 		case b := <-c.toServer:
 			timer.Stop()
@@ -170,7 +173,7 @@ func (c *testCluster) lean(user string, at *testNode, protocol string) *leanUser
 	c.users = append(c.users, u)
 	go func() {
 		defer close(u.served)
-		at.node.lean.Serve(u.leanConn)
+		at.node.serveLean(u.leanConn)
 	}()
 	return u
 }

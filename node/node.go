@@ -45,6 +45,7 @@ import (
 	"github.com/quorate/quorate/node/internal/storecheck"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/internal/transient"
+	"github.com/quorate/quorate/node/internal/tunnel"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
@@ -109,6 +110,10 @@ type Node struct {
 	edges    *edges.Directory
 	mirror   *cluster.Mirror // nil on a storage node
 	balancer *edges.Balancer // nil on a storage node
+	follower *edges.Follower // nil on a storage node
+	tunnels  *tunnel.Client  // nil on a storage node
+	tunneled *tunnel.Server  // nil on an edge
+	hasFiles atomic.Bool     // an edge has opened files, which it does when it first has keys
 
 	local      *health.Local
 	status     *health.Collector

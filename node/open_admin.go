@@ -39,7 +39,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		ACME:        admin.NewACME(n.meta),
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
 		Usage:       admin.NewUsage(n.process()),
-		JoinTokens:  admin.NewJoinTokens(n.cfg.Node, n.env.Certificates, n.joins),
+		JoinTokens:  admin.NewJoinTokens(n.cfg.Node, n.env.Certificates, n.joins, host),
 		Operations:  admin.NewOperations(n.meta, n.planner, n.edges.Moving),
 		Settings:    admin.NewClusterSettings(n.meta),
 		Backups:     admin.NewBackups(n.backupSource, n.restorer, n.files.Disks, logger),

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
@@ -53,7 +54,7 @@ func (n *Node) auditLog() *audit.Log {
 
 // operatorKey is the node's [audit.Authenticator].
 func (n *Node) operatorKey(ctx context.Context, secret string) (cluster.OperatorKey, error) {
-	if n.cfg.isEdge() {
+	if n.cfg.isEdge() || edgescope.Of(ctx) != nil {
 		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "an edge node accepts no operator key: send the request to a storage node")
 	}
 	return n.apps.OperatorKey(ctx, secret, n.env.Wall.Millis())

@@ -35,14 +35,27 @@ func (n *Node) serveClients(ctx context.Context) error {
 	backend, opts := &nativeBackend{n.sessions, n.dispatcher}, n.env.Sessions.WithDefaults()
 	opts.Renew = renewInterval
 	var lastID atomic.Uint64
+	newSession := func(conn transport.ClientConn) *session.Session {
+		return session.New(lastID.Add(1), conn, backend, &opts)
+	}
+	web := n.web()
 	listeners, err := n.env.Clients(ctx, func(conn transport.ClientConn) {
-		n.serveSession(conn, session.New(lastID.Add(1), conn, backend, &opts))
-	}, n.web())
+		if n.tunneling() {
+			n.tunnels.ServeNative(conn)
+			return
+		}
+		n.serveSession(context.Background(), conn, newSession(conn))
+	}, web)
 	if err != nil {
 		return fmt.Errorf("serve clients on %s: %w", n.cfg.Listen.Client, err)
 	}
 	n.doors = listeners
 	n.parts.push("listeners for clients", listeners.Close)
+	if n.cfg.isEdge() {
+		n.parts.push("tunnels", n.tunnels.Close)
+	} else {
+		n.openTunnels(newSession, web.tunneled)
+	}
 	n.parts.run("connectivity", n.links.Run)
 	draining := false
 	n.parts.run("drain of sessions", eachTable(n.tables, func(t *cluster.Table) {
@@ -55,6 +68,11 @@ func (n *Node) serveClients(ctx context.Context) error {
 	n.parts.push("sessions", func() error {
 		n.sessions.Stopping()
 		n.refuseClients()
+		if n.tunnels != nil && n.tunnels.Len() > 0 {
+			n.tunnels.Stopping()
+			n.tunnels.Goaway(context.Background(), stopSpread-lastMove)
+			time.Sleep(lastMove) // as below
+		}
 		if n.sessions.Len()+n.lean.Len() > 0 {
 			n.sessions.Goaway(stopSpread)
 			n.lean.Goaway(stopSpread - lastMove)
@@ -70,15 +88,18 @@ func (n *Node) moveClients(within time.Duration) {
 	n.refuseClients()
 	n.sessions.Goaway(within)
 	n.requests.Go(func(context.Context) { n.lean.Goaway(within) })
+	if n.tunnels != nil {
+		n.requests.Go(func(ctx context.Context) { n.tunnels.Goaway(ctx, within) })
+	}
 }
 
-// serveSession serves a session, in one goroutine after another. It needs no context: the
+// serveSession serves a session, in one goroutine after another. The context need not end: the
 // listeners close the connections when the node stops.
-func (n *Node) serveSession(conn transport.ClientConn, s *session.Session) {
-	err := s.Serve(context.Background())
+func (n *Node) serveSession(ctx context.Context, conn transport.ClientConn, s *session.Session) {
+	err := s.Serve(ctx)
 	switch {
 	case errors.Is(err, session.ErrRenew):
-		conn.Continue(func() { n.serveSession(conn, s) })
+		conn.Continue(func() { n.serveSession(ctx, conn, s) })
 	case err != nil:
 		n.env.Logger.Debug("session ended", "session", s.Name, "remote", conn.RemoteAddr(), "kind", conn.Kind(), "error", err)
 	}

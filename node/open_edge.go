@@ -40,7 +40,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.openTails(incarnation)
 
 	n.requests = tasks.NewScope()
-	n.apps = apps.New(n.tables.Table, n.tables.Refresh, n.interceptors.Chain)
+	n.apps = apps.New(n.tables.Table, n.refreshApps, n.interceptors.Chain)
 	n.transient = &transient.Relay{Router: n.router, Peers: n.mux, Replicas: n.shards, Table: n.tables.Table}
 	n.shardClient = shardclient.New(shardclient.Options{
 		Table: n.tables.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
@@ -90,16 +90,20 @@ func (n *Node) openTails(incarnation string) {
 	n.parts.run("routes of tails", eachTable(n.tables, func(t *cluster.Table) { dialer.Reroute(n.edge, t) }))
 }
 
-func (n *Node) newSessions(incarnation string) *sessions.Manager {
-	scheme := "https"
+// baseURL returns the URL of a node's HTTP address.
+func (n *Node) baseURL(address string) string {
 	if n.cfg.TLS.PlainClients {
-		scheme = "http"
+		return BaseURL("http", address)
 	}
+	return BaseURL("https", address)
+}
+
+func (n *Node) newSessions(incarnation string) *sessions.Manager {
 	return sessions.New(sessions.Options{
 		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges, Audit: n.audit, Operators: n.operatorKey,
 		Table: n.tables.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
-		BaseURL: func(address string) string { return BaseURL(scheme, address) },
+		BaseURL: n.baseURL,
 		Gossip:  n.currentGossip, CollectGarbage: n.env.Collect, Tasks: n.requests, Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 }
@@ -117,6 +121,9 @@ func (n *Node) currentGossip() cluster.Gossip {
 func (n *Node) followKeys(ctx context.Context) error {
 	revoke := n.sessions.FollowKeys(func(t *cluster.Table) { n.lean.Renewed(t.App) })
 	return eachTable(n.tables, func(t *cluster.Table) {
+		if t.Keyless(n.cfg.Node) { // its apps are not gone; see followKeySetting
+			return
+		}
 		revoke(t)
 		n.sessions.Watches().SettingsChanged()
 	})(ctx)

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/internal/tunnel"
 	"github.com/quorate/quorate/outbound"
 )
 
@@ -38,7 +39,7 @@ func (n *Node) followCluster(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.tables = follower
+	n.tables, n.follower = follower, follower
 	if mutant.On(mutant.EdgeStoresTable) {
 		if f, err := n.env.FS.Create(n.env.FS.PathJoin(n.cfg.Dir, "table"), vfs.WriteCategoryUnspecified); err == nil {
 			encoded, _ := follower.Table().EncodeForEdge()
@@ -65,38 +66,45 @@ func (n *Node) followCluster(ctx context.Context) error {
 	}
 	n.shards = replicas.NewSet(replicas.Options{Meta: follower}) // it stays empty
 	n.interceptors = n.newInterceptors(outbound.New(n.cfg.Webhooks...))
-	return n.openEdgeFiles(secrets.Bucket)
+	return n.openEdgeFiles(secrets)
 }
 
 // openEdgeFiles opens file stores that pass all bytes on. Their local part is empty and refuses files.
-func (n *Node) openEdgeFiles(bucket files.S3Options) error {
+func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
+	if secrets.Withheld {
+		return nil
+	}
 	shelf, err := files.OpenShelf(vfs.NewMem(), "/files", func() bool { return true })
 	if err != nil {
 		return err
 	}
 	n.files, err = filestore.New(filestore.Options{
-		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), S3: bucket, Cluster: n.cfg.Cluster, Wall: n.env.Wall, Logger: n.env.Logger,
+		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), S3: secrets.Bucket, Cluster: n.cfg.Cluster, Wall: n.env.Wall, Logger: n.env.Logger,
 	})
-	if err != nil {
-		return err
-	}
-	if n.files.Bucket != nil {
-		n.parts.run("bucket monitor", n.files.Bucket.Watch)
-	}
-	n.parts.run("pending file copies", n.files.Steward.Pay)
-	return nil
+	n.hasFiles.Store(err == nil)
+	return err
 }
 
 func (n *Node) startEdgeJobs(context.Context) error {
+	n.tunnels = tunnel.NewClient(tunnel.ClientOptions{Mux: n.mux, Table: n.table, Tasks: n.requests})
+	n.parts.run("file jobs and key setting", n.followKeySetting)
 	n.runLimiter()
 	n.parts.run("key revocation", n.followKeys)
 	n.balancer = edges.NewBalancer(edges.BalancerOptions{
 		Directory: n.edges, Peers: n.mux, Logger: n.env.Logger,
-		Clients:   func() int { return n.sessions.Len() + n.lean.Len() },
+		Clients:   func() int { return n.sessions.Len() + n.lean.Len() + n.tunnels.Len() },
 		Accepting: func() bool { return n.serving.Load() && n.links.Isolated() == nil },
-		Shed:      func(clients int, force bool) { n.lean.Shed(clients - n.sessions.Shed(clients, force)) },
+		Shed: func(clients int, force bool) {
+			clients -= n.tunnels.Shed(clients, force)
+			n.lean.Shed(clients - n.sessions.Shed(clients, force))
+		},
 	})
-	n.parts.run("edge lists", func(ctx context.Context) error { return n.edges.RunAdvertiser(ctx, n.sessions.Advertise) })
+	n.parts.run("edge lists", func(ctx context.Context) error {
+		return n.edges.RunAdvertiser(ctx, func(list []cluster.Node) {
+			n.sessions.Advertise(list)
+			n.tunnels.Advertise()
+		})
+	})
 	n.parts.run("client balancing", n.balancer.Run)
 	return nil
 }

@@ -25,6 +25,8 @@ type WebHandlers struct {
 	Lean func(*transport.LeanSocket)
 	// Isolated returns why new LeanMessage sockets are refused, or nil. It may be nil itself.
 	Isolated func() error
+
+	tunneled http.Handler // answers the requests that keyless edges pass on; nil on an edge
 }
 
 // takePorts binds the client ports before the node joins its cluster. A port that is
@@ -58,20 +60,31 @@ func (n *Node) web() WebHandlers {
 		Table: n.table, Apps: host, Operators: n.operatorKey, Audit: n.audit, FirstApp: n.cfg.firstApp(),
 		Removed: func() bool { return n.removal != nil && n.removal.Reported() },
 	}
-	own := http.NewServeMux()
+	own, appRoutes := http.NewServeMux(), n.appRoutes()
 	access.Mount(own, n.routes(access.Operator, servers))
 	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey}, people.Options{Ask: people.Servers(servers), Dialer: servers, Queries: new(host.Queries()), Logger: n.env.Logger}, upstream.New(servers))
-	return WebHandlers{
+	web := WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
-		Lean:     func(s *transport.LeanSocket) { n.lean.Serve(s) },
+		Lean:     func(s *transport.LeanSocket) { n.serveLean(s) },
 		Isolated: n.links.Isolated,
 	}
+	if n.cfg.isEdge() {
+		web.Plain = n.tunnelRequests(web.Plain, own, appRoutes)
+		return web
+	}
+	forEdges := http.NewServeMux()
+	access.Mount(forEdges, appRoutes)
+	web.tunneled = httpfront.NewRouter(rest, forEdges, host.FileDomain, n.env.Logger)
+	return web
 }
+
+// appRoutes returns the routes outside LeanCloud's REST API that work with an app's data. They are all that
+// the clients of a keyless edge reach, so each must respect the edge's scope; see package edgescope.
+func (n *Node) appRoutes() []admin.Route { return append(n.serverAPIRoutes(), n.attachmentRoute()) }
 
 // routes returns all HTTP routes outside LeanCloud's REST API.
 func (n *Node) routes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
-	routes := slices.Concat(n.adminRoutes(operator, servers), n.serverAPIRoutes(), []admin.Route{
-		n.attachmentRoute(),
+	routes := slices.Concat(n.adminRoutes(operator, servers), n.appRoutes(), []admin.Route{
 		{Pattern: "/v1/route", Access: admin.Anyone, Handle: httpfront.AllowAnyOrigin(http.HandlerFunc(n.lean.Discover)).ServeHTTP},
 	})
 	if n.env.public != nil {

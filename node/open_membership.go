@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/membership"
+	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
@@ -53,7 +54,7 @@ func (n *Node) openMux(ctx context.Context) error {
 	n.parts.push("listener for nodes", listener.Close)
 	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, membership.NewResolver(n.peers, n.cfg.bootstrap().Nodes), n.peerServer(),
 		mux.Options{
-			Apart: !n.cfg.isEdge(), Relay: !mutant.On(mutant.NoRelay), Displaced: n.env.Fatal, Logger: n.env.Logger,
+			Apart: !n.cfg.isEdge(), Relay: !mutant.On(mutant.NoRelay), TunnelMethod: route.MethodTunnel, Displaced: n.env.Fatal, Logger: n.env.Logger,
 			IsEdge: func(id wire.NodeID) bool { return n.table().IsEdge(id) },
 		})
 	if err != nil {

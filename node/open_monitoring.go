@@ -20,7 +20,7 @@ import (
 func (n *Node) openHealth(context.Context) error {
 	n.local = &health.Local{
 		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Table: n.table, Replicas: n.shards,
-		Certs: n.env.Certificates, Sessions: n.sessions.Len, Links: n.links,
+		Certs: n.env.Certificates, Sessions: n.connectedSessions, Links: n.links,
 	}
 	if !n.cfg.isEdge() {
 		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward
@@ -30,11 +30,7 @@ func (n *Node) openHealth(context.Context) error {
 	n.writeCheck = health.NewWriteCheck(n.local, n.mux, n.serving.Load)
 	n.readiness = health.NewReadiness(n.local, n.writeCheck)
 	n.parts.run("readiness", n.readiness.Run)
-	scheme := "https"
-	if n.cfg.TLS.PlainClients {
-		scheme = "http"
-	}
-	n.status = health.NewCollector(n.cfg.Cluster, n.local, n.mux, func(address string) string { return BaseURL(scheme, address) })
+	n.status = health.NewCollector(n.cfg.Cluster, n.local, n.mux, n.baseURL)
 	return nil
 }
 
@@ -61,7 +57,7 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 
 func (n *Node) process() *monitor.Process {
 	return &monitor.Process{
-		Node: n.cfg.Node, Replicas: n.shards, Stores: n.stores, Syncs: &n.syncs, Sessions: n.local.Sessions, Files: n.local.Files.Health,
+		Node: n.cfg.Node, Replicas: n.shards, Stores: n.stores, Syncs: &n.syncs, Sessions: n.sessions.Len, Files: n.local.Files.Health,
 	}
 }
 
@@ -86,7 +82,7 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectPeers(v, n.mux.Metrics())
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
 	monitor.CollectConnections(v, n.doors.Metrics())
-	monitor.CollectSessions(v, n.local.Sessions(), n.shardClient.Pages(), n.cursors.Len())
+	monitor.CollectSessions(v, n.sessions.Len(), n.shardClient.Pages(), n.cursors.Len())
 	n.limiter.Collect(v)
 	monitor.CollectTails(v, n.edge)
 	monitor.CollectRequests(v, n.router)

@@ -31,7 +31,15 @@ func (n *Node) peerServer() *peer.Server {
 	}
 	maps.Copy(methods, n.reportCalls())
 	maps.Copy(methods, n.clockCalls())
-	guard := edges.Guard{Table: n.table, ForbidsQuery: n.queryTable().ForbidsEdges, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) }}
+	guard := edges.Guard{
+		Table: n.table, Changed: func() <-chan struct{} { return n.tables.Changed() },
+		ForbidsQuery: n.queryTable().ForbidsEdges, IsEdge: func(id wire.NodeID) bool { return n.mux != nil && n.mux.IsEdge(id) },
+	}
+	for number, m := range methods {
+		if m.Stream != nil {
+			methods[number] = peer.Method{Stream: guard.Watch(number, m.Stream)}
+		}
+	}
 	return &peer.Server{
 		Authorize: guard.Authorize,
 		Self:      n.cfg.Node, Methods: methods, Refuse: n.peers.RefuseRemoved, NotServing: n.notServing, Tasks: &n.peerTasks, Timeout: propose.Timeout,
@@ -113,6 +121,9 @@ func (n *Node) edgeCalls() map[uint8]peer.Method {
 		route.MethodEdgeCerts: serve((*edges.Service).Certificates),
 		route.MethodEdgeLoad: {Handle: func(_ context.Context, from wire.NodeID, body []byte) ([]byte, error) {
 			return nil, n.edges.Receive(from, body)
+		}},
+		route.MethodTunnel: {Stream: func(_ context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+			n.tunneled.Serve(from, body, stream)
 		}},
 	}
 }

@@ -4,17 +4,21 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
 )
 
 type clusterTokenCmd struct {
 	asking
-	Role string        `enum:"storage,edge" default:"storage" help:"The new node's role: storage, or edge for one that only serves clients."`
-	TTL  time.Duration `name:"ttl" default:"1h" help:"How long the join token is valid."`
-	JSON bool          `name:"json" help:"Print JSON."`
+	Role    string        `enum:"storage,edge" default:"storage" help:"The new node's role: storage, or edge for one that only serves clients."`
+	Apps    *string       `placeholder:"IDS" help:"The only apps that the edge serves, with commas between. Such an edge never gets keys."`
+	Domains *string       `placeholder:"NAMES" help:"The only ACME names whose certificates the edge gets, with commas between. Such an edge never gets keys."`
+	TTL     time.Duration `name:"ttl" default:"1h" help:"How long the join token is valid."`
+	JSON    bool          `name:"json" help:"Print JSON."`
 }
 
 // Help is what --help adds.
@@ -26,10 +30,16 @@ func (clusterTokenCmd) Help() string {
 func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	var i node.Invitation
 	request := node.Invitation{Seconds: int64(c.TTL.Seconds()), Role: c.Role}
+	if c.Apps != nil || c.Domains != nil {
+		request.Scope = &cluster.EdgeScope{Apps: splitList[wire.AppID](c.Apps), Domains: splitList[string](c.Domains)}
+	}
 	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
 		return err
 	}
 	if c.Role == node.RoleEdge && i.Role != c.Role { // the node has ignored the role, and its token would hand out the CA's key
+		return cluster.ErrOldNodes
+	}
+	if request.Scope != nil && i.Scope == nil { // likewise, and its edge would get all keys
 		return cluster.ErrOldNodes
 	}
 	if c.JSON {
@@ -37,6 +47,16 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	}
 	_, err := fmt.Fprintln(e.stdout, i.Token)
 	return err
+}
+
+// splitList keeps empty items for the node to refuse, so that an unset variable in a script lifts no limit.
+func splitList[T ~string](flag *string) (items []T) {
+	if flag != nil {
+		for item := range strings.SplitSeq(*flag, ",") {
+			items = append(items, T(strings.TrimSpace(item)))
+		}
+	}
+	return items
 }
 
 type clusterRebalanceCmd struct {

@@ -3,7 +3,7 @@
 //
 //   node run.js [NAME…]        only files whose path contains a NAME
 //   KILL=1 node run.js         while nodes are killed and started again
-//   EDGES=1 node run.js        through three edge nodes
+//   EDGES=1 node run.js        through three edge nodes; EDGES=keyless takes their keys away
 //   TURNS=1 node run.js        each scenario with one version of the SDK
 //   ONLY='LM-22' node run.js   only scenarios of that name (a regular expression)
 import { spawn } from 'node:child_process';

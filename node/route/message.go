@@ -58,6 +58,9 @@ const (
 	MethodChatRecovery uint8 = 45 // a new leader asks which updates for its slots are not stored yet
 )
 
+// MethodTunnel is a stream with one client of a keyless edge, from format level 19.
+const MethodTunnel uint8 = 50
+
 const (
 	// messageVersion is the first byte of every request and answer, but of a query.
 	messageVersion = 1

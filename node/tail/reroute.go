@@ -33,6 +33,20 @@ func (e *Edge) Reroute(change func() (ended []wire.ShardID)) {
 	}
 }
 
+// CloseIdle ends the streams to the shards in which no log is followed.
+func (e *Edge) CloseIdle() {
+	e.Reroute(func() (idle []wire.ShardID) {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		for id, t := range e.mu.byShard {
+			if logs, _ := t.follows(); logs == 0 {
+				idle = append(idle, id)
+			}
+		}
+		return idle
+	})
+}
+
 // abandon has the tail take no more answers of its hub, and returns what it follows.
 func (t *shardTail) abandon() []*follow {
 	t.mu.Lock()

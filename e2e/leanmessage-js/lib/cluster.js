@@ -1,5 +1,5 @@
 // A cluster of node processes, by `quorate dev`, and what is done to it.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
@@ -43,6 +43,7 @@ export class Cluster {
       late(readyWithin, 'quorate dev is not ready'),
     ]);
     ({ nodes: this.nodes, app: this.app } = JSON.parse(ready));
+    if (process.env.EDGES === 'keyless') execFileSync(this.binary, ['cluster', 'set', 'edges.keys=off'], { env: this.#environment });
     // An edge has no admin API, so each is paired with a storage node.
     if (process.env.EDGES) this.nodes = this.nodes.slice(3).map((edge, i) => ({ ...edge, admin: this.nodes[i].http }));
     for (const [i, node] of this.nodes.entries()) {

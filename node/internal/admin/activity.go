@@ -61,7 +61,7 @@ func (h *Activity) appUsage(rw http.ResponseWriter, r *http.Request) {
 	if !needLevel(rw, h.table(), consoleLevel) {
 		return
 	}
-	counts, missing := peer.Gather[int](r.Context(), h.send, peer.MembersAndEdges(h.table()), route.MethodAppSessions, callerID(r))
+	counts, missing := peer.Gather[int](r.Context(), h.send, peer.SessionHosts(h.table()), route.MethodAppSessions, callerID(r))
 	usage := adminapi.AppUsage{Missing: missing}
 	for _, n := range counts {
 		usage.Sessions += n

@@ -85,6 +85,11 @@ func describeAppSettings(body []byte, q *audit.Request) {
 	})
 }
 
+func describeJoinToken(body []byte, q *audit.Request) {
+	fields("role", "seconds")(body, q)
+	fields("apps", "domains")(audit.Member(body, "scope"), q)
+}
+
 func describeClusterSettings(body []byte, q *audit.Request) {
 	var settings map[string]string
 	_ = json.Unmarshal(body, &settings) // the handler reports it

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/wire"
@@ -98,6 +99,9 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	app := callerApp(table, r)
 	if closed, ok := table.ClosedApp(callerID(r)); ok && route.aboutCluster() {
 		app = closed.App // a restore may be filling the operator's own app
+	}
+	if !edgescope.Allows(r.Context(), callerID(r)) {
+		app = cluster.App{}
 	}
 	app.ID = callerID(r) // an unknown app takes the same path as a wrong key
 	_, err := door.TryKeys(r.Context(), a.Apps, app, key, func(keys auth.Keys) error {

@@ -2,7 +2,9 @@ package admin
 
 import (
 	"errors"
+	"maps"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"github.com/quorate/quorate/cluster"
@@ -33,7 +35,7 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 			httpjson.Error(rw, http.StatusBadRequest, err)
 			return
 		}
-		if name == cluster.SettingReplicas && !cluster.KnowsOperations(h.meta.Table()) {
+		if needsUpgrade(h.meta.Table(), name, value) {
 			httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
 			return
 		}
@@ -42,7 +44,8 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	for name, value := range settings {
+	for _, name := range slices.Sorted(maps.Keys(settings)) { // edges.domains comes before edges.keys, so no edge lacks a certificate meanwhile
+		value := settings[name]
 		if name == cluster.SettingReplicas && value == "" { // only a stored number removes replicas
 			value = strconv.Itoa(cluster.DefaultReplicas)
 		}
@@ -51,4 +54,9 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 		}
 	}
 	h.list(rw, r)
+}
+
+// needsUpgrade reports whether some node would ignore a setting.
+func needsUpgrade(t *cluster.Table, name, value string) bool {
+	return name == cluster.SettingReplicas && !cluster.KnowsOperations(t) || cluster.IsKeylessSetting(name) && value != "" && !cluster.KnowsKeyless(t)
 }

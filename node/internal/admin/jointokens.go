@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/httpjson"
@@ -19,16 +21,20 @@ import (
 // maxJoinTokenTTL bounds how long a join token is valid.
 const maxJoinTokenTTL = 7 * 24 * time.Hour
 
+// maxScopeNames bounds the apps and the domains of an edge, which every node keeps in its table.
+const maxScopeNames = 32
+
 // JoinTokens creates the tokens with which new nodes join.
 type JoinTokens struct {
 	self  wire.NodeID
 	certs *certs.Manager
 	joins *join.Service
+	apps  door.Apps
 }
 
 // NewJoinTokens returns the handler.
-func NewJoinTokens(self wire.NodeID, certificates *certs.Manager, joins *join.Service) *JoinTokens {
-	return &JoinTokens{self: self, certs: certificates, joins: joins}
+func NewJoinTokens(self wire.NodeID, certificates *certs.Manager, joins *join.Service, apps door.Apps) *JoinTokens {
+	return &JoinTokens{self: self, certs: certificates, joins: joins, apps: apps}
 }
 
 func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
@@ -51,11 +57,14 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
-	create := h.joins.CreateToken
-	if request.Role == adminapi.RoleEdge {
-		create = h.joins.CreateEdgeToken
+	if err := h.checkScope(ctx, &request); wire.CodeOf(err) == wire.CodeUnavailable {
+		unavailable(rw, err)
+		return
+	} else if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
 	}
-	token, err := create(ctx, time.Duration(request.Seconds)*time.Second)
+	token, err := h.register(ctx, &request)
 	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok && refused.Refusal == cluster.RefusedConflict {
 		httpjson.Error(rw, http.StatusConflict, errors.New(refused.Text))
 		return
@@ -65,5 +74,35 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	token.Authority = ca.Fingerprint()
-	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: cmp.Or(request.Role, adminapi.RoleStorage)})
+	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: cmp.Or(request.Role, adminapi.RoleStorage), Scope: request.Scope})
+}
+
+func (h *JoinTokens) register(ctx context.Context, request *adminapi.JoinToken) (join.Token, error) {
+	lifetime := time.Duration(request.Seconds) * time.Second
+	if request.Role == adminapi.RoleEdge {
+		return h.joins.CreateScopedToken(ctx, lifetime, request.Scope)
+	}
+	return h.joins.CreateToken(ctx, lifetime)
+}
+
+// checkScope also brings the domains into the form that certificates have. They need no certificate yet.
+func (h *JoinTokens) checkScope(ctx context.Context, request *adminapi.JoinToken) (err error) {
+	scope := request.Scope
+	switch {
+	case scope == nil:
+		return nil
+	case request.Role != adminapi.RoleEdge:
+		return errors.New("only an edge can be limited to apps or domains: add --role edge")
+	case len(scope.Apps)+len(scope.Domains) == 0, len(scope.Apps) > maxScopeNames, len(scope.Domains) > maxScopeNames:
+		return fmt.Errorf("a scope names at least one app or domain, and at most %d of each", maxScopeNames)
+	}
+	for _, id := range scope.Apps {
+		if _, known, err := h.apps.App(ctx, id); err != nil {
+			return err
+		} else if !known {
+			return fmt.Errorf(`there is no app with the id %.64q: "quorate app list" shows the ids`, id)
+		}
+	}
+	scope.Domains, err = acme.Names(scope.Domains)
+	return err
 }

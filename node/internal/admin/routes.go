@@ -91,7 +91,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/cluster/scrub", Access: MasterKey, Handle: h.Scrub.run},
 		{Pattern: "POST /v1/cluster/doctor", Access: Operator, Describe: describeDoctor, Handle: h.Doctor.run},
 		{Pattern: "POST /v1/cluster/confirm-time", Access: Operator, Describe: fields("now"), Handle: h.ConfirmTime.run},
-		{Pattern: "POST /v1/cluster/tokens", Access: Operator, Describe: fields("role", "seconds"), Handle: h.JoinTokens.create, AfterUpgrade: true},
+		{Pattern: "POST /v1/cluster/tokens", Access: Operator, Describe: describeJoinToken, Handle: h.JoinTokens.create, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/work", Access: Operator, Describe: describeOperation, Repeated: true, Handle: h.Operations.step, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/gossip-key", Access: Operator, Handle: h.Operations.rotateGossipKey, AfterUpgrade: true},
 		{Pattern: "GET /v1/cluster/settings", Access: Operator, Effect: audit.Reads, Handle: h.Settings.list},

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -30,7 +31,11 @@ func New(table func() *cluster.Table, refresh func(context.Context) error, inter
 }
 
 // App implements [door.Apps]. An app that does not exist has no keys, so it signs nobody in.
+// The same goes for one that the caller's edge does not serve.
 func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, error) {
+	if !edgescope.Allows(ctx, id) {
+		return cluster.App{}, false, nil
+	}
 	if app, ok := d.table().App(id); ok {
 		return app, true, nil
 	}
@@ -46,6 +51,9 @@ func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, 
 
 // Newer implements [door.Apps].
 func (d *Directory) Newer(ctx context.Context, known cluster.App, credential string) (cluster.App, bool, error) {
+	if !edgescope.Allows(ctx, known.ID) {
+		return known, false, nil
+	}
 	if err := d.refresher.await(ctx, known.ID, credential); err != nil {
 		return known, false, &wire.Error{Code: wire.CodeUnavailable, Text: "it is not known yet whether the key is valid", Err: err}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/shard/state"
@@ -37,7 +38,7 @@ func (s *Service) authorize(ctx context.Context, token string) (l link, file sta
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
 	l, ok := parseLink(token)
-	if !ok || !s.offers(l) {
+	if !ok || !s.offers(l) || !edgescope.Allows(ctx, l.App) {
 		return l, file, errNoFile()
 	}
 	if l.purpose != forAnyone && s.Shards.Millis() >= l.expires {

@@ -14,9 +14,9 @@ const enoughEdges = 4
 
 // RunAdvertiser calls advertise when this edge's clients should learn the list of edges again.
 func (d *Directory) RunAdvertiser(ctx context.Context, advertise func([]cluster.Node)) error {
-	known := d.List() // listed at every sign-in since the last call
+	known := d.List(d.self, "") // listed at every sign-in since the last call
 	for clock.Sleep(ctx, reportInterval) == nil {
-		list := d.List()
+		list := d.List(d.self, "")
 		known = slices.DeleteFunc(known, func(n cluster.Node) bool { return !slices.Contains(list, n) })
 		running := 0
 		for i := range known {

@@ -104,7 +104,7 @@ func (b *Balancer) drain(clients int) bool {
 		b.opts.Logger.Info("the edge is draining", "clients", clients)
 	}
 	// Without another edge, clients are asked only once: those that come now have nowhere else to go.
-	if _, elsewhere := b.opts.Directory.Other(); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) {
+	if _, elsewhere := b.opts.Directory.Other(b.opts.Directory.self, ""); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) {
 		b.opts.Shed(b.drainBatch, elsewhere)
 		b.drainLeft = max(0, b.drainLeft-b.drainBatch)
 	}
@@ -132,7 +132,7 @@ func (b *Balancer) balance(clients int) {
 // zoneMean returns the mean load of this edge and those of its zone that accept clients.
 func (b *Balancer) zoneMean(own int) int {
 	sum, edges := own, 1
-	for _, c := range b.opts.Directory.candidates() {
+	for _, c := range b.opts.Directory.candidates(b.opts.Directory.self, "") {
 		if c.tier == nearby && c.ID != b.opts.Directory.self {
 			sum, edges = sum+c.clients, edges+1
 		}

@@ -114,15 +114,18 @@ type candidate struct {
 	clients int
 }
 
-// candidates returns the edges that are neither draining nor long gone, best first.
-func (d *Directory) candidates() (all []candidate) {
+// candidates returns the edges that are neither draining nor long gone, best first for a client of the node at.
+// They serve the app or, without one, all apps that at serves.
+func (d *Directory) candidates(at wire.NodeID, app wire.AppID) (all []candidate) {
 	table := d.table()
-	own, onEdge := table.Edge(d.self)
+	own, onEdge := table.Edge(at)
 	for _, e := range table.Edges() {
 		r, running := d.Running(e.ID)
 		c := candidate{Node: e.Node, tier: remote, clients: r.Clients}
 		switch {
 		case e.State != cluster.NodeJoined, time.Since(d.last(e.ID).at) > forgetAfter:
+			continue
+		case app == "" && !e.Scope.Covers(own.Scope), app != "" && !table.EdgeServes(e.ID, app):
 			continue
 		case !running:
 			c.tier = silent
@@ -140,11 +143,11 @@ func (d *Directory) candidates() (all []candidate) {
 	return all
 }
 
-// List returns the edges that clients should know, best first. It is empty if they should use the
-// storage nodes: there is no edge, or they have reached a storage node and no edge is running.
-func (d *Directory) List() (nodes []cluster.Node) {
-	all := d.candidates()
-	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(d.self) && !mutant.On(mutant.DeadEdgesListed) {
+// List returns the edges that an app's clients at a node should know, best first. The app may be empty. The list is
+// empty if they should use the storage nodes: there is no edge, or they have reached a storage node and no edge is running.
+func (d *Directory) List(at wire.NodeID, app wire.AppID) (nodes []cluster.Node) {
+	all := d.candidates(at, app)
+	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(at) && !mutant.On(mutant.DeadEdgesListed) {
 		return nil
 	}
 	for i := range all {
@@ -153,10 +156,10 @@ func (d *Directory) List() (nodes []cluster.Node) {
 	return nodes
 }
 
-// Other returns the best edge for a client that leaves this node, if one is known to accept clients.
-func (d *Directory) Other() (cluster.Node, bool) {
-	for _, c := range d.candidates() {
-		if c.ID != d.self && c.tier < silent {
+// Other returns the best edge for an app's client that leaves a node, if one is known to accept clients. The app may be empty.
+func (d *Directory) Other(at wire.NodeID, app wire.AppID) (cluster.Node, bool) {
+	for _, c := range d.candidates(at, app) {
+		if c.ID != at && c.tier < silent {
 			return c.Node, true
 		}
 	}

@@ -6,6 +6,8 @@
 // What always holds:
 //
 //   - An edge has app keys and the credentials of the file bucket only in memory.
-//   - It never gets the key of the CA or of the gossip, and changes only its own row of the table.
+//   - A keyless edge gets neither, and none of its RPCs names a user or an app. It reaches them only
+//     through tunnels, in which clients sign in at a storage node; see package tunnel.
+//   - No edge gets the key of the CA or of the gossip, and each changes only its own row of the table.
 //   - A removed edge learns that it was removed, and nothing else.
 package edges

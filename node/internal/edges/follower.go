@@ -77,8 +77,8 @@ func (f *Follower) Start(ctx context.Context) (Secrets, error) {
 }
 
 func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
-	self, to := &f.opts.Self, f.next()
-	secrets, err := peer.Call[Secrets](ctx, f.call, to, route.MethodEdgeHello, hello{self.Addresses, self.Zone, cluster.FormatLevel})
+	to := f.next()
+	secrets, err := f.hello(ctx, to)
 	if err != nil {
 		return secrets, err
 	}
@@ -96,6 +96,14 @@ func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
 		err = errors.New("no table was sent")
 	}
 	return secrets, err
+}
+
+// Secrets asks again for what Start returned, which may have been withheld.
+func (f *Follower) Secrets(ctx context.Context) (Secrets, error) { return f.hello(ctx, f.next()) }
+
+func (f *Follower) hello(ctx context.Context, to wire.NodeID) (Secrets, error) {
+	self := &f.opts.Self
+	return peer.Call[Secrets](ctx, f.call, to, route.MethodEdgeHello, hello{self.Addresses, self.Zone, cluster.FormatLevel})
 }
 
 // Run follows the table until ctx is done. It returns an error when the edge was removed.

@@ -1,16 +1,25 @@
 package edges
 
 import (
+	"context"
+	"sync"
+
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
+// ErrKeyless refuses what only an edge with keys may do. It is not final, because the edge may not know of
+// the switch yet, and its clients should retry.
+var ErrKeyless = wire.Errorf(wire.CodeUnavailable, "", "the edge has no keys, and must tunnel its clients to a storage node")
+
 // Guard decides which RPCs of edge nodes are served.
 type Guard struct {
-	Table func() *cluster.Table
+	Table   func() *cluster.Table
+	Changed func() <-chan struct{} // as [cluster.Meta.Changed]
 	// IsEdge must not rely on the table alone, which may be older than the caller.
 	IsEdge func(wire.NodeID) bool
 	// ForbidsQuery reports whether only storage nodes may send the queries with a number.
@@ -22,11 +31,7 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 	if !g.IsEdge(from) {
 		return nil
 	}
-	var app wire.AppID
-	forbidden := !allowed(method) || method == route.MethodQuery && g.ForbidsQuery(route.QueryKind(body))
-	if method == route.MethodPropose {
-		app, forbidden = route.InspectProposal(body)
-	}
+	app, forbidden := g.inspect(method, body)
 	table := g.Table()
 	switch _, member := table.Edge(from); {
 	case table.EdgeRemoved(from) && mutant.On(mutant.RemovedEdgeServed):
@@ -36,10 +41,48 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 		return wire.Errorf(wire.CodeForbidden, "", "edge %s may not make this request (method %d)", from, method)
 	case !member:
 		return wire.Errorf(wire.CodeUnavailable, "", "edge %s is not known here yet", from)
+	case table.Keyless(from) && !allowedWithoutKeys(method):
+		return ErrKeyless
 	case method == route.MethodPropose:
 		return checkAppOpen(table, app)
 	}
 	return nil
+}
+
+// inspect returns the app of a proposal, and whether a request is forbidden to all edges.
+func (g Guard) inspect(method uint8, body []byte) (app wire.AppID, forbidden bool) {
+	if method == route.MethodPropose {
+		return route.InspectProposal(body)
+	}
+	return "", !allowed(method) || method == route.MethodQuery && g.ForbidsQuery(route.QueryKind(body))
+}
+
+// Watch wraps the handler of a method's streams. It ends those of an edge that loses its keys while they are open.
+func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler {
+	if allowedWithoutKeys(method) {
+		return serve
+	}
+	return func(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+		if !g.IsEdge(from) {
+			serve(ctx, from, body, stream)
+			return
+		}
+		var watching sync.WaitGroup
+		defer watching.Wait()
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		watching.Go(func() {
+			for changed := g.Changed(); !g.Table().Keyless(from); changed = g.Changed() {
+				select {
+				case <-changed:
+				case <-ctx.Done():
+					return
+				}
+			}
+			_ = stream.Close()
+		})
+		serve(ctx, from, body, stream)
+	}
 }
 
 // checkAppOpen refuses commands for an app that is closed or gone. Deletions and restores wait until
@@ -58,9 +101,18 @@ func checkAppOpen(table *cluster.Table, app wire.AppID) error {
 // allowed lists what it takes to serve clients, besides proposals. A new method is refused until it is added here.
 func allowed(method uint8) bool {
 	switch method {
-	case route.MethodQuery, route.MethodTail, route.MethodSignal, route.MethodFile, route.MethodLost, route.MethodReady,
-		route.MethodIsThere, route.MethodConnections, route.MethodLimits, route.MethodClock,
-		route.MethodEdgeHello, route.MethodEdgeTable, route.MethodEdgeCerts, route.MethodEdgeLoad:
+	case route.MethodQuery, route.MethodTail, route.MethodSignal, route.MethodFile, route.MethodLost,
+		route.MethodIsThere, route.MethodConnections, route.MethodLimits:
+		return true
+	default:
+		return allowedWithoutKeys(method)
+	}
+}
+
+// allowedWithoutKeys lists all that a keyless edge may ask for. Nothing here may read or change what belongs to an app.
+func allowedWithoutKeys(method uint8) bool {
+	switch method {
+	case route.MethodTunnel, route.MethodReady, route.MethodClock, route.MethodEdgeHello, route.MethodEdgeTable, route.MethodEdgeCerts, route.MethodEdgeLoad:
 		return true
 	default:
 		return false

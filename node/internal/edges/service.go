@@ -27,6 +27,8 @@ type hello struct {
 // Secrets is the response to a hello: the configuration that an edge must not have on its disk.
 type Secrets struct {
 	Bucket files.S3Options `json:"bucket"`
+	// Withheld says that the edge is keyless, and has got nothing.
+	Withheld bool `json:"withheld,omitempty"`
 }
 
 // tableRequest is the request of [route.MethodEdgeTable]. The response is empty, or the encoded table.
@@ -58,6 +60,9 @@ func (s *Service) Hello(ctx context.Context, from wire.NodeID, body []byte) ([]b
 			return nil, wire.Errorf(wire.CodeUnavailable, "", "%v", err)
 		}
 	}
+	if table := s.Meta.Table(); table.Keyless(from) || table.EdgeRemoved(from) {
+		return json.Marshal(Secrets{Withheld: true})
+	}
 	return json.Marshal(s.Secrets)
 }
 
@@ -81,7 +86,7 @@ func (s *Service) Table(ctx context.Context, from wire.NodeID, body []byte) ([]b
 	if table.Index() <= r.After || table.EdgeRemoved(from) { // it may have been removed while it waited
 		return nil, nil
 	}
-	return table.EncodeForEdge()
+	return table.EncodeFor(from)
 }
 
 // Certificates issues new certificates to an edge.

@@ -20,7 +20,7 @@ func (s *Service) Admit(ctx context.Context, r *Request, edge bool) (wire.NodeID
 	if isRetry(s.meta.Table(), &admitted, edge) {
 		return admitted.Node.ID, nil
 	}
-	token, err := s.create(ctx, time.Minute, edge)
+	token, err := s.create(ctx, time.Minute, cluster.Ticket{Edge: edge})
 	if err != nil {
 		return "", err
 	}

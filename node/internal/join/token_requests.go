@@ -30,15 +30,20 @@ func NewService(self wire.NodeID, meta *cluster.Meta, wall clock.Wall, logger *s
 // CreateToken registers a token that expires after lifetime. The caller adds the
 // CA's fingerprint.
 func (s *Service) CreateToken(ctx context.Context, lifetime time.Duration) (Token, error) {
-	return s.create(ctx, lifetime, false)
+	return s.create(ctx, lifetime, cluster.Ticket{})
 }
 
 // CreateEdgeToken is CreateToken for a token that admits only an edge.
 func (s *Service) CreateEdgeToken(ctx context.Context, lifetime time.Duration) (Token, error) {
-	return s.create(ctx, lifetime, true)
+	return s.CreateScopedToken(ctx, lifetime, nil)
 }
 
-func (s *Service) create(ctx context.Context, lifetime time.Duration, edge bool) (Token, error) {
+// CreateScopedToken is CreateEdgeToken for an edge that is limited to a scope, unless that is nil.
+func (s *Service) CreateScopedToken(ctx context.Context, lifetime time.Duration, scope *cluster.EdgeScope) (Token, error) {
+	return s.create(ctx, lifetime, cluster.Ticket{Edge: true, Scope: scope})
+}
+
+func (s *Service) create(ctx context.Context, lifetime time.Duration, ticket cluster.Ticket) (Token, error) {
 	if err := s.meta.Refresh(ctx); err != nil { // waits for a live leader
 		return Token{}, err
 	}
@@ -50,7 +55,8 @@ func (s *Service) create(ctx context.Context, lifetime time.Duration, edge bool)
 		}
 	}
 	now := s.wall.Millis()
-	return t, propose.Meta(ctx, s.meta, cluster.Invite{Ticket: cluster.Ticket{Hash: hashSecret(t.Secret[:]), Until: now + lifetime.Milliseconds(), Edge: edge}, Now: now})
+	ticket.Hash, ticket.Until = hashSecret(t.Secret[:]), now+lifetime.Milliseconds()
+	return t, propose.Meta(ctx, s.meta, cluster.Invite{Ticket: ticket, Now: now})
 }
 
 // Request describes a machine that wants to join.

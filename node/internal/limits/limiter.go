@@ -101,7 +101,7 @@ func (l *Limiter) current() *config {
 		return c
 	}
 	c := &config{table: table, apps: map[wire.AppID]*appLimits{}, storageQuotas: map[wire.AppID]bool{}}
-	for _, node := range peer.MembersAndEdges(table) {
+	for _, node := range peer.SessionHosts(table) {
 		if node.ID != l.opts.Self {
 			c.others = append(c.others, node.ID)
 		}

@@ -54,6 +54,11 @@ func Members(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(slices.Clone(table.Nodes()), func(n cluster.Node) bool { return n.State == cluster.NodeRemoved })
 }
 
+// SessionHosts returns the nodes that run sessions. Only they may be told of apps and users.
+func SessionHosts(table *cluster.Table) []cluster.Node {
+	return slices.DeleteFunc(MembersAndEdges(table), func(n cluster.Node) bool { return table.Keyless(n.ID) })
+}
+
 // MembersAndEdges returns all nodes that may have clients.
 func MembersAndEdges(table *cluster.Table) []cluster.Node {
 	all := Members(table)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -21,10 +22,10 @@ const moveTimeout = 5 * time.Second
 
 // Edges is the directory of edge nodes.
 type Edges interface {
-	// List returns the edges for clients, best first, or none if they should use the storage nodes.
-	List() []cluster.Node
-	// Other returns the best edge for a client that leaves this node.
-	Other() (cluster.Node, bool)
+	// List returns the edges for an app's clients at a node, best first, or none if they should use the storage nodes.
+	List(at wire.NodeID, app wire.AppID) []cluster.Node
+	// Other returns the best edge for an app's client that leaves a node.
+	Other(at wire.NodeID, app wire.AppID) (cluster.Node, bool)
 	// Assign counts a client that was sent to an edge.
 	Assign(id wire.NodeID)
 }
@@ -33,7 +34,7 @@ type Edges interface {
 func (m *Manager) Goaway(within time.Duration) {
 	all := m.registry.native()
 	for i, s := range all {
-		s.GoawayTo(within*time.Duration(i)/time.Duration(len(all)), m.otherEdge())
+		s.GoawayTo(within*time.Duration(i)/time.Duration(len(all)), m.otherEdge(m.opts.Self, s))
 	}
 }
 
@@ -42,7 +43,7 @@ func (m *Manager) Goaway(within time.Duration) {
 func (m *Manager) Shed(n int, force bool) int {
 	fresh, overdue := m.registry.toMove(n)
 	for _, s := range fresh {
-		s.GoawayTo(0, m.otherEdge())
+		m.MoveFrom(m.opts.Self, s)
 	}
 	if force {
 		for _, s := range overdue {
@@ -60,13 +61,21 @@ func (m *Manager) Advertise(edges []cluster.Node) {
 	}
 }
 
-// otherEdge returns where a client of this edge should go, or nil. A client of a storage node has
+// MoveFrom asks a client to leave the edge that it is connected to.
+func (m *Manager) MoveFrom(edge wire.NodeID, s *session.Session) { s.GoawayTo(0, m.otherEdge(edge, s)) }
+
+// AdvertiseAt is [Manager.Advertise] for one session that an edge tunnels.
+func (m *Manager) AdvertiseAt(edge wire.NodeID, s *session.Session) {
+	s.Advertise(m.nodesFor(edge, s.Identity.App))
+}
+
+// otherEdge returns where a client of an edge should go, or nil. A client of a storage node has
 // chosen that kind, and keeps its own order.
-func (m *Manager) otherEdge() *pb.NodeInfo {
-	if !m.opts.Table().IsEdge(m.opts.Self) {
+func (m *Manager) otherEdge(at wire.NodeID, s *session.Session) *pb.NodeInfo {
+	if !m.opts.Table().IsEdge(at) {
 		return nil
 	}
-	edge, ok := m.opts.Edges.Other()
+	edge, ok := m.opts.Edges.Other(at, s.Identity.App)
 	if !ok {
 		return nil
 	}
@@ -78,9 +87,14 @@ func (m *Manager) otherEdge() *pb.NodeInfo {
 // balancer has no other address to move to, and dials again only when its connection ends.
 func (m *Manager) CloseIfIsolated() {
 	if err := m.opts.Isolated(); err != nil {
-		for _, s := range m.registry.native() {
-			s.Close(transport.CloseGoingAway, err)
-		}
+		m.CloseAll(err)
+	}
+}
+
+// CloseAll closes all native sessions, so that their clients connect again.
+func (m *Manager) CloseAll(cause error) {
+	for _, s := range m.registry.native() {
+		s.Close(transport.CloseGoingAway, cause)
 	}
 }
 
@@ -88,13 +102,12 @@ func (m *Manager) CloseIfIsolated() {
 // reported lost, and new clients are sent to other nodes first.
 func (m *Manager) Stopping() { m.stopping.Store(true) }
 
-// nodesFor lists the nodes that an app's clients can connect to.
-func (m *Manager) nodesFor(app wire.AppID) []*pb.NodeInfo {
-	table := m.opts.Table()
-	if edges := m.opts.Edges.List(); len(edges) > 0 && table.EdgesServe(app) {
+// nodesFor lists the nodes that an app's clients at a node can connect to.
+func (m *Manager) nodesFor(at wire.NodeID, app wire.AppID) []*pb.NodeInfo {
+	if edges := m.opts.Edges.List(at, app); len(edges) > 0 {
 		return m.serving(edges)
 	}
-	return m.serving(table.Nodes())
+	return m.serving(m.opts.Table().Nodes())
 }
 
 func (m *Manager) serving(all []cluster.Node) (nodes []*pb.NodeInfo) {
@@ -115,8 +128,11 @@ func (m *Manager) nodeInfo(n *cluster.Node) *pb.NodeInfo {
 }
 
 // ClientURLs implements [door.Host]. Where there are edges it lists only those, the least loaded first.
-func (m *Manager) ClientURLs() (urls []string) {
-	edges := m.serving(m.opts.Edges.List())
+func (m *Manager) ClientURLs() []string { return m.ClientURLsFor("") }
+
+// ClientURLsFor is ClientURLs for the clients of one app, which only some edges or none may serve.
+func (m *Manager) ClientURLsFor(app wire.AppID) (urls []string) {
+	edges := m.serving(m.opts.Edges.List(m.opts.Self, app))
 	if len(edges) == 0 {
 		return m.storageURLs()
 	}
@@ -125,14 +141,6 @@ func (m *Manager) ClientURLs() (urls []string) {
 		urls = append(urls, e.GetHttp())
 	}
 	return urls
-}
-
-// ClientURLsFor is ClientURLs for the clients of one app, which may be hidden from the edges.
-func (m *Manager) ClientURLsFor(app wire.AppID) []string {
-	if !m.opts.Table().EdgesServe(app) {
-		return m.storageURLs()
-	}
-	return m.ClientURLs()
 }
 
 // OwnURLs lists the URLs by which a client may have reached this node, its own first. Unlike ClientURLs,

@@ -24,7 +24,7 @@ func (m *Manager) FollowKeys(changed func(*cluster.Table)) func(*cluster.Table) 
 		}
 		seen = now
 		for _, s := range m.registry.native() {
-			checkSigningKey(now, s)
+			m.checkSigningKey(now, s)
 		}
 		changed(now)
 	}
@@ -35,7 +35,10 @@ func sameKeys(a, b *cluster.Table) bool {
 }
 
 // checkSigningKey closes a session whose token depends on a revoked key, or whose app is gone.
-func checkSigningKey(t *cluster.Table, s *session.Session) {
+func (m *Manager) checkSigningKey(t *cluster.Table, s *session.Session) {
+	if t.Keyless(m.opts.Self) { // the app is not gone, and the edge closes its sessions so that they come back
+		return
+	}
 	app, ok := t.App(s.Identity.App)
 	if !ok {
 		s.Close(transport.CloseUnauthenticated, errAppClosed)

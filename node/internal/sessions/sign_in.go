@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/shard/kernel"
@@ -47,8 +48,12 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
+	at := m.opts.Self // the node that the client is connected to
+	if scope := edgescope.Of(ctx); scope != nil {
+		at = scope.Edge
+	}
 	return session.Grant{Identity: id, Face: user.face, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
-		Session: name, Node: string(m.opts.Self), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(id.App),
+		Session: name, Node: string(at), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(at, id.App),
 		ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
 		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id),
 	}}, nil

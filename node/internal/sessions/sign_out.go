@@ -63,9 +63,10 @@ func (m *Manager) logout(ctx context.Context, s door.Session, tag string) error 
 	return err
 }
 
-// reportLost retries until a leader has accepted the report, or ctx is done.
+// reportLost retries until a leader has accepted the report, or ctx is done. An edge that has lost its
+// keys may not report, and what its sessions held expires with its lease.
 func (m *Manager) reportLost(ctx context.Context, s door.Session, cancelWill bool) {
-	for ctx.Err() == nil {
+	for ctx.Err() == nil && !m.opts.Table().Keyless(m.opts.Self) {
 		loss := presence.Loss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Name, Others: s.Replaced || m.Count(s.App, s.User) > 0, CancelWill: cancelWill}
 		if m.opts.Presence.ReportLoss(ctx, loss) {
 			return

@@ -58,7 +58,7 @@ func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int6
 // watchToken closes a session when the key of its token is revoked, or the token expires.
 func (m *Manager) watchToken(s *session.Session) {
 	table, id := m.opts.Table(), s.Token()
-	checkSigningKey(table, s) // the key may have been revoked before the registry had the session
+	m.checkSigningKey(table, s) // the key may have been revoked before the registry had the session
 	if hasOperatorKey(s) {
 		if expires := s.Audit.Key.Expires; expires != 0 {
 			s.CloseAfter(time.UnixMilli(expires).Sub(m.opts.Wall()), transport.CloseUnauthenticated, errOperatorKeyEnded)

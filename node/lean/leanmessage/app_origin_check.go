@@ -16,6 +16,9 @@ func wanted(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*tenant,
 	} else if t != nil && id != t.ID {
 		return nil, errNoApp
 	}
+	if s.tunnel != nil && !s.tunnel.Serves(id) {
+		return nil, errNoApp
+	}
 	app, ok, err := s.door.host.App(ctx, id)
 	switch {
 	case err != nil:

@@ -41,6 +41,15 @@ type Conn interface {
 	Close(status int, reason string) error
 }
 
+// Tunnel is the connection of a client of a keyless edge.
+type Tunnel interface {
+	Conn
+	// Serves reports whether the edge serves an app.
+	Serves(app wire.AppID) bool
+	// OnMove sets what is called when the edge wants the client to move.
+	OnMove(f func())
+}
+
 // Host is the node that the door stands in.
 type Host interface {
 	door.Host
@@ -105,8 +114,17 @@ const foreignSessions = 1 << 63
 func (d *Door) nextID() uint64 { return foreignSessions | d.lastID.Add(1) }
 
 // Serve serves one connection until it ends.
-func (d *Door) Serve(conn Conn) {
-	s := newSocket(d, conn)
+func (d *Door) Serve(conn Conn) { d.serve(newSocket(d, conn)) }
+
+// ServeTunnel is Serve for a client of a keyless edge.
+func (d *Door) ServeTunnel(t Tunnel) {
+	s := newSocket(d, t)
+	s.tunnel = t
+	t.OnMove(s.goaway)
+	d.serve(s)
+}
+
+func (d *Door) serve(s *socket) {
 	d.mu.Lock()
 	d.sockets[s] = struct{}{}
 	d.mu.Unlock()
@@ -114,7 +132,7 @@ func (d *Door) Serve(conn Conn) {
 	d.mu.Lock()
 	delete(d.sockets, s)
 	d.mu.Unlock()
-	d.opts.Logger.Debug("socket ended", "remote", conn.RemoteAddr(), "error", err)
+	d.opts.Logger.Debug("socket ended", "remote", s.conn.RemoteAddr(), "error", err)
 }
 
 func (d *Door) all() []*socket {
@@ -140,6 +158,13 @@ func (d *Door) Goaway(within time.Duration) {
 		s.goaway()
 	}
 	time.Sleep(time.Until(began.Add(within)))
+}
+
+// CloseAll closes all sockets, so that their clients connect again.
+func (d *Door) CloseAll(reason string) {
+	for _, s := range d.all() {
+		s.close(statusGoingAway, reason)
+	}
 }
 
 // Shed asks up to n clients that it has not asked before to go to another node.

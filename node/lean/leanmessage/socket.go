@@ -22,6 +22,7 @@ type socket struct {
 	writer
 
 	door     *Door
+	tunnel   Tunnel                 // nil if the client is connected to this node
 	offline  bool                   // it wants the messages it has missed, not how many they are
 	places   chan struct{}          // one for each command that is being done
 	pages    chan struct{}          // one for each of them whose reply may be large

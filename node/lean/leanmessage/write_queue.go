@@ -11,8 +11,9 @@ import (
 
 // The statuses of a close that are not the dialect's own.
 const (
-	statusNormal = 1000
-	statusSlow   = 1013 // too much waited to be read: come back later
+	statusNormal    = 1000
+	statusGoingAway = 1001
+	statusSlow      = 1013 // too much waited to be read: come back later
 )
 
 // queue is what waits to be written.

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -86,6 +87,9 @@ func (c *contents) find(r *http.Request) (*data.Object, files.Place, error) {
 		id = rest[:i]
 	}
 	at := files.Place{App: wire.AppID(app), ID: id}
+	if !edgescope.Allows(ctx, at.App) {
+		return c.findOld(ctx, r)
+	}
 	found, err := c.host.Objects().Get(ctx, data.Place{App: at.App, Class: files.Class, ID: id}, data.Asker{Node: true})
 	if errors.Is(err, data.ErrNotFound) && c.host.FileDomain(hostname(r)) != "" { // an old one may begin so, too
 		return c.findOld(ctx, r)
@@ -97,7 +101,7 @@ func (c *contents) find(r *http.Request) (*data.Object, files.Place, error) {
 // stands in messages, and in what apps have written down.
 func (c *contents) findOld(ctx context.Context, r *http.Request) (*data.Object, files.Place, error) {
 	at := files.Place{App: c.host.FileDomain(hostname(r))}
-	if at.App == "" {
+	if at.App == "" || !edgescope.Allows(ctx, at.App) {
 		return nil, at, data.ErrNotFound
 	}
 	key := strings.TrimLeft(r.URL.Path, "/")

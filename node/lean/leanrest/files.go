@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/internal/mediatype"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/jsonop"
@@ -172,7 +173,12 @@ func (q *request) createFile(id string, f *sentFile, more ...data.Change) (*data
 
 // fileBaseURL is the address at which the client has asked: a domain of the app, which leads to
 // any node.
-func (q *request) fileBaseURL() string { return requestedURL(q.http, q.host.ClientURLs()) }
+func (q *request) fileBaseURL() string {
+	if edge := edgescope.Of(q.ctx()); edge != nil {
+		return requestedURL(q.http, []string{edge.URL})
+	}
+	return requestedURL(q.http, q.host.ClientURLs())
+}
 
 // removeFile removes a file's object, and its content.
 func (q *request) removeFile(id string, condition json.RawMessage) error {

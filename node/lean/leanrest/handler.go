@@ -235,6 +235,12 @@ func respond(rw http.ResponseWriter, status int, body any) {
 	_ = e.Encode(body) // the client has gone if this fails
 }
 
+// WriteError answers a request that cannot reach the handler with an error in the API's format.
+func WriteError(rw http.ResponseWriter, r *http.Request, err error) {
+	allowOrigins(rw.Header(), r.Header.Get("Access-Control-Request-Headers"))
+	fail(rw, err)
+}
+
 // fail answers with an error.
 func fail(rw http.ResponseWriter, err error) {
 	f := failureOf(err)

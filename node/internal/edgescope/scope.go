@@ -1,0 +1,35 @@
+// Package edgescope marks the context of a sign-in or an HTTP request that a keyless edge has tunneled
+// to this node. Whatever finds an app for such a caller must treat those outside the scope as unknown.
+package edgescope
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// Scope describes the edge that a client is connected to.
+type Scope struct {
+	Edge wire.NodeID
+	// URL is the base URL that the edge has announced.
+	URL string
+	// Serves reports whether the edge serves an app.
+	Serves func(wire.AppID) bool
+}
+
+type key struct{}
+
+// With returns the context for a client of an edge.
+func With(ctx context.Context, s *Scope) context.Context { return context.WithValue(ctx, key{}, s) }
+
+// Of returns the scope of a context, or nil if the client is connected to this node.
+func Of(ctx context.Context) *Scope {
+	s, _ := ctx.Value(key{}).(*Scope)
+	return s
+}
+
+// Allows reports whether the caller may use an app, given the right credentials.
+func Allows(ctx context.Context, app wire.AppID) bool {
+	s := Of(ctx)
+	return s == nil || s.Serves(app)
+}

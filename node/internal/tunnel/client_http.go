@@ -1,0 +1,93 @@
+package tunnel
+
+import (
+	"context"
+	"io"
+	"log"
+	"net"
+	"net/http"
+	"net/http/httputil"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// bodyStall is how long a request's body may pause. The storage node enforces the real limits, which depend on the route.
+const bodyStall = 35 * time.Second
+
+var errNoResponse = wire.Errorf(wire.CodeUnavailable, "", "no storage node has answered, and the request may or may not be done: send it again")
+
+type openingKey struct{}
+
+// Handler tunnels HTTP requests. It calls fail for one that gets no response.
+func (c *Client) Handler(fail func(http.ResponseWriter, *http.Request, error)) http.Handler {
+	proxy := &httputil.ReverseProxy{
+		// Each request has its own tunnel, which names its client.
+		Transport:    &http.Transport{DialContext: c.dial, DisableKeepAlives: true, DisableCompression: true},
+		Rewrite:      keepRequest,
+		ErrorHandler: func(rw http.ResponseWriter, r *http.Request, _ error) { fail(rw, r, errNoResponse) },
+		ErrorLog:     log.New(io.Discard, "", 0), // clients that leave in the middle of a response
+	}
+	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		r = r.WithContext(context.WithValue(r.Context(), openingKey{}, opening{Protocol: protocolHTTP, Remote: r.RemoteAddr, TLS: r.TLS != nil}))
+		if r.Body != nil {
+			body := &flowingBody{ReadCloser: r.Body, deadlines: http.NewResponseController(rw)}
+			defer body.release()
+			r.Body = body
+		}
+		proxy.ServeHTTP(rw, r)
+	})
+}
+
+// keepRequest undoes what a reverse proxy changes, so that the storage node sees the request that the edge's frontends would have seen.
+func keepRequest(r *httputil.ProxyRequest) {
+	r.Out.URL.Scheme, r.Out.URL.Host, r.Out.URL.RawQuery = "http", "storage", r.In.URL.RawQuery
+	for _, name := range []string{"X-Forwarded-For", "X-Forwarded-Proto"} {
+		if values := r.In.Header[name]; values != nil {
+			r.Out.Header[name] = values
+		}
+	}
+	r.Out.Header.Del("Expect") // the edge's server answers it
+}
+
+func (c *Client) dial(ctx context.Context, _, _ string) (net.Conn, error) {
+	o, _ := ctx.Value(openingKey{}).(opening)
+	stream, _, err := c.open(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	near, far := net.Pipe()
+	if !c.opts.Tasks.Go(func(ctx context.Context) {
+		defer context.AfterFunc(ctx, func() { _, _ = stream.Close(), far.Close() })()
+		bridge(stream, far)
+	}) {
+		_ = stream.Close()
+		return nil, errNoStorage
+	}
+	return near, nil
+}
+
+// flowingBody replaces the deadline for a whole body with one for each read, because it may be a large file.
+type flowingBody struct {
+	io.ReadCloser
+
+	mu        sync.Mutex
+	deadlines *http.ResponseController // nil once the handler has returned, which the transport's last read may outlast
+}
+
+// Read implements io.Reader.
+func (b *flowingBody) Read(p []byte) (int, error) {
+	b.mu.Lock()
+	if b.deadlines != nil {
+		_ = b.deadlines.SetReadDeadline(time.Now().Add(bodyStall)) // only a connection has deadlines
+	}
+	b.mu.Unlock()
+	return b.ReadCloser.Read(p)
+}
+
+func (b *flowingBody) release() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.deadlines = nil
+}
