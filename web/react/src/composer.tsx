@@ -52,8 +52,10 @@ function OpenComposer({
     hadDialog.current = !!dialog;
   }, [dialog]);
   useEffect(() => {
-    document.addEventListener("visibilitychange", saveDraft);
-    return () => document.removeEventListener("visibilitychange", saveDraft);
+    // A tab that comes to the front may still have a draft that another has sent.
+    const onChange = () => document.hidden && saveDraft();
+    document.addEventListener("visibilitychange", onChange);
+    return () => document.removeEventListener("visibilitychange", onChange);
   }, [saveDraft]);
   const place = { conversation, thread };
   const hasDraft = text !== "" || attachments.files.length > 0;

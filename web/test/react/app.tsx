@@ -39,6 +39,7 @@ declare global {
     countUnsent(user: string): Promise<number>;
     /** Returns the stored drafts, edits and preferences as JSON. */
     readKitRecords(user: string): Promise<string>;
+    clearStore(user: string): Promise<void>;
   }
 }
 
@@ -136,6 +137,7 @@ window.readKitRecords = async (user) =>
       (await new IndexedDBStore(user).all("chats")).map(({ kit }) => kit),
     ),
   );
+window.clearStore = (user) => new IndexedDBStore(user).clear();
 window.setOffline = (offline) => {
   sessionStorage.offline = offline;
   if (offline) for (const socket of sockets) socket.close();

@@ -96,9 +96,10 @@ function draftTest(stage: Stage): void {
     await offline(true);
     await typeInto(inThread, "or black");
     // Leaving the page begins a save in the cluster, which never arrives.
-    await page.evaluate(() =>
-      document.dispatchEvent(new Event("visibilitychange")),
-    );
+    await page.evaluate(() => {
+      Object.defineProperty(document, "hidden", { value: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    });
     await reload(ann, "or black", "savingMillis");
     await typed().toBe("Yes @Bob ");
     await notes().toEqual(["Replying to Bob"]);

@@ -64,11 +64,12 @@ export class Stage {
       }).listen(0, "127.0.0.1");
       await once(server, "listening");
       const browser = await browsers[name].launch();
-      const page = (this.page = await browser.newPage({
+      const context = await browser.newContext({
         viewport: { width: 1100, height: 700 },
         locale: "en-GB",
         reducedMotion: "reduce",
-      }));
+      });
+      const page = (this.page = await context.newPage());
       page.setDefaultTimeout(Number(process.env.WAIT ?? 60_000));
       page.on("pageerror", (error) => problems.push(error.message));
       page.on(

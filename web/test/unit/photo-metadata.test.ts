@@ -47,6 +47,13 @@ test.for(pictures)("%s that is cut off anywhere leaks nothing", ([, file]) => {
   }
 });
 
+test("a JPEG without its end leaks nothing of a picture after it", () => {
+  const file = sample("restarts.jpg");
+  const both = Buffer.concat([file.subarray(0, -2), withPosition(file)]);
+  const written = stripped(both)?.write(1) ?? [];
+  expect(Buffer.from(written).includes(place)).toBe(false);
+});
+
 test.for([
   ["IMG_1.HEIC", "image/jpeg", "IMG_1.jpg"],
   ["a.b.JPEG", "image/jpeg", "a.b.JPEG"],

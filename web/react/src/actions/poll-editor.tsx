@@ -8,6 +8,7 @@ import {
 } from "../hooks/actions/poll-editor.js";
 import { IconButton } from "../icon.js";
 import { isComposing } from "../keyboard.js";
+import { localTime } from "../local-time.js";
 import type { PollEditorProps } from "./props.js";
 
 /** A dialog in which the user writes a poll. Closing it keeps what they have written. */
@@ -151,11 +152,4 @@ function withBlankRow(options: readonly string[]): string[] {
   const used = options.findLastIndex(Boolean) + 1;
   const length = Math.min(Math.max(used + 1, 2), maxPollOptions);
   return Array.from({ length }, (_, i) => options[i] ?? "");
-}
-
-/** Formats a time as the value of a `datetime-local` input. */
-function localTime(millis: number): string {
-  if (!millis) return "";
-  const offset = new Date(millis).getTimezoneOffset() * 60_000;
-  return new Date(millis - offset).toISOString().slice(0, 16);
 }

@@ -1,17 +1,11 @@
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
+import { localTime } from "../local-time.js";
 import { useRequestState } from "./request-state.js";
 
-const minuteMillis = 60_000;
-const hourMillis = 60 * minuteMillis;
+const hourMillis = 3_600_000;
 /** The cluster's limit. */
 const maxAheadMillis = 366 * 24 * hourMillis;
-
-/** Formats a time for an input of the type datetime-local. */
-function localTime(millis: number): string {
-  const offset = new Date(millis).getTimezoneOffset() * minuteMillis;
-  return new Date(millis - offset).toISOString().slice(0, 16);
-}
 
 const inAnHour = () => Date.now() + hourMillis;
 const tomorrowMorning = () => new Date().setHours(24 + 9, 0, 0, 0);

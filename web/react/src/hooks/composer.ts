@@ -66,7 +66,7 @@ const nobody: readonly Mentionable[] = [];
 /** Holds what the user writes in a conversation, or in one of its threads. */
 export function useComposer(conversation: string, thread = ""): ComposerState {
   const session = useSession();
-  const { client, drafts, edits, outbox, report } = session;
+  const { client, drafts, edits, outbox, pendingFiles, report } = session;
   const rights = useRights(conversation);
   const draft = useDraft(conversation, thread);
   const attachments = useAttachments(conversation, thread);
@@ -141,7 +141,7 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
       const message = messageOf(current(), thread, rights, directory);
       if (!attachments.send(message)) {
         if (!text) return;
-        outbox.send(conversation, message).catch(report);
+        pendingFiles.sendText(conversation, thread, message);
       }
       update(emptyDraft);
       typedAt.current = 0;

@@ -2,6 +2,7 @@ import type { Chat, ChatList, Client, Message } from "@quorate/client";
 import { Cell } from "./cell.js";
 import type { LinkPreview } from "./compose/link-preview.js";
 import type { MentionLabel } from "./compose/mention-text.js";
+import { hasDisappeared, onDisappear } from "./lifetime.js";
 import type { LocalRecords } from "./local-records.js";
 
 /** What the user has begun to write in a conversation or a thread. */
@@ -27,18 +28,47 @@ export interface DraftState {
 const keyOf = (conversation: string, thread: string) =>
   `draft ${thread} ${conversation}`;
 
+/** Returns the typed part of a draft, for comparisons. */
+const typedIn = (draft?: DraftState) =>
+  JSON.stringify([draft?.text ?? "", draft?.edit?.text]);
+
+function needsRecord(thread: string, draft: DraftState = {}): boolean {
+  const { text, saved, savingMillis, replyTo, edit } = draft;
+  // An empty text matters while the cluster may still have the one that was sent.
+  const unsaved = !thread && (text !== saved || savingMillis);
+  return !!(text || unsaved || replyTo || edit || draft.disappearSeconds);
+}
+
+/** What this tab knows about a draft's record in the store. */
+interface StoredDraft {
+  conversation: string;
+  thread: string;
+  loaded?: Promise<void>;
+  /** `typedIn` of the record, as this tab last read or wrote it. */
+  typed: string;
+  /** How many writes are pending. */
+  writing: number;
+  /** Whether the last write has failed. */
+  failed: boolean;
+}
+
 /**
  * Keeps drafts while their composers come and go, and syncs the texts of chats with the cluster.
  * Each change is stored at once, since a page cannot count on any work while it unloads.
+ * Tabs share the records. Only typing replaces what the user has typed in another tab.
  */
 export class Drafts {
   readonly #all = new Cell<ReadonlyMap<string, DraftState>>(new Map());
   readonly subscribe = this.#all.subscribe;
   /** The chats that the user has typed in: how many saves are pending, and the list entry last compared. */
   readonly #syncs = new Map<string, { saving: number; compared?: Chat }>();
-  readonly #loads = new Map<string, Promise<void>>();
+  readonly #stored = new Map<string, StoredDraft>();
   /** A full store would otherwise be reported at each keystroke. */
   #failing = false;
+  /** Whether the store has returned a draft. An app's own store may drop the kit's records. */
+  #keepsDrafts = false;
+  #stopTimer?: () => void;
+  #closed = false;
 
   constructor(
     private readonly client: Client,
@@ -49,6 +79,13 @@ export class Drafts {
     chats.subscribe(() => {
       for (const id of this.#syncs.keys()) this.#pull(id).catch(report);
     });
+    globalThis.addEventListener?.("focus", this.#refreshAll);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#stopTimer?.();
+    globalThis.removeEventListener?.("focus", this.#refreshAll);
   }
 
   get(conversation: string, thread: string): DraftState | undefined {
@@ -57,17 +94,16 @@ export class Drafts {
 
   /** Reads a draft from the store, once. It never rejects. */
   load(conversation: string, thread: string): Promise<void> {
-    const key = keyOf(conversation, thread);
-    let load = this.#loads.get(key);
-    if (!load) {
-      load = this.#restore(conversation, thread).catch(this.#fail);
-      this.#loads.set(key, load);
-    }
-    return load;
+    const record = this.#recordOf(conversation, thread);
+    return (record.loaded ??= this.#restore(record).catch(this.#fail));
   }
 
   update(conversation: string, thread: string, change: DraftState): void {
     void this.load(conversation, thread); // before the record is overwritten
+    const typed =
+      change.text !== undefined ||
+      (!!change.edit &&
+        change.edit.text !== this.get(conversation, thread)?.edit?.text);
     const draft = { ...change };
     if (!thread && draft.text !== undefined && !this.#syncs.has(conversation)) {
       const chat = this.chats.get(conversation);
@@ -75,7 +111,7 @@ export class Drafts {
       draft.saved = chat?.draft ?? "";
     }
     this.#show(conversation, thread, draft);
-    this.#store(conversation, thread);
+    void this.#store(conversation, thread, typed);
   }
 
   /** Saves a chat's draft in the cluster, if the user has changed it. */
@@ -102,22 +138,84 @@ export class Drafts {
     this.#pull(conversation).catch(this.report);
   }
 
-  #show(conversation: string, thread: string, change: DraftState): void {
-    const draft = { ...this.get(conversation, thread), ...change };
-    this.#all.set(
-      new Map(this.#all.get()).set(keyOf(conversation, thread), draft),
-    );
+  #recordOf(conversation: string, thread: string): StoredDraft {
+    const key = keyOf(conversation, thread);
+    const record = this.#stored.get(key) ?? {
+      conversation,
+      thread,
+      typed: typedIn(),
+      writing: 0,
+      failed: false,
+    };
+    this.#stored.set(key, record);
+    return record;
   }
 
-  #store(conversation: string, thread: string): void {
-    const draft = this.get(conversation, thread)!;
-    const { text, saved, savingMillis, replyTo, edit } = draft;
-    // An empty text matters while the cluster may still have the one that was sent.
-    const unsaved = !thread && (text !== saved || savingMillis);
-    const needed = text || unsaved || replyTo || edit || draft.disappearSeconds;
-    this.records
-      .set(keyOf(conversation, thread), needed ? draft : undefined)
-      .then(() => (this.#failing = false), this.#fail);
+  #show(conversation: string, thread: string, change: DraftState): void {
+    const draft = { ...this.get(conversation, thread), ...change };
+    this.#replace(conversation, thread, draft);
+  }
+
+  /** A reply or an edit has a copy of its message, which must disappear with the original. */
+  #replace(conversation: string, thread: string, draft: DraftState): void {
+    const { client } = this;
+    const expired = {
+      ...(hasDisappeared(client, draft.replyTo) && { replyTo: undefined }),
+      ...(hasDisappeared(client, draft.edit?.message) && { edit: undefined }),
+    };
+    const all = new Map(this.#all.get());
+    all.set(keyOf(conversation, thread), { ...draft, ...expired });
+    this.#stopTimer?.();
+    if (!this.#closed)
+      this.#stopTimer = onDisappear(
+        client,
+        [...all.values()].flatMap((one) => [one.replyTo, one.edit?.message]),
+        this.#expire,
+      );
+    this.#all.set(all);
+    if (Object.keys(expired).length > 0) void this.#store(conversation, thread);
+  }
+
+  readonly #expire = (): void => {
+    for (const { conversation, thread } of this.#stored.values()) {
+      const { replyTo, edit } = this.get(conversation, thread) ?? {};
+      if (replyTo || edit) this.#show(conversation, thread, {});
+    }
+  };
+
+  async #read(key: string): Promise<DraftState | undefined> {
+    const stored = await this.records.get<DraftState>(key);
+    this.#keepsDrafts ||= !!stored;
+    return stored;
+  }
+
+  /** Unless the user has just `typed`, it keeps a record that another tab has changed. It never rejects. */
+  async #store(
+    conversation: string,
+    thread: string,
+    typed = false,
+  ): Promise<void> {
+    const key = keyOf(conversation, thread);
+    const record = this.#recordOf(conversation, thread);
+    record.writing++;
+    try {
+      if (!typed && !record.failed) {
+        const stored = typedIn(await this.#read(key));
+        const own = typedIn(this.get(conversation, thread));
+        if (stored !== record.typed && stored !== own) return;
+      }
+      const draft = this.get(conversation, thread);
+      const needed = needsRecord(thread, draft);
+      record.typed = typedIn(draft);
+      await this.records.set(key, needed ? draft : undefined);
+      this.#failing = record.failed = false;
+      if (needed && !this.#keepsDrafts) await this.#read(key);
+    } catch (cause) {
+      record.failed = true;
+      this.#fail(cause);
+    } finally {
+      record.writing--;
+    }
   }
 
   readonly #fail = (cause: unknown): void => {
@@ -125,30 +223,41 @@ export class Drafts {
     this.#failing = true;
   };
 
-  async #restore(conversation: string, thread: string): Promise<void> {
-    const key = keyOf(conversation, thread);
-    const stored = await this.records.get<DraftState>(key);
+  async #restore(record: StoredDraft): Promise<void> {
+    const { conversation, thread } = record;
+    const stored = await this.#read(keyOf(conversation, thread));
     if (!stored) return;
-    const isOver = (message?: Message) =>
-      (message?.disappearsMillis || Infinity) <= this.client.serverMillis;
-    const expired = {
-      ...(isOver(stored.replyTo) && { replyTo: undefined }),
-      ...(isOver(stored.edit?.message) && { edit: undefined }),
-    };
-    // A page that unloads may save its text in the cluster without recording that.
-    const saved = stored.saved === stored.text ? stored.saved : undefined;
     const meanwhile = this.get(conversation, thread);
-    this.#show(conversation, thread, {
-      ...stored,
-      saved,
-      ...expired,
-      ...meanwhile,
-    });
-    if (meanwhile || Object.keys(expired).length > 0)
-      this.#store(conversation, thread);
-    if (thread || stored.text === undefined || this.#syncs.has(conversation))
-      return;
-    this.#syncs.set(conversation, { saving: 0 });
+    this.#adopt(record, stored, meanwhile);
+    if (meanwhile) void this.#store(conversation, thread, true);
+  }
+
+  readonly #refreshAll = (): void => {
+    for (const record of this.#stored.values())
+      this.#refresh(record).catch(this.#fail);
+  };
+
+  /** Takes over what the user has typed or sent in another tab, unless this one has changes that are not stored. */
+  async #refresh(record: StoredDraft): Promise<void> {
+    const { conversation, thread } = record;
+    if (record.writing > 0 || record.failed) return;
+    const draft = this.get(conversation, thread);
+    const stored = await this.#read(keyOf(conversation, thread));
+    if (draft !== this.get(conversation, thread)) return;
+    if (stored || (this.#keepsDrafts && needsRecord(thread, draft)))
+      this.#adopt(record, stored);
+  }
+
+  #adopt(record: StoredDraft, stored?: DraftState, newer?: DraftState): void {
+    const { conversation, thread } = record;
+    record.typed = typedIn(stored);
+    // A page that unloads may save its text in the cluster without recording that.
+    const saved = stored?.saved === stored?.text ? stored?.saved : undefined;
+    this.#replace(conversation, thread, { ...stored, saved, ...newer });
+    const sync = this.#syncs.get(conversation);
+    if (thread || (!sync && stored?.text === undefined)) return;
+    if (sync) sync.compared = undefined;
+    else this.#syncs.set(conversation, { saving: 0 });
     this.#pull(conversation).catch(this.report);
   }
 
@@ -172,7 +281,6 @@ export class Drafts {
     const {
       chats: [present],
     } = await this.client.call("listChats", { conversations: [conversation] });
-    const stored = await this.records.get<DraftState>(keyOf(conversation, ""));
     if (
       !present ||
       sync.compared !== chat ||
@@ -189,8 +297,7 @@ export class Drafts {
       savingMillis: undefined,
     });
     if (lost) return this.save(conversation);
-    // A record with another text is that of another tab.
-    if (stored?.text === text) this.#store(conversation, "");
+    void this.#store(conversation, "");
     await this.#pull(conversation); // the list may have changed meanwhile
   }
 }

@@ -53,6 +53,8 @@ export class Session {
   readonly edits: Edits;
   readonly pendingFiles: PendingFiles;
   readonly writes = new PendingWrites();
+  /** How many forwards are running. They are not stored. */
+  readonly forwards = new Cell(0);
   /** The latest failure of an action or of background work. */
   readonly error = new Cell<Error | undefined>(undefined);
   /** The id of the thread that the user has last followed or unfollowed on this device. */
@@ -86,11 +88,7 @@ export class Session {
       isClosed,
       this.report,
     );
-    this.#stopWarning = warnBeforeUnload(
-      this.outbox,
-      !(store instanceof MemoryStore),
-      this.pendingFiles,
-    );
+    this.#stopWarning = warnBeforeUnload(this, !(store instanceof MemoryStore));
     this.people = new PeopleWatcher(new People(client));
     this.userLog = new UserLog(client, this.report);
     this.rights = new RightsCache(this);
@@ -120,6 +118,7 @@ export class Session {
     this.userLog.close();
     this.rights.close();
     this.calls.close();
+    this.drafts.close();
     this.edits.close();
     for (const view of [this.chats, this.outbox, this.people]) view.close();
   }

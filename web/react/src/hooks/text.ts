@@ -21,3 +21,13 @@ export function sourceOf(message: Message | Draft): string | undefined {
       : message,
   );
 }
+
+/** Returns the size of a text in UTF-8. */
+export function byteLength(text: string): number {
+  let bytes = 0;
+  for (const character of text) {
+    const code = character.codePointAt(0)!;
+    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+  }
+  return bytes;
+}

@@ -1,14 +1,17 @@
-import type { Outbox } from "@quorate/client";
-import type { PendingFiles } from "./media/pending-files.js";
+import type { Session } from "./session.js";
 
 /**
- * Has the browser ask before it unloads a page whose unsent messages or attached files are only in
- * memory, until the returned function is called. Outside a browser it does nothing.
+ * Has the browser ask before it unloads a page whose unsent messages, edits, forwards or attached files
+ * are only in memory, until the returned function is called. Outside a browser it does nothing.
  */
 export function warnBeforeUnload(
-  outbox: Outbox,
+  {
+    outbox,
+    edits,
+    forwards,
+    pendingFiles: { all: attached },
+  }: Pick<Session, "outbox" | "edits" | "forwards" | "pendingFiles">,
   durable: boolean,
-  { all: attached }: PendingFiles,
 ): () => void {
   /** The messages that were unsent when the store last failed. */
   let unstored = new Set<string>();
@@ -17,6 +20,8 @@ export function warnBeforeUnload(
   // A permanent listener would keep the page out of Firefox's back/forward cache.
   const update = () => {
     const atRisk =
+      forwards.get() > 0 ||
+      (!durable && edits.get().length > 0) ||
       attached
         .get()
         .some(({ stored, status }) => !stored && status !== "lost") ||
@@ -32,6 +37,8 @@ export function warnBeforeUnload(
   const stops = [
     outbox.subscribe(update),
     attached.subscribe(update),
+    edits.subscribe(update),
+    forwards.subscribe(update),
     outbox.on("error", () => {
       unstored = new Set(outbox.unsent.map(({ clientId }) => clientId));
       update();

@@ -29,19 +29,20 @@ export function AttachmentTray({
   const problems = [...waiting, ...files].filter(
     (one) => !isReady(one) && ["unstripped", "lost"].includes(one.status),
   );
-  const captions = new Set(
-    [...preparing, ...problems].flatMap(
-      ({ message }) => (message && textOf(message.draft)) || [],
-    ),
+  const messages = new Map(
+    waiting.map(({ message }) => [message!.id, message!]),
   );
+  const captions = [...messages.values()]
+    .flatMap(({ draft, later = [] }) => [draft, ...later])
+    .flatMap((draft) => textOf(draft) || []);
   const discard = (id: string) => {
     remove(id);
     ref.current?.parentElement?.querySelector("textarea")?.focus();
   };
   return (
     <div ref={ref} className="qr-tray">
-      {[...captions].map((caption) => (
-        <small key={caption} className="qr-tray-caption" dir="auto">
+      {captions.map((caption, i) => (
+        <small key={`${i} ${caption}`} className="qr-tray-caption" dir="auto">
           {strings.notSentYet(caption)}
         </small>
       ))}

@@ -30,7 +30,7 @@ export interface ForwardProgress {
   running: boolean;
 }
 
-/** Forwards messages of one conversation. A forward waits for a connection, and continues after an unmount, but not after a reload. */
+/** Forwards messages of one conversation. A forward waits for a connection, and continues after an unmount, but not after a reload, before which the browser asks. */
 export interface Forwarding {
   /** Undefined before the first forward. */
   progress?: ForwardProgress;
@@ -51,15 +51,15 @@ const chatsAtOnce = 2;
 
 /** Reports whether the cluster would let a user forward a message. */
 export function canForward(message: Message, user: string): boolean {
-  const { recalled, streaming, call, targets, from } = message;
-  return (
-    !recalled && !streaming && !call && (targets.length === 0 || from === user)
-  );
+  const { recalled, streaming, call, disappearsMillis, targets, from } =
+    message;
+  if (recalled || streaming || call || disappearsMillis) return false;
+  return targets.length === 0 || from === user;
 }
 
 /** Returns the actions that forward messages from a conversation. */
 export function useForward(conversation: string): Forwarding {
-  const { client } = useSession();
+  const { client, forwards } = useSession();
   const [progress, setProgress] = useState<ForwardProgress>();
   const running = useRef<AbortController>(null);
   const run = async (steps: readonly ForwardStep[]) => {
@@ -93,7 +93,9 @@ export function useForward(conversation: string): Forwarding {
       }
     };
     update({});
+    forwards.set(forwards.get() + 1);
     await Promise.all(Array.from({ length: chatsAtOnce }, work));
+    forwards.set(forwards.get() - 1);
     update({ running: false });
     return state;
   };

@@ -1,6 +1,7 @@
 import type { Message } from "@quorate/client";
 import { useEffect, useReducer, useState } from "react";
 import { isNoAccess } from "../follow-log.js";
+import { hasDisappeared, onDisappear } from "../lifetime.js";
 import { useLogEntries } from "../log.js";
 import { useSession } from "../provider.js";
 
@@ -57,5 +58,15 @@ export function usePinned(conversation: string): readonly Message[] {
     );
     return () => request.abort();
   }, [client, report, conversation, version]);
+  useEffect(
+    () =>
+      onDisappear(client, held.messages, () =>
+        setHeld((old) => ({
+          ...old,
+          messages: old.messages.filter((one) => !hasDisappeared(client, one)),
+        })),
+      ),
+    [client, held],
+  );
   return pinned;
 }

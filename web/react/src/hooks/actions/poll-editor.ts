@@ -1,7 +1,8 @@
 import { useEffect, useState } from "react";
 import { useConversationInfo } from "../chats.js";
-import { maxTextBytes } from "../composer.js";
+import { maxTextBytes, useDraft } from "../compose/draft.js";
 import { useSession } from "../provider.js";
+import { byteLength } from "../text.js";
 import { allowsReceipts } from "../unsent.js";
 
 /** A poll that is being written. */
@@ -52,7 +53,8 @@ export function usePollEditor(
   conversation: string,
   thread = "",
 ): PollEditorState {
-  const { client, records, outbox, report } = useSession();
+  const { client, drafts, records, outbox, report } = useSession();
+  const { disappearSeconds } = useDraft(conversation, thread);
   const { info } = useConversationInfo(conversation);
   const key = `poll ${JSON.stringify([conversation, thread])}`;
   const [held, setHeld] = useState<{ key: string; draft: PollDraft }>();
@@ -91,9 +93,12 @@ export function usePollEditor(
             closesMillis: BigInt(closesMillis),
           },
           thread,
+          disappearSeconds,
           askReceipts: !info || allowsReceipts(info),
         })
         .catch(report);
+      if (disappearSeconds)
+        drafts.update(conversation, thread, { disappearSeconds: undefined });
       discard();
       return undefined;
     },
@@ -129,13 +134,4 @@ function problemOf(draft: PollDraft, now: number): PollProblem | undefined {
 
 function oneLine(text: string): string {
   return text.replace(/[\r\n]+/g, " ").trim();
-}
-
-function byteLength(text: string): number {
-  let bytes = 0;
-  for (const character of text) {
-    const code = character.codePointAt(0)!;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-  }
-  return bytes;
 }

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useSyncExternalStore } from "react";
 import type { DraftState } from "../drafts.js";
 import { useSession } from "../provider.js";
+import { byteLength } from "../text.js";
 
 /** The largest text that a message can have, in bytes of UTF-8. */
 export const maxTextBytes = 5 << 10;
@@ -40,8 +41,7 @@ export function excessOf(text: string): number {
   let bytes = 0;
   let excess = 0;
   for (const character of text) {
-    const code = character.codePointAt(0)!;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+    bytes += byteLength(character);
     if (bytes > maxTextBytes) excess++;
   }
   return excess;

@@ -1,5 +1,6 @@
 import { codeOf, type Code, type Message } from "@quorate/client";
 import { Cell } from "../cell.js";
+import { hasDisappeared } from "../lifetime.js";
 import type { Session } from "../session.js";
 import { sourceOf } from "../text.js";
 import type { Content } from "./content.js";
@@ -64,6 +65,10 @@ export class Edits extends Cell<readonly Item[]> {
     for (const item of (await this.session.records.get<Item[]>("edits")) ??
       []) {
       if (this.#closed || this.#find(item.message.id)) continue;
+      if (hasDisappeared(this.session.client, item.message)) {
+        this.#replace(item.message.id);
+        continue;
+      }
       this.set([...this.get(), item]);
       if (!item.failure) void this.#deliver(item);
     }

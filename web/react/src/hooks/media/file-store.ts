@@ -17,8 +17,8 @@ export interface FileRecord extends UnsentFile {
   original: boolean;
   /** Whether the store has all of the content, so that the file survives a reload. */
   stored: boolean;
-  /** Set once the user has sent it. Files with the same `id` go together. */
-  message?: { id: string; draft: Draft };
+  /** Set once the user has sent it. Files with the same `id` go together, and the texts in `later` follow them. */
+  message?: { id: string; draft: Draft; later?: readonly Draft[] };
 }
 
 /** A file that was sent or removed. */

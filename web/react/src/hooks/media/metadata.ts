@@ -71,6 +71,8 @@ function stripJpeg(bytes: Bytes): Stripped {
       at++;
       continue;
     }
+    // It has no length, and the bytes after it would be kept with their EXIF data.
+    if (marker === 0xd8) throw new Error("a second JPEG begins in the first");
     let end = at + 2 + u16(at + 2);
     if (marker === 0xda) end = endOfScan(bytes, end);
     if (marker >= 0xc0 && marker <= 0xc2) pixels = u16(at + 5) * u16(at + 7);

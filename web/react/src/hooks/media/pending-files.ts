@@ -55,6 +55,11 @@ export function isReady({ status, original }: PendingFile): boolean {
   return status === "ready" || (original && status !== "lost");
 }
 
+/** Reports whether a file needs more time, but no decision of the user. */
+function isBusy(file: PendingFile): boolean {
+  return !isReady(file) && ["preparing", "recording"].includes(file.status);
+}
+
 /** Returns what is uploaded of a file that is ready. */
 export function outgoingFile(pending: PendingFile) {
   const { name, original, prepared, content } = pending;
@@ -94,6 +99,8 @@ export class PendingFiles {
   readonly #files?: FileStore;
   /** The files that were attached or removed here. The store has no news of their content. */
   readonly #own = new Set<string>();
+  /** The messages that were made or changed here, by id. The store has no news of them. */
+  readonly #ownMessages = new Set<string>();
   #preparing = false;
 
   constructor(
@@ -204,12 +211,11 @@ export class PendingFiles {
     this.#drop([file]);
     this.#sweep();
     const { message, conversation } = file;
-    if (
-      message &&
-      textOf(message.draft) &&
-      !this.all.get().some((one) => one.message?.id === message.id)
-    )
-      this.outbox.send(conversation, message.draft).catch(this.report);
+    if (message && this.#filesOf(message.id).length === 0)
+      this.#sendTexts(conversation, [
+        ...(textOf(message.draft) ? [message.draft] : []),
+        ...(message.later ?? []),
+      ]);
     this.#flush();
   }
 
@@ -224,10 +230,26 @@ export class PendingFiles {
   send(conversation: string, thread: string, draft: Draft): boolean {
     const ids = this.of(conversation, thread).map(({ id }) => id);
     if (ids.length === 0) return false;
-    this.#patch(ids, { message: { id: newId(), draft: { ...draft, thread } } });
+    const message = { id: newId(), draft: { ...draft, thread } };
+    this.#ownMessages.add(message.id);
+    this.#patch(ids, { message });
     this.#flush();
     this.#save(ids.flatMap((id) => this.#find(id) ?? []));
     return true;
+  }
+
+  /** Sends a text, after the files that the user has sent before and that are still being prepared. */
+  sendText(conversation: string, thread: string, draft: Draft): void {
+    const last = this.#messages()
+      .filter(
+        (files) =>
+          files[0]!.conversation === conversation &&
+          files[0]!.thread === thread &&
+          (files.some(isBusy) || files.every(isReady)),
+      )
+      .at(-1);
+    if (last) this.#setLater(last, [...(last[0]!.message!.later ?? []), draft]);
+    else this.#sendTexts(conversation, [draft]);
   }
 
   /** Takes over what an earlier run or another tab has attached, and drops what they have sent or removed. */
@@ -240,6 +262,11 @@ export class PendingFiles {
       for (const id of removed) byId.delete(id);
       for (const record of index.files) {
         const known = byId.get(record.id);
+        const { message } = record;
+        const isOwn = (id = "") => this.#ownMessages.has(id);
+        // Another tab has sent it while it was being prepared.
+        if (known && message && !isOwn(message.id) && !isOwn(known.message?.id))
+          byId.set(record.id, { ...known, message, original: record.original });
         if (
           this.#own.has(record.id) ||
           (known?.size === record.size && known.stored === record.stored)
@@ -261,6 +288,28 @@ export class PendingFiles {
 
   #find(id: string): PendingFile | undefined {
     return this.all.get().find((one) => one.id === id);
+  }
+
+  #filesOf(message: string): PendingFile[] {
+    return this.all.get().filter((one) => one.message?.id === message);
+  }
+
+  /** Returns the files of each message that the user has sent, oldest first. */
+  #messages(): PendingFile[][] {
+    const ids = new Set(this.all.get().flatMap((one) => one.message?.id ?? []));
+    return [...ids].map((id) => this.#filesOf(id));
+  }
+
+  #setLater(files: readonly PendingFile[], later: readonly Draft[]): void {
+    const message = { ...files[0]!.message!, later };
+    const ids = files.map(({ id }) => id);
+    this.#ownMessages.add(message.id);
+    this.#save(this.#patch(ids, { message }));
+  }
+
+  #sendTexts(conversation: string, drafts: readonly Draft[]): void {
+    for (const draft of drafts)
+      this.outbox.send(conversation, draft).catch(this.report);
   }
 
   #insert(files: PendingFile[]): void {
@@ -355,12 +404,22 @@ export class PendingFiles {
     return { kind: "photo", status, prepared };
   }
 
+  /** Passes messages to the outbox in their order. One that needs the user's decision holds up no other. */
   #flush(): void {
     if (this.isClosed()) return;
-    const all = this.all.get();
-    for (const id of new Set(all.flatMap((one) => one.message?.id ?? []))) {
-      const files = all.filter(({ message }) => message?.id === id);
+    const blocked = new Set<string>();
+    for (const files of this.#messages()) {
+      const { conversation, thread, message } = files[0]!;
+      const key = `${thread} ${conversation}`;
+      if (files.some(isBusy)) blocked.add(key);
+      if (blocked.has(key)) continue;
+      const { id, later = [] } = message!;
       if (files.every(isReady)) this.#deliver(files);
+      // Only one tab may let the texts go ahead.
+      else if (later.length > 0 && this.#ownMessages.has(id))
+        this.#setLater(files, []);
+      else continue;
+      this.#sendTexts(conversation, later);
     }
   }
 
