@@ -148,12 +148,20 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
         const files = Object.keys(metafile.inputs);
         expect(files.join()).toContain("hooks/provider.js");
         const packages = files.flatMap(
-          (file) => file.match(/(?<=node_modules\/)(@[^/]+\/)?[^/]+/)?.[0] ?? [],
+          (file) =>
+            file.match(/(?<=node_modules\/)(@[^/]+\/)?[^/]+/)?.[0] ?? [],
         );
         expect(new Set(packages)).toEqual(
-          new Set(["react", "@bufbuild/protobuf", "@quorate/client", "@quorate/react"]),
+          new Set([
+            "react",
+            "@bufbuild/protobuf",
+            "@quorate/client",
+            "@quorate/react",
+          ]),
         );
-        for (const file of files.filter((one) => one.includes("@quorate/react")))
+        for (const file of files.filter((one) =>
+          one.includes("@quorate/react"),
+        ))
           expect(readFileSync(path.join(dir, file), "utf8"), file).not.toMatch(
             /jsx-runtime|\b(document|window|navigator)\.\w/,
           );

@@ -3,7 +3,6 @@
 export { ForwardDialog } from "./actions/forward-dialog.js";
 export { PinnedList } from "./actions/pinned-list.js";
 export { PollEditor } from "./actions/poll-editor.js";
-export { SelectionBar } from "./actions/selection-bar.js";
 export { ReactorList, ReaderList, VoterList } from "./actions/user-lists.js";
 export { LiveRoomBar, Viewers } from "./calls/live-room.js";
 export { CallPicker } from "./calls/picker.js";

@@ -232,6 +232,19 @@ describe.runIf(hasChromium)("writing", () => {
     await shows(page, ".qr-banner").toEqual([]);
   });
 
+  test("a screen that could not be loaded opens at the next attempt", async () => {
+    const [ann] = await stage.group();
+    const { page } = stage;
+    await page.route("**/screens-*.js", (route) => route.abort());
+    await reload(ann);
+    await button("New chat").click();
+    await page.getByText("This could not be loaded.").waitFor();
+    await page.unrouteAll();
+    await button("Retry").click();
+    await page.getByRole("combobox", { name: "People" }).waitFor();
+    await button("Close").click();
+  });
+
   test("fault 6: offline edits wait and say so, the last wins, and Cancel cancels", async () => {
     const [ann, bob] = await stage.group();
     const { id } = await ann.send("one");
