@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -83,7 +84,7 @@ func (s PolicySetting) read(value string) (err error) {
 			return fmt.Errorf("%s is %q, expected a duration such as %s, or 0", s.Name, value, s.Value)
 		}
 	case *int: // more replicas than the meta group has voters would tolerate no further failure
-		if *into, err = strconv.Atoi(value); err != nil || *into != DefaultReplicas && *into != maxMetaVoters {
+		if *into, err = strconv.Atoi(value); err != nil || !slices.Contains([]int{DefaultReplicas, maxMetaVoters}, *into) {
 			return fmt.Errorf("%s is %q, expected %d or %d", s.Name, value, DefaultReplicas, maxMetaVoters)
 		}
 	case *[]string:
