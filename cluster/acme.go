@@ -77,23 +77,30 @@ func (t *Table) findDomain(name string) int {
 
 // ClientAddresses returns the addresses that clients with TLS are given for a node. They would refuse
 // a node whose name has no public certificate. So once any name has one, such a node is represented by
-// another of its role, or else by that name. The URL of a proxy stays as it is.
+// another of its role, or else by that name, but never by an edge that serves fewer apps. The URL of a
+// proxy stays as it is.
 func (t *Table) ClientAddresses(n *Node) Addresses {
-	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() })
-	if first < 0 || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
+	if !slices.ContainsFunc(t.rec.Domains, func(d Domain) bool { return d.issued() }) || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
 		return n.Addresses
 	}
+	own, _ := t.Edge(n.ID) // a storage node has no scope
 	others := t.rec.Nodes
 	if t.IsEdge(n.ID) {
 		others = nil
 		for i := range t.rec.Edges {
-			others = append(others, t.rec.Edges[i].Node)
+			if t.rec.Edges[i].Scope.Covers(own.Scope) {
+				others = append(others, t.rec.Edges[i].Node)
+			}
 		}
 	}
 	for i := range others {
 		if others[i].State == NodeJoined && t.certified(&others[i]) {
 			return others[i].Addresses
 		}
+	}
+	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() && t.nameCovers(d.Name, own.Scope) })
+	if first < 0 {
+		return n.Addresses
 	}
 	_, port, _ := net.SplitHostPort(n.Addresses.HTTP)
 	if t.rec.ACME.Challenge == ChallengeTLSALPN {

@@ -43,6 +43,17 @@ func (s *EdgeScope) Covers(other *EdgeScope) bool {
 
 func (s *EdgeScope) allApps() bool { return s == nil || len(s.Apps) == 0 }
 
+// nameCovers reports whether the clients of a scope may be sent to a name: the scope lists it, or it
+// belongs to no edge that lacks one of the scope's apps.
+func (t *Table) nameCovers(name string, scope *EdgeScope) bool {
+	if scope != nil && slices.Contains(scope.Domains, name) {
+		return true
+	}
+	return !slices.ContainsFunc(t.rec.Edges, func(e Edge) bool {
+		return !e.Scope.Covers(scope) && (strings.EqualFold(e.Host, name) || slices.Contains(e.Scope.Domains, name))
+	})
+}
+
 // EdgeDomains returns the names whose ACME certificates an edge gets while it has no keys. They do not
 // depend on the addresses that it announces, which a thief could change.
 func (t *Table) EdgeDomains(e *Edge) []string {

@@ -60,6 +60,44 @@ func TestKeylessEdgeGetsOnlyItsOwnCertificates(t *testing.T) {
 	}
 }
 
+func TestNoNodeIsRepresentedByAnEdgeOfOtherApps(t *testing.T) {
+	table := testTable(t, 3)
+	apply := func(commands ...Command) {
+		for _, c := range commands {
+			var result Result
+			if table, result = table.apply(table.Index()+1, c); result.Err() != nil {
+				t.Fatalf("%+v: %v", c, result.Err())
+			}
+		}
+	}
+	issue := func(name string) {
+		apply(ConfigureACME{Account: testAccount, Add: []string{name}},
+			RecordOrder{Directory: testAccount.Directory, Domain: Domain{Name: name, Certificate: DomainCertificate{Pair: "pair", Ends: 1}}})
+	}
+	expect := func(want map[wire.NodeID]string) {
+		t.Helper()
+		for id, host := range want {
+			if e, _ := table.Edge(id); table.ClientAddresses(&e.Node).HTTP != host+":443" {
+				t.Errorf("the clients of %s get %s, want %s", id, table.ClientAddresses(&e.Node).HTTP, host)
+			}
+		}
+	}
+	for id, scope := range map[wire.NodeID]*EdgeScope{
+		"all": nil, "a1": {Apps: []wire.AppID{"a"}}, "a2": {Apps: []wire.AppID{"a"}}, "b1": {Apps: []wire.AppID{"b"}, Domains: []string{"b.test"}},
+	} {
+		at := Addresses{HTTP: string(id) + ".test:443"}
+		apply(Invite{Ticket: Ticket{Hash: string(id), Edge: true, Scope: scope}},
+			Join{Hash: string(id), Store: "01", Node: Node{ID: id, Addresses: at, FormatMax: FormatLevel}},
+			AnnounceEdge{Node: id, Addresses: at, FormatMax: FormatLevel})
+	}
+	issue("a1.test")
+	expect(map[wire.NodeID]string{"a2": "a1.test", "b1": "b1.test", "all": "all.test"})
+	issue("b.test")
+	expect(map[wire.NodeID]string{"a2": "a1.test", "b1": "b.test", "all": "all.test"})
+	issue("chat.test")
+	expect(map[wire.NodeID]string{"a2": "a1.test", "b1": "b.test", "all": "chat.test"})
+}
+
 func TestEdgeDomainsSettingWantsNames(t *testing.T) {
 	for value, valid := range map[string]bool{"": true, "a.test": true, "a.test, B.test": true, "off": false, "a.test,": false, "*.a.test": false, "a.test:443": false} {
 		if err := CheckPolicy(SettingEdgesDomains, value); (err == nil) != valid {
