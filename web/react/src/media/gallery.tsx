@@ -15,14 +15,15 @@ import {
 import Zoom from "yet-another-react-lightbox/plugins/zoom";
 import { useConfig } from "../config.js";
 import { errorText } from "../error-text.js";
-import { useClient, useFileLink } from "../hooks/index.js";
+import { useFileLink } from "../hooks/file-link.js";
 import { usePhotos } from "../hooks/media/photos.js";
+import { useClient } from "../hooks/provider.js";
 import { Icon } from "../icon.js";
 import { showModal } from "../layout.js";
-import { isLong } from "../message/attachment.js";
 import { SenderName } from "../message/sender.js";
 import { Link } from "../message/text.js";
 import type { GalleryProps } from "./props.js";
+import { isLong } from "./shape.js";
 
 interface PhotoSlide extends GenericSlide {
   type: "quorate-photo";

@@ -12,7 +12,8 @@ import {
 import { useRequest } from "../hooks/resource.js";
 import { Icon } from "../icon.js";
 import { useObjectUrl } from "../media/object-url.js";
-import { FileCard, boxOf } from "./attachment.js";
+import { boxOf } from "../media/shape.js";
+import { FileCard } from "./attachment.js";
 import { LocalAudio } from "./player.js";
 import { PlainText } from "./text.js";
 
