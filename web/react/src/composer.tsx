@@ -28,7 +28,11 @@ function OpenComposer({
 }: ComposerProps): ReactNode {
   const config = useConfig();
   const { strings, AttachmentTray, VoiceRecorder } = config;
-  const composer = useComposer(conversation, thread);
+  const state = useComposer(conversation, thread);
+  // What the cluster would refuse stays in the draft.
+  const composer = state.denial
+    ? { ...state, canSubmit: false, submit: () => {} }
+    : state;
   const attachments = useAttachments(conversation, thread);
   const { text, editing, denial, saveDraft } = composer;
   const subject = (editing ?? composer.replyTo)?.id;

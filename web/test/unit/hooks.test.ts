@@ -103,6 +103,22 @@ test("another device's draft replaces a sent or saved text, but not an unsaved o
   expect(await elsewhere("")).toBe("");
 });
 
+test("an app's composer submits despite a denial, and leaves the refusal to the outbox", async () => {
+  const { node, composer } = await mount();
+  for (const op of ["subscribe", "getConversation"])
+    for (const request of await node.take())
+      if (request.op.case === op)
+        await step(() => node.refuse(request, codes.forbidden));
+  await step(() => composer.setText("hello"));
+  expect([composer.denial?.reason, composer.canSubmit]).toEqual([
+    "banned",
+    true,
+  ]);
+  await step(composer.submit);
+  expect((await node.take()).map(({ op }) => op.case)).toContain("sendMessage");
+  expect(composer.text).toBe("");
+});
+
 test("a late event does not bring back this device's older draft", async () => {
   const { node, composer, type, save, push, clusterHas } = await mount();
   for (const text of ["old", ""]) {

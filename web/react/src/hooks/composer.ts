@@ -32,9 +32,9 @@ export interface ComposerState {
   setText: (text: string) => void;
   /** How many characters do not fit into a message. The text is never cut. */
   excess: number;
-  /** Why the user may not submit now. The draft is kept. */
+  /** Why the cluster would refuse a `submit` now. Check it first to keep the draft. */
   denial?: Denial;
-  /** False with a `denial`, and if the text is too long, or blank without attachments. */
+  /** False if the text is too long, or blank without attachments. */
   canSubmit: boolean;
   /** Sends the text and the files of `useAttachments` through the outbox, or saves the edit. */
   submit: () => void;
@@ -104,7 +104,6 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
     excess,
     denial,
     canSubmit:
-      !denial &&
       excess === 0 &&
       (text.trim() !== "" || (!draft.edit && attachments.files.length > 0)),
     replyTo: draft.edit ? undefined : draft.replyTo,
@@ -136,7 +135,7 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
     submit() {
       const { edit } = current();
       const text = (edit ?? current()).text.trim();
-      if (excessOf(text) > 0 || !rights.may(edit ? "speak" : "send")) return;
+      if (excessOf(text) > 0) return;
       if (edit) return text ? saveEdit({ ...edit, text }) : undefined;
       const message = messageOf(current(), thread, rights, directory);
       if (!attachments.send(message)) {
