@@ -72,17 +72,21 @@ export class Outbox extends Live {
    * stays in `unsent`: with a `failure`, or because the outbox or the client was closed. It does so
    * too if the message is discarded. A malformed draft is rejected with `invalid`, and is not stored.
    * Files are uploaded first, and later messages to the conversation wait for that.
+   * Sends with the same `clientId` make one message. It must sort like the default: 12 hex digits of the time first.
    */
   async send(
     conversation: string,
     draft: string | Draft,
-    { files = [] }: { files?: Iterable<Attachment> } = {},
+    {
+      files = [],
+      clientId,
+    }: { files?: Iterable<Attachment>; clientId?: string } = {},
   ): Promise<Sent | undefined> {
     const fields = draftOf(draft, "sendMessage");
     validateRequest("sendMessage", { ...fields, conversation });
     const millis = Date.now();
     this.#lastMillis = Math.max(millis, this.#lastMillis + 1);
-    const clientId = `${this.#lastMillis.toString(16).padStart(12, "0")}-${randomHex(8)}`;
+    clientId ||= `${this.#lastMillis.toString(16).padStart(12, "0")}-${randomHex(8)}`;
     const item: Unsent = {
       clientId,
       conversation,
@@ -96,7 +100,11 @@ export class Outbox extends Live {
       void this.attempt(
         storeFiles(this.store, item, contents, this.#maxStoredBytes),
       ).then(() => this.#show([...this.unsent]));
-    this.#show([...this.unsent, item]); // after the write has begun, since a listener may discard it
+    // This follows the start of the write, since a listener may discard the message.
+    this.#show([
+      ...this.unsent.filter((one) => one.clientId !== clientId),
+      item,
+    ]);
     await (this.#turn = this.#turn.then(() => stored));
     return this.#deliver(item);
   }

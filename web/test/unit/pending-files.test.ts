@@ -92,6 +92,37 @@ test("a message whose photo is being prepared is sent after a reload, stripped",
   expect(bytes).toEqual(sample("restarts.jpg"));
 });
 
+test("photos and the text behind them have the same ids in every tab that sends them", async () => {
+  const store = disk();
+  const first = tab(store);
+  first.pending.scale = () => new Promise(() => {});
+  first.pending.add("tea", "", Array.from({ length: 11 }, photo));
+  first.pending.send("tea", "", text("x".repeat(5000)));
+  first.pending.sendText("tea", "", text("Nice?"));
+  await expect.poll(() => first.files().every((one) => one.stored)).toBe(true);
+  first.close();
+
+  // The index is not written again, as after a reload just behind the outbox's write.
+  const stale: Store = {
+    ...store,
+    put: async (table, key, record) => {
+      if (key !== "kit files") await store.put(table, key, record);
+    },
+    delete: async () => {},
+  };
+  const sentBy = async ({ pending, outbox, files }: typeof first) => {
+    await pending.refresh();
+    expect(files()).toHaveLength(11);
+    await expect.poll(files).toEqual([]);
+    return outbox.unsent.map(({ clientId }) => clientId);
+  };
+  const ids = await sentBy(tab(stale));
+  expect(new Set(ids).size).toBe(4);
+  expect(ids).toEqual([...ids].sort());
+  expect(await sentBy(tab(stale))).toEqual(ids);
+  expect(await store.all("unsent")).toHaveLength(4);
+});
+
 test("two tabs share a draft's files, and what one sends leaves the other", async () => {
   const store = disk();
   const [a, b] = [tab(store), tab(store)];

@@ -19,6 +19,8 @@ export interface FileRecord extends UnsentFile {
   stored: boolean;
   /** Set once the user has sent it. Files with the same `id` go together, and the texts in `later` follow them. */
   message?: { id: string; draft: Draft; later?: readonly Draft[] };
+  /** Set with `message`. An outbox message has the id of its first file, so it is one message whichever tabs send it. */
+  clientId?: string;
 }
 
 /** A file that was sent or removed. */

@@ -102,6 +102,7 @@ export class PendingFiles {
   /** The messages that were made or changed here, by id. The store has no news of them. */
   readonly #ownMessages = new Set<string>();
   #preparing = false;
+  #lastMillis = 0;
 
   constructor(
     store: Store,
@@ -230,9 +231,12 @@ export class PendingFiles {
   send(conversation: string, thread: string, draft: Draft): boolean {
     const ids = this.of(conversation, thread).map(({ id }) => id);
     if (ids.length === 0) return false;
-    const message = { id: newId(), draft: { ...draft, thread } };
+    const message = { id: this.#newClientId(), draft: { ...draft, thread } };
     this.#ownMessages.add(message.id);
-    this.#patch(ids, { message });
+    for (const [index, id] of ids.entries()) {
+      const clientId = `${message.id}-${String(index).padStart(3, "0")}`;
+      this.#patch([id], { message, clientId });
+    }
     this.#flush();
     this.#save(ids.flatMap((id) => this.#find(id) ?? []));
     return true;
@@ -248,8 +252,11 @@ export class PendingFiles {
           (files.some(isBusy) || files.every(isReady)),
       )
       .at(-1);
-    if (last) this.#setLater(last, [...(last[0]!.message!.later ?? []), draft]);
-    else this.#sendTexts(conversation, [draft]);
+    if (!last) return this.#sendTexts(conversation, [draft]);
+    this.#setLater(last, [
+      ...(last[0]!.message!.later ?? []),
+      { ...draft, clientId: this.#newClientId() },
+    ]);
   }
 
   /** Takes over what an earlier run or another tab has attached, and drops what they have sent or removed. */
@@ -262,11 +269,11 @@ export class PendingFiles {
       for (const id of removed) byId.delete(id);
       for (const record of index.files) {
         const known = byId.get(record.id);
-        const { message } = record;
+        const { message, original, clientId } = record;
         const isOwn = (id = "") => this.#ownMessages.has(id);
         // Another tab has sent it while it was being prepared.
         if (known && message && !isOwn(message.id) && !isOwn(known.message?.id))
-          byId.set(record.id, { ...known, message, original: record.original });
+          byId.set(record.id, { ...known, message, original, clientId });
         if (
           this.#own.has(record.id) ||
           (known?.size === record.size && known.stored === record.stored)
@@ -284,6 +291,14 @@ export class PendingFiles {
     }
     this.#flush();
     void this.#prepare();
+  }
+
+  /** Returns an id that sorts after the messages that the user has sent so far. */
+  #newClientId(): string {
+    const queued = parseInt(this.outbox.unsent.at(-1)?.clientId ?? "", 16) || 0;
+    this.#lastMillis = Math.max(Date.now(), this.#lastMillis + 1, queued + 1);
+    const time = this.#lastMillis.toString(16).padStart(12, "0");
+    return `${time}-${Math.random().toString(36).slice(2, 14)}`;
   }
 
   #find(id: string): PendingFile | undefined {
@@ -308,8 +323,8 @@ export class PendingFiles {
   }
 
   #sendTexts(conversation: string, drafts: readonly Draft[]): void {
-    for (const draft of drafts)
-      this.outbox.send(conversation, draft).catch(this.report);
+    for (const { clientId, ...draft } of drafts)
+      this.outbox.send(conversation, draft, { clientId }).catch(this.report);
   }
 
   #insert(files: PendingFile[]): void {
@@ -425,14 +440,17 @@ export class PendingFiles {
 
   #deliver(files: PendingFile[]): void {
     const { conversation, message } = files[0]!;
+    // A long caption goes alone. Files that an earlier release stored have no id.
+    const captionId = files[0]!.clientId && message!.id;
     const outgoing = files.map(outgoingFile);
     for (const { draft, files } of splitIntoMessages(
       message!.draft,
       outgoing,
     )) {
       const before = this.outbox.unsent;
+      const clientId = files[0] ? files[0].pending.clientId : captionId;
       void this.outbox
-        .send(conversation, draft, { files })
+        .send(conversation, draft, { files, clientId })
         .then(() => this.#sweep(), this.report);
       const pending = files.map((one) => one.pending);
       const ids = pending.map(({ id }) => id);
