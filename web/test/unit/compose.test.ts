@@ -67,3 +67,10 @@ test("a mention by an earlier name is found by its order, and only listed users 
   expect(spans("@Old, @ann!", ["u1", "ann"])).toEqual(["Old=u1", "ann=ann"]);
   expect(spans("@all @Old @ann", ["u1", "ann"])).toEqual(["ann=ann"]);
 });
+
+test("only the first 200 at signs of a received text are matched", () => {
+  const message = { mentions: ["ann"], mentionAll: false };
+  expect(findMentions("@ann ".repeat(1000), message, () => "Ann")).toHaveLength(
+    200,
+  );
+});

@@ -25,6 +25,8 @@ export interface MentionSpan extends MentionLabel {
 
 /** The cluster's limit for one message. */
 const maxMentions = 100;
+/** Bounds the work for a received text. */
+const maxAtSigns = 2 * maxMentions;
 
 /** These work in every language, so that each reader's kit knows them. */
 export const allLabels: readonly MentionLabel[] = [
@@ -65,21 +67,27 @@ export function findLabels(
   labels: readonly MentionLabel[],
 ): MentionSpan[] {
   const spans: MentionSpan[] = [];
-  const longestFirst = labels
-    .map((one) => ({ ...one, lower: one.label.toLowerCase() }))
-    .sort((a, b) => b.label.length - a.label.length);
+  const byLowerCase = new Map<string, MentionLabel[]>();
+  for (const one of labels) {
+    const lower = one.label.toLowerCase();
+    if (!byLowerCase.get(lower)?.push(one)) byLowerCase.set(lower, [one]);
+  }
+  const lengths = [...new Set(labels.map(({ label }) => label.length))].sort(
+    (a, b) => b - a,
+  );
   for (const start of atSigns(text)) {
     if (start < (spans.at(-1)?.end ?? 0)) continue;
-    const after = (length: number) => text.slice(start + 1, start + 1 + length);
-    const matches = longestFirst.filter(
-      ({ label: { length }, lower }) =>
-        after(length).toLowerCase() === lower &&
-        !insideWord.test(text.slice(start + length, start + length + 3)),
-    );
-    if (!matches[0]) continue;
-    const label = after(matches[0].label.length);
-    const { user } = matches.find((one) => one.label === label) ?? matches[0];
-    spans.push({ user, label, start, end: start + 1 + label.length });
+    for (const length of lengths) {
+      const end = start + 1 + length;
+      const label = text.slice(start + 1, end);
+      const matches =
+        end <= text.length && byLowerCase.get(label.toLowerCase());
+      if (!matches || insideWord.test(text.slice(end - 1, end + 2))) continue;
+      const { user } =
+        matches.find((one) => one.label === label) ?? matches[0]!;
+      spans.push({ user, label, start, end });
+      break;
+    }
   }
   return spans;
 }
@@ -97,12 +105,13 @@ export function otherWords(
   });
 }
 
-/** Finds the mentions of a message in its text, in their order. */
+/** Finds the mentions of a message in its text, in their order. Only the first 200 "@" count. */
 export function findMentions(
-  text: string,
+  whole: string,
   { mentions, mentionAll }: Pick<Message, "mentions" | "mentionAll">,
   nameOf: (user: string) => string | undefined,
 ): MentionSpan[] {
+  const text = whole.slice(0, atSigns(whole)[maxAtSigns]);
   const spans = findLabels(text, [
     ...mentions.flatMap((user) => labelsOf({ user, name: nameOf(user) })),
     ...(mentionAll ? allLabels : []),
