@@ -1,4 +1,11 @@
-import { Join, Notify, Role, communityOf, type Chat } from "@quorate/client";
+import {
+  Join,
+  Kind,
+  Notify,
+  Role,
+  communityOf,
+  type Chat,
+} from "@quorate/client";
 import type { ReactNode } from "react";
 import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
@@ -87,7 +94,11 @@ export function ConversationHeader({
             <span className="qr-with-badge">
               <IconButton
                 icon="members"
-                label={strings.members}
+                label={
+                  rights.info?.kind === Kind.ROOM
+                    ? strings.roomDetails
+                    : strings.members
+                }
                 onClick={onMembers}
               />
               {rights.may("approve") &&

@@ -1,9 +1,11 @@
+import { Kind } from "@quorate/client";
 import { useCallback, useMemo, useState, type ReactNode } from "react";
 import { RoomSlot } from "./calls/room-slot.js";
 import { useConfig } from "./config.js";
 import { TopicBarIfAny } from "./find/topic-gate.js";
 import { Guard } from "./guard.js";
 import { useClearUnreadMark } from "./hooks/find/unread-mark.js";
+import { useRights } from "./hooks/people/rights.js";
 import { useClient } from "./hooks/provider.js";
 import { useRequest, useStable } from "./hooks/resource.js";
 import { onEscape } from "./keyboard.js";
@@ -55,6 +57,7 @@ function OpenConversation({
   const [target, setTarget] = useState<MessageTarget>();
   const [handled, setHandled] = useState<MessageTarget>();
   const shown = useReadable(conversation, target);
+  const room = useRights(conversation).info?.kind === Kind.ROOM;
   useClearUnreadMark(conversation);
 
   /** Keeps the lowest `kept` panels, and puts another on them. */
@@ -103,7 +106,7 @@ function OpenConversation({
   };
   const membersPanel: SidePanel = {
     key: "members",
-    title: strings.members,
+    title: room ? strings.roomDetails : strings.members,
     content: <Members conversation={conversation} onLeft={leave} />,
   };
   return (

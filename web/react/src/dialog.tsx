@@ -89,7 +89,15 @@ function place(popup: HTMLElement, anchor: HTMLElement): void {
   const { left, width, top, bottom } = anchor.getBoundingClientRect();
   const { offsetWidth, offsetHeight } = popup;
   const fitsBelow = bottom + offsetHeight + 2 * gap < innerHeight;
-  popup.style.left = `${Math.max(gap, Math.min(left + (width - offsetWidth) / 2, innerWidth - offsetWidth - gap))}px`;
+  const within = (x: number, from: number, to: number) =>
+    Math.max(from + gap, Math.min(x, to - offsetWidth - gap));
+  const centered = left + (width - offsetWidth) / 2;
+  // A composer's popups stay off the sidebar.
+  const composer = anchor.closest(".qr-composer")?.getBoundingClientRect();
+  const wanted = composer
+    ? within(centered, composer.left, composer.right)
+    : centered;
+  popup.style.left = `${within(wanted, 0, innerWidth)}px`;
   popup.style.top = `${fitsBelow ? bottom + gap : Math.max(gap, top - offsetHeight - gap)}px`;
 }
 

@@ -514,6 +514,9 @@ describe.runIf(hasChromium)("actions on messages", () => {
     await tap(button("React"));
     await tap(button("🎉"));
     await shows(page, ".qr-reaction").toEqual(["🎉 1"]);
+    await tap(row("Cake?").getByText("Yes"));
+    await row("Cake?").getByRole("button", { pressed: true }).waitFor();
+    expect(await button("More actions", row("Cake?")).count()).toBe(0);
     await tap(row("Cake?").getByText("Cake?"));
     await tap(button("More actions", row("Cake?")));
     await tap(button("Pin message"));

@@ -357,6 +357,11 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     await host.getByLabel("Group ID").fill(id);
     await button(host, "Start").click();
     await button(host, "1 viewer").waitFor();
+    await button(host, "Room details").click();
+    await host.getByRole("heading", { name: "Room details" }).waitFor();
+    await button(host, "Room settings").waitFor();
+    await button(host, "Delete room").waitFor();
+    await button(host, "Room details").click();
     const room = ann.client.conversation(id);
 
     const page = await newTab();

@@ -314,6 +314,34 @@ describe.runIf(hasChromium)("people and groups", () => {
     ]);
   });
 
+  test("the attach menu stays off the sidebar, and a group that was left reopens without an error", async () => {
+    const [, bob] = await stage.group();
+    await bob.send("Bye");
+    const page = await stage.show(bob);
+    await page.locator(".qr-composer-bar > button").first().click();
+    const menu = (await page.locator(".qr-popup").boundingBox())!;
+    expect(menu.x).toBeGreaterThan(
+      (await page.locator(".qr-composer").boundingBox())!.x,
+    );
+    await page.keyboard.press("Escape");
+    await button("Members").click();
+    await button("Leave group").click();
+    await press("Leave group");
+    await page.locator(".qr-conversation").waitFor({ state: "detached" });
+    const { user } = bob.client;
+    const options = await stage.options(user);
+    await page.reload();
+    await page.evaluate((view) => window.show(view), {
+      user,
+      options,
+      conversation: bob.id,
+    });
+    await shows(page, ".qr-composer-denied [role=status]").toEqual([
+      "You are not a member of this chat.",
+    ]);
+    expect(await page.getByRole("alert").allTextContents()).toEqual([]);
+  });
+
   test("a public group is found by its id, and requests to join are decided", async () => {
     const [ann, { client: bob }] = await stage.group({
       policy: { join: Join.APPROVAL },

@@ -166,6 +166,10 @@ export const peopleEn = {
 
   // Group settings
   groupSettings: "Group settings",
+  roomDetails: "Room details",
+  roomSettings: "Room settings",
+  deleteRoom: "Delete room",
+  confirmDeleteRoom: "The live room will be deleted for everyone.",
   announcement: "Announcement",
   whoJoins: "Who can join",
   byInvitation: "By invitation",
@@ -352,6 +356,10 @@ export const peopleZh: typeof peopleEn = {
   confirmDissolve: "该群及其消息将对所有人删除。",
 
   groupSettings: "群设置",
+  roomDetails: "直播间详情",
+  roomSettings: "直播间设置",
+  deleteRoom: "删除直播间",
+  confirmDeleteRoom: "该直播间将对所有人删除。",
   announcement: "群公告",
   whoJoins: "加群方式",
   byInvitation: "仅限邀请",

@@ -98,7 +98,9 @@ function SettingsForm({
   );
   return (
     <FormDialog
-      label={strings.groupSettings}
+      label={
+        info.kind === Kind.ROOM ? strings.roomSettings : strings.groupSettings
+      }
       action={strings.save}
       onSubmit={() => update(changes)}
       onClose={onClose}

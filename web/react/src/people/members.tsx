@@ -48,6 +48,9 @@ export function Members({
   const { info, member } = rights;
   const { policy } = info ?? {};
   const group = info && policy?.preset !== Preset.PAIR;
+  const room = info?.kind === Kind.ROOM;
+  const dissolve = room ? strings.deleteRoom : strings.dissolve;
+  const exit = dialog === "leave" ? strings.leave : dissolve;
   const stays = rights.denial("leave")?.reason === "ownerStays";
   return (
     <div className="qr-column qr-members">
@@ -81,7 +84,7 @@ export function Members({
           {settingsRights.some((action) => rights.may(action)) && (
             <MenuItem
               icon="settings"
-              label={strings.groupSettings}
+              label={room ? strings.roomSettings : strings.groupSettings}
               onClick={() => open("settings")}
             />
           )}
@@ -101,7 +104,7 @@ export function Members({
           )}
         </div>
       )}
-      {info?.kind !== Kind.ROOM && <MemberList conversation={conversation} />}
+      {!room && <MemberList conversation={conversation} />}
       <div className="qr-group-exits">
         {stays && <small>{strings.deniedOwnerStays}</small>}
         {rights.may("leave") && (
@@ -111,7 +114,7 @@ export function Members({
         )}
         {rights.may("destroy") && (
           <Button className="qr-danger" onClick={() => open("dissolve")}>
-            {strings.dissolve}
+            {dissolve}
           </Button>
         )}
       </div>
@@ -143,8 +146,8 @@ export function Members({
       )}
       {(dialog === "leave" || dialog === "dissolve") && (
         <FormDialog
-          label={strings[dialog]}
-          action={strings[dialog]}
+          label={exit}
+          action={exit}
           danger
           onSubmit={actions[dialog]}
           onDone={() => {
@@ -156,7 +159,9 @@ export function Members({
           <p>
             {dialog === "leave"
               ? strings.confirmLeave
-              : strings.confirmDissolve}
+              : room
+                ? strings.confirmDeleteRoom
+                : strings.confirmDissolve}
           </p>
         </FormDialog>
       )}
