@@ -95,7 +95,9 @@ export async function violations(page: Page): Promise<string[]> {
 /** With SCREENSHOTS=DIR, saves the page at desktop and phone width, in light and dark. */
 export async function photograph(page: Page, name: string): Promise<void> {
   const dir = process.env.SCREENSHOTS;
-  if (!dir) return;
+  // In Firefox, the style that a screenshot adds violates the demo's Content Security Policy.
+  if (!dir || page.context().browser()?.browserType().name() === "firefox")
+    return;
   const before = page.viewportSize()!;
   for (const [device, width, height] of [
     ["desk", 1180, 760],
