@@ -75,10 +75,7 @@ export class Conversation {
     const fields = draftOf(draft, "sendMessage");
     const { id } = await this.send({ ...fields, streaming: true }, options);
     const what = fields.elements?.[0]?.what;
-    const body =
-      what?.case === "text"
-        ? encodeUtf8(what.value)
-        : fields.body;
+    const body = what?.case === "text" ? encodeUtf8(what.value) : fields.body;
     return new Stream(this, id, body?.length ?? 0);
   }
 
