@@ -290,7 +290,9 @@ describe.runIf(runs)("the tutorial", () => {
     await second.getByRole("button", { name: "Sign out" }).waitFor();
     await setOffline(second, false);
     await setOffline(ann, false);
-    await ann.getByText('the token is for "bob"').waitFor();
+    await ann
+      .locator(".qr-banner", { hasText: 'the token is for "bob"' })
+      .waitFor();
     await second.locator(".qr-chat-row").waitFor();
     expect(await senders()).toEqual(before);
     expect(await ann.locator(".qr-chat-row, .qr-message").count()).toBe(0);

@@ -368,8 +368,8 @@ public object Requests {
         get() = RequestType(OpCase.LIST_CONTACTS, Order.FREE, ListContacts.newBuilder()) { people }
     public val kickUser: RequestType<KickUser.Builder, Done>
         get() = RequestType(OpCase.KICK_USER, Order.USER, KickUser.newBuilder()) { done }
-    public val report: RequestType<Report.Builder, Done>
-        get() = RequestType(OpCase.REPORT, Order.FREE, Report.newBuilder()) { done }
+    public val report: ConversationRequest<Report.Builder, Done>
+        get() = ConversationRequest(OpCase.REPORT, Order.FREE, Report.newBuilder()) { done }
     public val startCall: ConversationRequest<StartCall.Builder, CallStarted>
         get() = ConversationRequest(OpCase.START_CALL, Order.CONVERSATION, StartCall.newBuilder()) { callStarted }
     public val acceptCall: ConversationRequest<AcceptCall.Builder, Done>
