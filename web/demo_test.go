@@ -43,6 +43,22 @@ func start(t *testing.T) *Demo {
 	return d
 }
 
+// clientChunk returns the name of the script that has the client. It changes with each build.
+func clientChunk(t *testing.T) string {
+	t.Helper()
+	files, err := page.ReadDir("demo/page")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		if script, err := page.ReadFile("demo/page/" + f.Name()); err == nil && strings.Contains(string(script), "quorate.v1") {
+			return f.Name()
+		}
+	}
+	t.Fatal("no script of the page has the client")
+	return ""
+}
+
 func TestDemo(t *testing.T) {
 	d := start(t)
 	const tom = `{"user":"tom"}`
@@ -52,7 +68,8 @@ func TestDemo(t *testing.T) {
 		want                        string
 	}{
 		{"the page", "GET ", "", "", 200, "<!doctype html>"},
-		{"its script", "GET app.js", "", "", 200, "quorate.v1"},
+		{"its script", "GET app.js", "", "", 200, clientChunk(t)},
+		{"the client that it imports", "GET " + clientChunk(t), "", "", 200, "quorate.v1"},
 		{"where the nodes are", "GET cluster", "", "", 200, `"ws://127.0.0.1:`},
 		{"a token", "POST token", "Sec-Fetch-Site: same-origin", tom, 200, `"token":"ey`},
 		{"a token at localhost", "POST token", "Host: localhost:7404", tom, 200, `"token":"ey`},
