@@ -158,9 +158,9 @@ leanmessage-java: build
 web: build web/node_modules/.package-lock.json
 	cd web && npm run --silent check && npm run --silent test -- $(ARGS)
 
-# The same without the formatter, the linter and the type checks of the pages.
+# The same without the formatter, the linter and the type checks of the pages. CORE=1 leaves out the browser tests of the kit's single features.
 web-test: build web/node_modules/.package-lock.json
-	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(ARGS)
+	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/**' --exclude 'test/demo-day*') $(ARGS)
 
 # Regenerates the committed files after a change to wire/quorate.proto, the client, the kit, the demo or the console.
 web-generate: web/node_modules/.package-lock.json
