@@ -128,10 +128,19 @@ describe.runIf(hasChromium)("finding", () => {
         return page.locator('[data-seq="112"]').count();
       })
       .toBe(1);
-    await page.locator('[data-seq="120"]').evaluate((one) => {
-      one.scrollIntoView();
-      one.closest(".qr-scroller")!.scrollBy(0, -123);
-    });
+    // The list replaces its rows while an older page comes in, so the row is looked up anew each time.
+    await expect
+      .poll(() =>
+        page.locator(".qr-scroller").evaluate((scroller) => {
+          const row = scroller.querySelector('[data-seq="120"]');
+          if (!row) return false;
+          const { top } = scroller.getBoundingClientRect();
+          const distance = row.getBoundingClientRect().top - top - 123;
+          scroller.scrollBy(0, distance);
+          return Math.abs(distance) < 1;
+        }),
+      )
+      .toBe(true);
     await onScreen(page).toContain(nth(120));
     const list = page.locator(".qr-list");
     await list.evaluate((one) => one.scrollTo(0, 30));
