@@ -275,7 +275,7 @@ func TestKeylessEdgeReachesNoAbsentUser(t *testing.T) {
 			t.Errorf("the edge gets the bucket's key, or reads a file: %q", got)
 		}
 		r.tryTunnels()
-		time.Sleep(time.Minute)
+		time.Sleep(time.Minute) // for any write that the requests may have caused
 		if after := r.rows(); len(before) < 3 || !slices.Equal(before, after) {
 			t.Errorf("the user's rows were\n%q\nand are\n%q", before, after)
 		}

@@ -30,7 +30,7 @@ func (c *testCluster) setEdgeKeys(value string) {
 
 func (c *testCluster) addEdgeFor(apps ...wire.AppID) *testNode {
 	c.t.Helper()
-	return c.addEdgeWith(sure(c.nodes[0].node.joins.CreateScopedToken(c.t.Context(), time.Minute, &cluster.EdgeScope{Apps: apps})))
+	return c.addEdgeWith(sure(c.nodes[0].node.joins.CreateEdgeToken(c.t.Context(), time.Minute, &cluster.EdgeScope{Apps: apps})))
 }
 
 // tunneledAt returns the storage nodes that run sessions of a user.
@@ -91,7 +91,7 @@ func TestKeylessEdgeServesClients(t *testing.T) {
 		}
 
 		c.web(e1, http.MethodPost, "/v1/send_message", fmt.Sprintf(`{"conversation":%q,"text":"hi"}`, v.ID()), "a-wrong-key")
-		time.Sleep(time.Minute)
+		time.Sleep(time.Minute) // for the audit entry to be stored
 		if log := c.audited(n1, ""); !strings.Contains(log, "from 192.0.2.1") || !strings.Contains(log, "POST /v1/send_message") {
 			t.Errorf("the audit log lacks the request with its client's address:\n%s", log)
 		}
@@ -363,7 +363,7 @@ func TestStalledClientHoldsUpNoOtherTunnel(t *testing.T) {
 				t.Fatalf("message %d is %.20q", i, got)
 			}
 		}
-		time.Sleep(time.Minute)
+		time.Sleep(time.Minute) // for the stalled session to be closed
 		if len(c.tunneledAt("mary")) > 0 {
 			t.Error("the session of a client that does not read goes on")
 		}
@@ -379,7 +379,7 @@ func TestKeylessWaitsForTheUpgrade(t *testing.T) {
 				t.Errorf("%s: %d %s", body, rw.Code, rw.Body)
 			}
 		}
-		if _, err := c.nodes[0].node.joins.CreateScopedToken(t.Context(), time.Minute, &cluster.EdgeScope{Apps: []wire.AppID{testApp}}); err == nil {
+		if _, err := c.nodes[0].node.joins.CreateEdgeToken(t.Context(), time.Minute, &cluster.EdgeScope{Apps: []wire.AppID{testApp}}); err == nil {
 			t.Error("a token that older nodes cannot read was made")
 		}
 		c.setHold("off")

@@ -28,7 +28,7 @@ import (
 // addEdge lets an edge join and starts it. It is not among c.nodes, which are the storage nodes.
 func (c *testCluster) addEdge() *testNode {
 	c.t.Helper()
-	return c.addEdgeWith(sure(c.nodes[0].node.joins.CreateEdgeToken(c.t.Context(), time.Minute)))
+	return c.addEdgeWith(sure(c.nodes[0].node.joins.CreateEdgeToken(c.t.Context(), time.Minute, nil)))
 }
 
 func (c *testCluster) addEdgeWith(token Token) *testNode {

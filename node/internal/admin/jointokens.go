@@ -80,7 +80,7 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 func (h *JoinTokens) register(ctx context.Context, request *adminapi.JoinToken) (join.Token, error) {
 	lifetime := time.Duration(request.Seconds) * time.Second
 	if request.Role == adminapi.RoleEdge {
-		return h.joins.CreateScopedToken(ctx, lifetime, request.Scope)
+		return h.joins.CreateEdgeToken(ctx, lifetime, request.Scope)
 	}
 	return h.joins.CreateToken(ctx, lifetime)
 }

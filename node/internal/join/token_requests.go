@@ -33,13 +33,8 @@ func (s *Service) CreateToken(ctx context.Context, lifetime time.Duration) (Toke
 	return s.create(ctx, lifetime, cluster.Ticket{})
 }
 
-// CreateEdgeToken is CreateToken for a token that admits only an edge.
-func (s *Service) CreateEdgeToken(ctx context.Context, lifetime time.Duration) (Token, error) {
-	return s.CreateScopedToken(ctx, lifetime, nil)
-}
-
-// CreateScopedToken is CreateEdgeToken for an edge that is limited to a scope, unless that is nil.
-func (s *Service) CreateScopedToken(ctx context.Context, lifetime time.Duration, scope *cluster.EdgeScope) (Token, error) {
+// CreateEdgeToken is CreateToken for a token that admits only an edge. A scope that is not nil limits that edge.
+func (s *Service) CreateEdgeToken(ctx context.Context, lifetime time.Duration, scope *cluster.EdgeScope) (Token, error) {
 	return s.create(ctx, lifetime, cluster.Ticket{Edge: true, Scope: scope})
 }
 
