@@ -9,21 +9,6 @@ import quorate.v1.Request
 import quorate.v1.Request.OpCase
 import quorate.v1.Response
 
-/** How a request keeps its order. Those that are neither numbered nor [FREE] go one at a time, because the last one wins. */
-internal enum class Order(val numbered: Boolean = false) {
-    CONVERSATION(numbered = true),
-    USER(numbered = true),
-
-    /** It has no order, and is harmless to repeat. */
-    FREE,
-    DEVICES,
-    ROOMS,
-    CHATS,
-    PEOPLE,
-    TOKEN,
-    FOREGROUND,
-}
-
 /** One of the [Requests]. [B] builds its fields, and [A] is its response. */
 public open class RequestType<B : MessageLite.Builder, A> internal constructor(
     internal val op: OpCase,

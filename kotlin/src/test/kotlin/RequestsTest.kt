@@ -20,10 +20,8 @@ class RequestsTest {
         }
     }
 
-    @Test fun `orders and codes are those of the TypeScript client`() {
+    @Test fun `codes are those of the TypeScript client`() {
         fun matches(file: String, pattern: String) = Regex(pattern).findAll(File("../web/client/src/$file").readText().uppercase()).toList()
-        val orders = matches("requests.ts", """(\w+): \["\w+", "(\w+)"]""").associate { it.groupValues[1] to it.groupValues[2] }
-        assertEquals(orders, types.associate { it.op.name.replace("_", "") to it.order.name })
         assertEquals(matches("errors.ts", """\n {2}"(\w+)",""").map { it.groupValues[1] }, Code.entries.map { it.name })
     }
 }
