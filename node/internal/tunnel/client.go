@@ -1,31 +1,19 @@
 package tunnel
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
-	"math/rand/v2"
-	"slices"
 	"sync"
 	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/tasks"
-	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
-const (
-	// acceptTimeout is how long one storage node has to accept a tunnel, and openTimeout all together.
-	acceptTimeout, openTimeout = 2 * time.Second, 5 * time.Second
-	// moveTimeout is how long a client that was asked to move has before [Client.Shed] may disconnect it.
-	moveTimeout = 5 * time.Second
-)
-
-var errNoStorage = wire.Errorf(wire.CodeUnavailable, "", "this edge reaches no storage node that accepts clients")
+// moveTimeout is how long a client that was asked to move has before [Client.Shed] may disconnect it.
+const moveTimeout = 5 * time.Second
 
 // ClientOptions are the dependencies of a [Client].
 type ClientOptions struct {
@@ -42,69 +30,16 @@ type Client struct {
 	mu       sync.Mutex
 	sessions map[uint64]*session // by id
 	lastID   uint64
-	load     map[wire.NodeID]int // how many of them each storage node has
-	native   int                 // how many are native and signed in
+	load     map[wire.NodeID]int       // how many of them each storage node has
+	native   int                       // how many are native and signed in
+	slow     map[wire.NodeID]time.Time // until when a storage node is tried after the others
 	stopping bool
 	closed   bool
 }
 
 // NewClient returns a client without tunnels.
 func NewClient(opts ClientOptions) *Client {
-	return &Client{opts: opts, sessions: map[uint64]*session{}, load: map[wire.NodeID]int{}}
-}
-
-// open returns a stream that a storage node has accepted.
-func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID, error) {
-	ctx, cancel := context.WithTimeout(ctx, openTimeout)
-	defer cancel()
-	body, _ := json.Marshal(o) // strings always encode
-	for _, id := range c.candidates(o.Protocol != protocolHTTP) {
-		if stream, err := c.opts.Mux.Open(ctx, id, route.MethodTunnel, body); err == nil && accepted(ctx, stream) {
-			return stream, id, nil
-		}
-	}
-	return nil, "", errNoStorage
-}
-
-// accepted waits for the first message, and closes the stream if it reports false.
-func accepted(ctx context.Context, stream *mux.Stream) bool {
-	ctx, cancel := context.WithTimeout(ctx, acceptTimeout)
-	defer cancel()
-	inTime := context.AfterFunc(ctx, func() { _ = stream.Close() })
-	first, _ := stream.Recv()
-	if inTime() && len(first) > 0 && first[0] == kindAccepted {
-		return true
-	}
-	_ = stream.Close()
-	return false
-}
-
-// candidates returns the storage nodes, best first. Sessions stay, so they go where this edge has the
-// fewest, which also refills a node after its restart. Requests are spread at random.
-func (c *Client) candidates(lasting bool) []wire.NodeID {
-	var ids []wire.NodeID
-	rank := map[wire.NodeID]int{}
-	for _, n := range peer.Members(c.opts.Table()) {
-		ids = append(ids, n.ID)
-		switch link := c.opts.Mux.Connect(n.ID); {
-		case !link.Connected:
-			rank[n.ID] = 3
-		case n.State != cluster.NodeJoined:
-			rank[n.ID] = 2
-		case !link.Direct(): // its streams end when a direct link replaces it
-			rank[n.ID] = 1
-		}
-	}
-	rand.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	slices.SortStableFunc(ids, func(a, b wire.NodeID) int {
-		if rank[a] == rank[b] && lasting {
-			return cmp.Compare(c.load[a], c.load[b])
-		}
-		return cmp.Compare(rank[a], rank[b])
-	})
-	return ids
+	return &Client{opts: opts, sessions: map[uint64]*session{}, load: map[wire.NodeID]int{}, slow: map[wire.NodeID]time.Time{}}
 }
 
 // add reports false after Close.

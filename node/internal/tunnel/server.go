@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/edgescope"
 	"github.com/quorate/quorate/node/lean/leanmessage"
@@ -39,7 +41,9 @@ type ServerOptions struct {
 type Server struct {
 	opts    ServerOptions
 	web     *webServer
+	limits  limits
 	native  atomic.Int64 // sessions that are signed in
+	warning rate.Sometimes
 	running sync.WaitGroup
 
 	mu     sync.Mutex
@@ -50,7 +54,7 @@ type Server struct {
 
 // NewServer returns a server, which must be closed.
 func NewServer(opts ServerOptions) *Server {
-	return &Server{opts: opts, web: newWebServer(opts.HTTP, opts.Logger), conns: map[uint64]*conn{}}
+	return &Server{opts: opts, web: newWebServer(opts.HTTP, opts.Logger), limits: newLimits(), warning: rate.Sometimes{Interval: time.Minute}, conns: map[uint64]*conn{}}
 }
 
 // Serve serves one tunnel. It reads on after the stream's context has ended, because the last frames may still wait.
@@ -62,6 +66,14 @@ func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 		return
 	}
 	c := newConn(stream, from, o, s.opts.Table)
+	release, ok := s.limits.admit(c)
+	if !ok {
+		s.warning.Do(func() {
+			s.opts.Logger.Warn("tunnels are refused: an edge has used up its share of this node's limit", "edge", from, "protocol", o.Protocol)
+		})
+		return
+	}
+	defer release()
 	id, ok := s.add(c)
 	if !ok {
 		return

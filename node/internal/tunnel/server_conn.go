@@ -17,10 +17,11 @@ import (
 
 // conn is a storage node's end of one tunnel. It has what the connections of both protocols share.
 type conn struct {
-	stream  *mux.Stream
-	edge    wire.NodeID
-	opening opening
-	table   func() *cluster.Table
+	stream   *mux.Stream
+	edge     wire.NodeID
+	opening  opening
+	table    func() *cluster.Table
+	onSignIn func() // set before the tunnel is accepted
 
 	app      atomic.Pointer[wire.AppID] // the last one that the client has named
 	signedIn atomic.Bool
@@ -181,6 +182,7 @@ func (c *conn) signIn(limit int) bool {
 	if c.signedIn.Swap(true) {
 		return false
 	}
+	c.onSignIn()
 	c.limit.Store(int64(limit))
 	c.control([]byte{kindSignedIn})
 	return true

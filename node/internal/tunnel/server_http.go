@@ -60,8 +60,8 @@ func newWebServer(handler http.Handler, logger *slog.Logger) *webServer {
 			handler.ServeHTTP(rw, r)
 		}),
 	}
-	// It gets the deadlines and the total limit of a node's own port. The edges limit each address.
-	transport.NewEdge(nil, transport.EdgeOptions{MaxPendingPerPrefix: math.MaxInt}).GuardHTTP(w.server)
+	// It gets the deadlines of a node's own port. [limits] bound the requests, and the edges limit each address.
+	transport.NewEdge(nil, transport.EdgeOptions{MaxPending: math.MaxInt, MaxPendingPerPrefix: math.MaxInt}).GuardHTTP(w.server)
 	w.serving.Go(func() { _ = w.server.Serve(w) }) // it ends with close
 	return w
 }

@@ -1,0 +1,66 @@
+package node
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+)
+
+// fillTunnels opens silent tunnels until the storage node refuses one.
+func fillTunnels(t *testing.T, edge, to *testNode, protocol string) (streams []*mux.Stream) {
+	t.Helper()
+	for len(streams) < 5000 {
+		stream := sure(edge.node.mux.Open(t.Context(), to.id, route.MethodTunnel, fmt.Appendf(nil, `{"protocol":%q,"remote":"127.0.0.1:1"}`, protocol)))
+		if _, err := stream.Recv(); err != nil {
+			_ = stream.Close()
+			break
+		}
+		streams = append(streams, stream)
+	}
+	return streams
+}
+
+func TestOneEdgeLeavesTunnelsForTheOthers(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		c.setEdgeKeys("off")
+		greedy, other := c.addEdge(), c.addEdge()
+		tom := c.dial("tom", greedy, nil) // signed in, so no longer pending
+		defer c.shut(tom)
+		for _, protocol := range []string{"http", "native", "http", "native"} { // again, after the slots were released
+			streams := fillTunnels(t, greedy, c.nodes[0], protocol)
+			if len(streams) != 2048 {
+				t.Errorf("one edge got %d silent %s tunnels, want half of 4096", len(streams), protocol)
+			}
+			if rw := c.web(other, http.MethodGet, "/1.1/date", "", ""); rw.Code != http.StatusOK {
+				t.Errorf("another edge's request: %d %s", rw.Code, rw.Body)
+			}
+			c.shut(c.dial("jerry", other, nil))
+			for _, stream := range streams {
+				_ = stream.Close()
+			}
+			time.Sleep(5 * time.Second)
+		}
+	})
+}
+
+func TestHungStorageNodeDelaysOneSignIn(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.setEdgeKeys("off")
+		e := c.addEdge()
+		time.Sleep(5 * time.Second)
+		hung := c.nodes[2]
+		c.net.Cut(string(hung.id), string(e.id))
+		defer c.net.Heal(string(hung.id), string(e.id))
+		began := time.Now()
+		for i := range 9 { // the hung node has the fewest sessions by the third
+			defer c.shut(c.dial(fmt.Sprint("user", i), e, nil))
+		}
+		if took := time.Since(began); took < 200*time.Millisecond || took >= 400*time.Millisecond {
+			t.Errorf("nine sign-ins took %v, want one wait of 200 ms", took)
+		}
+	})
+}

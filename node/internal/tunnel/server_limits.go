@@ -1,0 +1,70 @@
+package tunnel
+
+import (
+	"sync"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// A storage node's limits for all edges together. They equal those of its own port.
+const (
+	maxConnections = 100_000
+	maxPending     = 4096 // connections that have not signed in
+	maxRequests    = 4096
+)
+
+// sharedLimit divides a capacity among edges. An edge gets a slot only while it holds fewer than are
+// free. So one edge takes at most half, and however many want more, some stay free for the others.
+type sharedLimit struct {
+	mu   sync.Mutex
+	free int
+	held map[wire.NodeID]int
+}
+
+func newSharedLimit(capacity int) *sharedLimit {
+	return &sharedLimit{free: capacity, held: map[wire.NodeID]int{}}
+}
+
+// acquire returns the function that releases the slot, which may be called repeatedly.
+func (l *sharedLimit) acquire(edge wire.NodeID) (release func(), ok bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.held[edge] >= l.free {
+		return nil, false
+	}
+	l.held[edge]++
+	l.free--
+	return sync.OnceFunc(func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.free++
+		if l.held[edge]--; l.held[edge] == 0 {
+			delete(l.held, edge)
+		}
+	}), true
+}
+
+// limits admit tunnels before they are accepted, so that the edge can still ask another node.
+type limits struct {
+	connections, pending, requests *sharedLimit
+}
+
+func newLimits() limits {
+	return limits{newSharedLimit(maxConnections), newSharedLimit(maxPending), newSharedLimit(maxRequests)}
+}
+
+// admit takes a tunnel's slots. release frees all of them, and the sign-in frees the pending one.
+func (l limits) admit(c *conn) (release func(), ok bool) {
+	if c.opening.Protocol == protocolHTTP {
+		return l.requests.acquire(c.edge)
+	}
+	closed, ok := l.connections.acquire(c.edge)
+	if !ok {
+		return nil, false
+	}
+	if c.onSignIn, ok = l.pending.acquire(c.edge); !ok {
+		closed()
+		return nil, false
+	}
+	return func() { c.onSignIn(); closed() }, true
+}
