@@ -38,6 +38,9 @@ type GossipOptions struct {
 	// so that two halves that lost each other meet again. Default 10s.
 	RejoinInterval time.Duration
 
+	// Transport replaces the sockets, for a cluster in virtual time. Default: UDP and TCP at Listen.
+	Transport memberlist.Transport
+
 	// Logger takes the gossip's log. Default: nothing is logged.
 	Logger *slog.Logger
 }
@@ -124,6 +127,7 @@ func memberlistConfig(self *Presence, secret GossipSecret, opts GossipOptions) (
 	c.Name = string(self.Node)
 	c.Label = secret.ClusterID
 	c.Keyring = keyring
+	c.Transport = opts.Transport
 	c.BindAddr, c.BindPort = listenHost, listenPort
 	c.AdvertisePort = listenPort
 	if self.Addresses.Gossip != opts.Listen && self.Addresses.Gossip != "" {

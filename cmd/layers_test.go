@@ -36,6 +36,7 @@ var layers = map[string]int{
 	"e2e/clients":                     23,
 	"e2e/containers":                  23,
 	"e2e/nemesis":                     23,
+	"e2e/scale":                       23,
 	"e2e/sim":                         23,
 	"e2e/sim/check":                   8,
 	"e2e/sim/history":                 7,
