@@ -122,6 +122,12 @@ live-room: build
 stream-load: build
 	QUORATE_COSTS=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestStreamLoad ./e2e
 
+# The server CPU time of a chat message over QUIC and over WebSocket with TLS.
+.PHONY: scale-quic
+scale-quic: build
+	@mkdir -p $(BIN)/scale
+	QUORATE_SCALE_REPORT=$(abspath $(BIN))/scale/quic.md $(GO) test -vet=off -count=1 -tags=e2e -v -run TestScaleQUIC ./e2e
+
 # A rolling upgrade under load, from the binary of an earlier commit.
 FROM ?= 88eceed
 upgrade: build
