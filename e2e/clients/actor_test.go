@@ -4,7 +4,6 @@ package clients
 
 import (
 	"context"
-	"flag"
 	"slices"
 	"testing"
 	"time"
@@ -16,22 +15,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-var hangAfter = flag.Duration("hang-after", 2*time.Minute, "how long one step may take before it counts as hung")
-
 // actor is a client under test, with a conversation of its own.
 type actor struct {
-	driver driver
-	name   string
-	login  login
-	peer   *client.Client       // another user, who causes and verifies changes
-	talk   *client.Conversation // the peer's handle of the conversation
-
-	dial func(*testing.T, wire.UserID) *client.Client // signs in a further user, until all scenarios have ended
+	suite    *suite
+	language language
+	driver   driver
+	name     string
+	login    login
+	peer     *client.Client       // another user, who causes and verifies changes
+	talk     *client.Conversation // the peer's handle of the conversation
 }
 
 // try runs a command, by default in the actor's conversation.
 func (a *actor) try(ctx context.Context, c command) reply {
-	ctx, cancel := context.WithTimeout(ctx, *hangAfter)
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout())
 	defer cancel()
 	if c.Client = a.name; c.Conversation == "" {
 		c.Conversation = a.talk.ID()
@@ -62,6 +59,14 @@ func (a *actor) device(name string) *actor {
 	other := *a
 	other.name += "-" + name
 	return &other
+}
+
+// inOwnProcess returns another client of the same user in a new driver process, which is not connected yet.
+func (a *actor) inOwnProcess(t *testing.T, name string) (*actor, *process) {
+	t.Helper()
+	other, p := a.device(name), a.suite.startProcess(t, a.language)
+	other.driver = p
+	return other, p
 }
 
 // say sends a message as the peer.
@@ -104,8 +109,10 @@ func equal[T any](t *testing.T, want, got T) {
 func eventually[T any](t *testing.T, want T, get func() T) {
 	t.Helper()
 	got := get()
-	for deadline := time.Now().Add(*hangAfter); !cmp.Equal(want, got, cmpopts.EquateEmpty()) && time.Now().Before(deadline); got = get() {
-		time.Sleep(50 * time.Millisecond) // between two looks at real processes
+	pause := 20 * time.Millisecond
+	for deadline := time.Now().Add(stepTimeout()); !cmp.Equal(want, got, cmpopts.EquateEmpty()) && time.Now().Before(deadline); got = get() {
+		time.Sleep(pause)                          // between two looks at real processes
+		pause = min(2*pause, 500*time.Millisecond) // a hundred scenarios may be waiting
 	}
 	equal(t, want, got)
 }

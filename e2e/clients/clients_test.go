@@ -3,14 +3,14 @@
 package clients
 
 import (
+	"flag"
 	"fmt"
-	"net/http"
+	"slices"
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
-	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/e2e"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -19,92 +19,107 @@ const (
 	firstPort = 26000
 )
 
-// faults end every node once, so each client loses its session and each shard its leader.
-var faults = []struct {
-	node   int
-	signal syscall.Signal
-}{{0, syscall.SIGKILL}, {1, syscall.SIGKILL}, {2, syscall.SIGKILL}, {0, syscall.SIGTERM}}
+var (
+	quick         = flag.Bool("quick", false, "kill only one node, and use short timeouts")
+	onlyScenarios = flag.String("scenarios", "", "the scenarios to run, with commas between them; default: all")
+	hangAfter     = flag.Duration("hang-after", 0, "how long one step may take before it counts as hung; default: 2m, or 20s with -quick")
+)
 
-func TestClients(t *testing.T) {
-	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort, "--app-setting", "session.expire=on")
-	drivers := map[string]driver{"go": &goDriver{t: t}}
-	if isBuilt(t, "typescript", esbuild) {
-		drivers["typescript"] = startTypeScript(t)
-	}
-	if isBuilt(t, "kotlin", kotlinClassPath) {
-		drivers["kotlin"] = startKotlin(t)
-	}
-	cleanup := t.Cleanup
-	dial := func(t *testing.T, user wire.UserID) *client.Client {
-		t.Helper()
-		c, err := client.Dial(t.Context(), client.Options{
-			Servers: []string{cluster.HTTP(2)}, App: wire.AppID(cluster.App.ID), Key: cluster.App.Key, User: user,
-		})
-		must(t, err)
-		cleanup(func() { _ = c.Close() })
-		return c
-	}
-	peer := dial(t, "peer")
-	newActor := func(t *testing.T, language, role string) *actor {
-		t.Helper()
-		name := language + "-" + role
-		info, err := peer.Create(t.Context(), client.NewConversation{Members: []wire.UserID{wire.UserID(name)}, Join: client.InvitedJoins})
-		must(t, err)
-		// Each knows one node, and must learn the others.
-		l := login{Server: cluster.HTTP(0), App: wire.AppID(cluster.App.ID), Key: cluster.App.Key, User: wire.UserID(name), LifeSeconds: 3600}
-		a := &actor{driver: drivers[language], name: name, login: l, peer: peer, talk: peer.Conversation(info.ID), dial: dial}
-		a.do(t, command{Op: "connect"})
-		return a
-	}
-
-	steps := map[string]step{}
-	var talkers []*actor
-	for language := range drivers {
-		talkers = append(talkers, newActor(t, language, "talker"))
-		for name, prepare := range scenarios {
-			t.Run(language+"/"+name, func(t *testing.T) { steps[language+"/"+name] = prepare(t, newActor(t, language, name)) })
-		}
-	}
-	load := startTraffic(t, talkers)
-	for round, fault := range faults {
-		load.during(t, func() {
-			load.recorder.Note(wire.NodeID(cluster.Nodes[fault.node].Name), "%v", fault.signal)
-			must(t, syscall.Kill(cluster.Nodes[fault.node].PID, fault.signal))
-		}, func() {
-			var running sync.WaitGroup
-			for name, run := range steps {
-				running.Go(func() { t.Run(fmt.Sprint(name, "/", round), func(t *testing.T) { run(t, round) }) })
-			}
-			running.Wait()
-		})
-		for _, a := range talkers {
-			eventually(t, true, func() bool {
-				node := a.do(t, command{Op: "status"}).Node
-				return node != "" && node != wire.NodeID(cluster.Nodes[fault.node].Name)
-			})
-		}
-		cluster.Restart(fault.node)
-		eventually(t, true, func() bool { return isHealthy(cluster.HTTP(fault.node)) })
-		if t.Failed() {
-			break
-		}
-	}
-	t.Run("checkers", func(t *testing.T) { load.judge(t) })
-	t.Run("late-sign-in", func(t *testing.T) { lateSignIn(t, talkers[0].login) })
-
-	if drivers["kotlin"] != nil {
-		t.Run("kotlin/outbox", func(t *testing.T) { outboxSurvivesKill(t, newActor(t, "kotlin", "outbox")) })
-		t.Run("kotlin/store", func(t *testing.T) { storeFollowsCluster(t, newActor(t, "kotlin", "store")) })
-		t.Run("kotlin/rejoin", func(t *testing.T) { timelineResumes(t, newActor(t, "kotlin", "rejoin")) })
-		t.Run("kotlin/tls", func(t *testing.T) { overTLS(t, cluster, newActor(t, "kotlin", "tls")) })
+func stepTimeout() time.Duration {
+	switch {
+	case *hangAfter > 0:
+		return *hangAfter
+	case *quick:
+		return 20 * time.Second
+	default:
+		return 2 * time.Minute
 	}
 }
 
-func isHealthy(node string) bool {
-	response, err := http.Get(node + "/healthz")
-	if err != nil {
-		return false
+type fault struct {
+	node   int
+	signal syscall.Signal
+}
+
+// faults end every node once, so each client loses its session and each shard its leader.
+func faults() []fault {
+	all := []fault{{0, syscall.SIGKILL}, {1, syscall.SIGKILL}, {2, syscall.SIGKILL}, {0, syscall.SIGTERM}}
+	if *quick {
+		return all[:1]
 	}
-	_ = response.Body.Close()
-	return response.StatusCode == http.StatusOK
+	return all
+}
+
+// cast is one driver's part of the test.
+type cast struct {
+	talker *actor
+	steps  map[string]step
+}
+
+// prepare runs the first part of a driver's scenarios.
+func (c *cast) prepare(t *testing.T, s *suite, l language, chosen []string) {
+	d, peer := s.startDriver(t, l), s.dial(t, wire.UserID(l.name+"-peer"))
+	c.talker, c.steps = s.newActor(t, l, d, peer, "talker"), map[string]step{}
+	for _, one := range scenarios {
+		if one.prepare != nil && l.runs(one.name) && slices.Contains(chosen, one.name) {
+			t.Run(one.name, func(t *testing.T) { c.steps[l.name+"/"+one.name] = one.prepare(t, s.newActor(t, l, d, peer, one.name)) })
+		}
+	}
+}
+
+func TestClients(t *testing.T) {
+	chosen, drivers := choose(t, *onlyScenarios, scenarioNames()), chosenLanguages(t)
+	if len(drivers) == 0 {
+		t.Skip("no driver can run")
+	}
+	s, casts := startSuite(t), make([]cast, len(drivers))
+	var preparing sync.WaitGroup
+	for i, l := range drivers {
+		preparing.Go(func() { t.Run(l.name, func(t *testing.T) { casts[i].prepare(t, s, l, chosen) }) })
+	}
+	preparing.Wait()
+	casts = slices.DeleteFunc(casts, func(c cast) bool { return c.talker == nil })
+
+	var talkers []*actor
+	for _, c := range casts {
+		if slices.Contains(chosen, failover) && c.talker.language.runs(failover) {
+			talkers = append(talkers, c.talker)
+		}
+	}
+	load := startTraffic(t, talkers)
+	for round, fault := range faults() {
+		victim := s.cluster.Nodes[fault.node]
+		load.during(t, func() {
+			load.recorder.Note(wire.NodeID(victim.Name), "%v", fault.signal)
+			must(t, syscall.Kill(victim.PID, fault.signal))
+			s.down.Store(int32(fault.node))
+		}, func() { runSteps(t, casts, round) })
+		for _, a := range talkers {
+			eventually(t, true, func() bool {
+				node := a.do(t, command{Op: "status"}).Node
+				return node != "" && node != wire.NodeID(victim.Name)
+			})
+		}
+		if t.Failed() {
+			break
+		}
+		s.cluster.Restart(fault.node)
+		s.awaitHealthy(t, fault.node)
+	}
+	if len(talkers) > 0 {
+		t.Run("checkers", func(t *testing.T) { load.judge(t) })
+	}
+	if slices.Contains(chosen, "tag") {
+		t.Run("late-sign-in", func(t *testing.T) { lateSignIn(t, s) })
+	}
+}
+
+func runSteps(t *testing.T, casts []cast, round int) {
+	var running sync.WaitGroup
+	for _, c := range casts {
+		for name, run := range c.steps {
+			running.Go(func() { t.Run(fmt.Sprint(name, "/", round), func(t *testing.T) { run(t, round) }) })
+		}
+	}
+	running.Wait()
 }

@@ -8,15 +8,15 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"sync"
+	"syscall"
 	"testing"
 
 	"github.com/quorate/quorate/e2e/sim/history"
 	"github.com/quorate/quorate/wire"
 )
 
-// command is an operation for one of a driver's clients. goClient.do shows what each Op means.
+// command is an operation for one of a driver's clients. README.md says what each Op means.
 type command struct {
 	ID           int                 `json:"id"`
 	Client       string              `json:"client"` // also its device
@@ -29,11 +29,13 @@ type command struct {
 	Users        []wire.UserID       `json:"users,omitempty"`
 	Size         int                 `json:"size"`
 	Strong       bool                `json:"strong"`
+	On           bool                `json:"on"`
 }
 
 // login says how a client connects.
 type login struct {
 	Server      string      `json:"server"`
+	CA          string      `json:"ca"` // the path of a PEM file
 	App         wire.AppID  `json:"app"`
 	Key         string      `json:"key"`
 	User        wire.UserID `json:"user"`
@@ -41,27 +43,30 @@ type login struct {
 	LaterUser   wire.UserID `json:"laterUser"` // of the tokens after the first; default: User
 	Tag         string      `json:"tag"`
 	LifeSeconds int         `json:"lifeSeconds"`     // of its first token; later ones last an hour
-	Store       string      `json:"store,omitempty"` // Kotlin only: a directory
-	Offline     bool        `json:"offline"`         // Kotlin only: it never connects
+	Store       string      `json:"store,omitempty"` // a directory
+	Offline     bool        `json:"offline"`         // it never connects
 }
 
 // reply answers the command with its ID. Commands run concurrently.
 type reply struct {
-	ID       int
-	Error    string // the code; Text has the message
-	Text     string
-	Node     wire.NodeID
-	Tokens   int // how many the client has fetched
-	Messages []message
-	More     bool
-	Last     wire.Offset
-	LastSeq  wire.Seq
-	Entry    history.Entry
-	Chats    []string // "conversation unread"
-	Titles   []string // of the chats
-	Resets   int      // how many the chat list has had
-	Stale    bool     // the chat list is not current; Go has no such state
-	Gap      bool
+	ID        int
+	Error     string // the code; Text has the message
+	Text      string
+	Node      wire.NodeID
+	Tokens    int // how many the client has fetched
+	Messages  []message
+	More      bool
+	MoreNewer bool
+	Texts     []string
+	Failed    []string // the codes of unsent messages
+	Last      wire.Offset
+	LastSeq   wire.Seq
+	Entry     history.Entry
+	Chats     []string // "conversation unread"
+	Titles    []string // of the chats
+	Resets    int      // how many the chat list has had
+	Stale     bool     // the chat list is not current; Go has no such state
+	Gap       bool
 }
 
 type message struct {
@@ -77,9 +82,10 @@ type driver interface {
 
 // process is a driver in another process.
 type process struct {
-	cmd   *exec.Cmd
-	ended chan struct{}
-	err   error // why its output has ended
+	cmd    *exec.Cmd
+	ended  chan struct{}
+	err    error // why its output has ended
+	killed sync.Once
 
 	waiting sync.Map // of chan reply, by command id
 	mu      sync.Mutex
@@ -87,10 +93,12 @@ type process struct {
 	lastID  int
 }
 
-func startProcess(t *testing.T, name string, args ...string) *process {
+// startProcess runs a driver in a process group of its own, since the command may be a wrapper. The caller must kill it.
+func startProcess(t *testing.T, cmd *exec.Cmd, ca string) *process {
 	t.Helper()
-	p := &process{cmd: exec.Command(name, args...), ended: make(chan struct{})}
-	p.cmd.Env = append(os.Environ(), "LC_ALL=C.UTF-8") // a JVM encodes file names by the locale
+	p := &process{cmd: cmd, ended: make(chan struct{})}
+	p.cmd.Env = append(cmd.Environ(), "QUORATE_CA="+ca, "LC_ALL=C.UTF-8") // a JVM encodes file names by the locale
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	p.cmd.Stderr = os.Stderr
 	in, err := p.cmd.StdinPipe()
 	must(t, err)
@@ -110,14 +118,17 @@ func startProcess(t *testing.T, name string, args ...string) *process {
 			}
 		}
 	}()
-	t.Cleanup(p.kill)
 	return p
 }
 
+func (p *process) signal(s syscall.Signal) { _ = syscall.Kill(-p.cmd.Process.Pid, s) }
+
 func (p *process) kill() {
-	_ = p.cmd.Process.Kill()
-	<-p.ended
-	_ = p.cmd.Wait()
+	p.killed.Do(func() {
+		p.signal(syscall.SIGKILL)
+		<-p.ended
+		_ = p.cmd.Wait()
+	})
 }
 
 func (p *process) do(ctx context.Context, c command) reply {
@@ -136,45 +147,6 @@ func (p *process) do(ctx context.Context, c command) reply {
 	case <-ctx.Done():
 		return reply{Error: "driver", Text: ctx.Err().Error()}
 	}
-}
-
-const (
-	esbuild         = "../../web/node_modules/.bin/esbuild"
-	kotlinClassPath = "../../kotlin/target/classpath"
-)
-
-func startTypeScript(t *testing.T) *process {
-	t.Helper()
-	bundle := filepath.Join(t.TempDir(), "driver.cjs")
-	out, err := exec.Command(esbuild, "../../web/test/scenario-driver.ts", "--bundle", "--platform=node", "--target=node20",
-		"--alias:@quorate/client=../../web/client/src/index.ts", "--outfile="+bundle).CombinedOutput()
-	if err != nil {
-		t.Fatalf("bundle the driver: %v\n%s", err, out)
-	}
-	return startProcess(t, "node", bundle)
-}
-
-func startKotlin(t *testing.T, jvmFlags ...string) *process {
-	t.Helper()
-	classPath, err := os.ReadFile(kotlinClassPath)
-	must(t, err)
-	jvmFlags = append(jvmFlags, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", string(classPath))
-	return startProcess(t, "java", append(jvmFlags, "quorate.client.ScenarioDriverKt")...)
-}
-
-// isBuilt reports whether a language's file exists. If not, it adds a skipped test, or with ALL=1 a failed one.
-func isBuilt(t *testing.T, language, file string) bool {
-	t.Helper()
-	_, err := os.Stat(file)
-	if err != nil {
-		t.Run(language, func(t *testing.T) {
-			if os.Getenv("ALL") == "1" {
-				t.Fatal(err)
-			}
-			t.Skipf(`%v: "make clients" builds it`, err)
-		})
-	}
-	return err == nil
 }
 
 func must(t *testing.T, err error) {

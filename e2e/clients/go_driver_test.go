@@ -6,9 +6,11 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"crypto/tls"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -20,15 +22,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+var _ = register(language{
+	name: "go", title: "Go",
+	lacks: []string{"timeline-at", "rejoin", "store", "outbox", "refused", "owner", "damage"},
+})
+
 // goDriver drives Go clients in the test's process. They end with the test.
 type goDriver struct {
 	t       *testing.T
+	tls     *tls.Config
 	clients sync.Map // of *goClient, by name
 }
 
 type goClient struct {
 	*client.Client
 	t        *testing.T
+	tls      *tls.Config
 	tokens   atomic.Int64
 	logs     sync.Map // of *client.Subscription, by conversation
 	chats    client.ChatList
@@ -36,10 +45,12 @@ type goClient struct {
 	messages *client.MessageStream
 	timeline *client.Timeline
 	stream   *client.Stream
+	calls    sync.Map // of *client.Call, by id
+	room     atomic.Pointer[[]string]
 }
 
 func (d *goDriver) do(ctx context.Context, c command) reply {
-	stored, _ := d.clients.LoadOrStore(c.Client, &goClient{t: d.t})
+	stored, _ := d.clients.LoadOrStore(c.Client, &goClient{t: d.t, tls: d.tls})
 	g := stored.(*goClient)
 	r, err := g.do(ctx, c)
 	if err != nil {
@@ -129,15 +140,121 @@ func (g *goClient) do(ctx context.Context, c command) (r reply, err error) {
 		sum := sha256.New()
 		err = talk.Download(ctx, c.Text, sum)
 		r.Text = hex.EncodeToString(sum.Sum(nil))
+	case "setPush":
+		err = g.SetDevice(ctx, client.Device{ID: c.Client, Service: "webhook", Token: c.Text})
+	case "removePush":
+		err = g.RemoveDevice(ctx, c.Client)
+	case "foreground":
+		err = g.SetForeground(ctx, c.On)
+	default:
+		return g.doLive(ctx, talk, c)
+	}
+	return r, err
+}
+
+// doLive runs the commands about people, calls and live rooms.
+func (g *goClient) doLive(ctx context.Context, talk *client.Conversation, c command) (r reply, err error) {
+	call := client.CallRef{Conversation: c.Conversation, ID: string(c.Message)}
+	switch c.Op {
+	case "watchPeople":
+		err = g.People().Watch(ctx, c.Users...)
+	case "people":
+		for _, user := range c.Users {
+			if p, ok := g.People().Watched()[user]; ok {
+				r.Texts = append(r.Texts, fmt.Sprintf("%s|%s|%t", user, p.Profile.Name, p.Presence.State == client.Online))
+			}
+		}
+	case "watchCalls":
+		g.keepRunning(func(ctx context.Context) error {
+			return g.Calls().Watch(ctx, func(call *client.Call) { g.calls.Store(call.ID, call) })
+		})
+	case "calls":
+		r = g.listCalls(call.ID)
+	case "startCall":
+		call, err = g.Calls().Start(ctx, c.Conversation, client.NewCall{Timeout: time.Duration(c.Size) * time.Second})
+		r.Text = call.ID
+	case "acceptCall":
+		err = g.Calls().Accept(ctx, call, "")
+	case "rejectCall":
+		err = g.Calls().Reject(ctx, call, "")
+	case "cancelCall":
+		err = g.Calls().Cancel(ctx, call, "")
+	case "openRoom":
+		err = g.openRoom(ctx, talk)
+	case "room":
+		r.Texts = slices.Clone(*g.room.Load())
+	case "setAttribute":
+		_, err = talk.Room().SetAttributes(ctx, client.Attribute{Key: string(c.Message), Value: c.Text})
+	case "addToCounter":
+		_, err = talk.Room().AddToCounter(ctx, string(c.Message), int64(c.Size))
 	default:
 		err = fmt.Errorf("unknown operation %q", c.Op)
 	}
 	return r, err
 }
 
+// keepRunning runs a view until the test ends. The scenarios notice a view that has stopped.
+func (g *goClient) keepRunning(view func(context.Context) error) {
+	var running sync.WaitGroup
+	running.Go(func() { _ = view(g.t.Context()) })
+	g.t.Cleanup(running.Wait)
+}
+
+func (g *goClient) listCalls(id string) (r reply) {
+	var all []*client.Call
+	for _, call := range g.calls.Range {
+		all = append(all, call.(*client.Call))
+	}
+	slices.SortFunc(all, func(a, b *client.Call) int { return a.Started.Compare(b.Started) })
+	for _, call := range all {
+		if call.RingsFor(g.User()) {
+			r.Texts = append(r.Texts, call.ID)
+		}
+		if call.ID == id {
+			r.Text = call.Invitees[0].State.String()
+		}
+	}
+	return r
+}
+
+func (g *goClient) openRoom(ctx context.Context, talk *client.Conversation) error {
+	state, err := talk.Room().Get(ctx)
+	if err != nil {
+		return err
+	}
+	log, err := talk.Subscribe(ctx, state.Offset)
+	if err != nil {
+		return err
+	}
+	g.room.Store(new(roomTexts(state)))
+	g.keepRunning(func(ctx context.Context) error {
+		for {
+			entry, err := log.Next(ctx)
+			if err == nil {
+				err = talk.Room().Update(ctx, state, entry)
+			}
+			if err != nil {
+				return err
+			}
+			g.room.Store(new(roomTexts(state)))
+		}
+	})
+	return nil
+}
+
+func roomTexts(state *client.RoomState) (texts []string) {
+	for key, attribute := range state.Attributes {
+		texts = append(texts, key+"="+attribute.Value)
+	}
+	for key, value := range state.Counters {
+		texts = append(texts, fmt.Sprint(key, "#", value))
+	}
+	return texts
+}
+
 func (g *goClient) connect(ctx context.Context, device string, l *login) (err error) {
 	g.Client, err = client.Dial(ctx, client.Options{
-		Servers: []string{l.Server}, App: l.App, User: l.Expected, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.applyChats},
+		Servers: []string{l.Server}, TLS: g.tls, App: l.App, User: l.Expected, Device: device, Tag: l.Tag, Handlers: client.Handlers{Chats: g.applyChats},
 		TokenFunc: func(context.Context) (string, error) {
 			user, life := cmp.Or(l.LaterUser, l.User), time.Hour
 			if g.tokens.Add(1) == 1 {
@@ -161,9 +278,7 @@ func (g *goClient) applyChats(c client.ChatsChanged) {
 
 func (g *goClient) open(ctx context.Context, c command) (err error) {
 	timeline := g.ThreadedTimeline(c.Conversation, c.Size)
-	var running sync.WaitGroup
-	running.Go(func() { _ = timeline.Run(g.t.Context(), nil) }) // the scenarios notice a timeline that has stopped
-	g.t.Cleanup(running.Wait)
+	g.keepRunning(func(ctx context.Context) error { return timeline.Run(ctx, nil) })
 	if g.timeline = timeline; c.Message != "" {
 		g.timeline, err = timeline.OpenThread(ctx, c.Message)
 	}

@@ -11,8 +11,9 @@ import (
 
 // lateSignIn stages a race that the scenario "tag" meets only sometimes: a sign-in that timed out
 // during an election takes the tag after the same client's next one. The client must not end.
-func lateSignIn(t *testing.T, l login) {
-	opts := client.Options{Servers: []string{l.Server}, App: l.App, Key: l.Key, User: "late", Device: "phone", Tag: "phone"}
+func lateSignIn(t *testing.T, s *suite) {
+	opts := s.options("late")
+	opts.Device, opts.Tag = "phone", "phone"
 	var lost atomic.Bool
 	watched := opts
 	watched.Handlers.Disconnected = func(error) { lost.Store(true) }

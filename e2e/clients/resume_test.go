@@ -27,7 +27,7 @@ func (a *actor) receives(t *testing.T, texts ...string) (cursor string) {
 // messageStream reads one stream through all faults. In each round, another device resumes from a stored cursor.
 func messageStream(t *testing.T, a *actor) step {
 	root := a.say(t, "before the stream", "")
-	self := a.dial(t, a.login.User)
+	self := a.suite.dial(t, a.login.User)
 	eventually(t, 1, func() uint64 { // a new stream has the messages that the totals do not count yet
 		page, err := self.Chats().List(t.Context(), client.ChatQuery{})
 		must(t, err)
@@ -60,7 +60,7 @@ func messageStream(t *testing.T, a *actor) step {
 
 // listResumes expects no reset after a reconnect. The peer of a direct chat on the second page is renamed in each round.
 func listResumes(t *testing.T, a *actor) step {
-	friend := a.dial(t, a.login.User+"-friend")
+	friend := a.suite.dial(t, a.login.User+"-friend")
 	direct, err := friend.People().Pair(t.Context(), a.login.User)
 	must(t, err)
 	_, err = friend.Conversation(direct).Send(t.Context(), client.Text("hello"))

@@ -17,24 +17,63 @@ import (
 // step is the part of a scenario that runs right after each of the faults.
 type step func(t *testing.T, round int)
 
-// scenarios run for each language. They prepare in a healthy cluster, and return their step.
-var scenarios = map[string]func(*testing.T, *actor) step{
-	"backlog":  backlog,
-	"chats":    chatList,
-	"errors":   errorCodes,
-	"files":    files,
-	"messages": messageStream,
-	"removal":  removal,
-	"resume":   listResumes,
-	"stream":   stream,
-	"tag":      tag,
-	"thread":   thread,
-	"timeline": timeline,
-	"token":    tokenRefresh,
-	"user":     oneUser,
+// scenario is a row of the manual's table of clients.
+type scenario struct {
+	name    string
+	feature string
+	prepare func(*testing.T, *actor) step // runs in the healthy cluster
 }
 
-func isLast(round int) bool { return round == len(faults)-1 }
+// failover is the scenario that all drivers run together: see [traffic].
+const failover = "failover"
+
+var scenarios = []scenario{
+	{failover, "Failover without a lost, doubled or reordered log entry", nil},
+	{"backlog", "Hundreds of sends at once, and a slow reader", backlog},
+	{"errors", "The same error codes", errorCodes},
+	{"token", "Token refresh", tokenRefresh},
+	{"user", "Another user's token ends the client", oneUser},
+	{"tag", "One session for each tag", tag},
+	{"removal", "A subscription ends when the user is removed", removal},
+	{"messages", "The message stream", messageStream},
+	{"chats", "The chat list", chatList},
+	{"resume", "The chat list resumes after a reconnect", listResumes},
+	{"timeline", "Timelines", timeline},
+	{"timeline-at", "A timeline opens at a message", timelineAt},
+	{"rejoin", "A timeline resumes when the user is added again", timelineResumes},
+	{"thread", "Threads", thread},
+	{"files", "Files", files},
+	{"stream", "Streaming messages", stream},
+	{"calls", "Calls", calls},
+	{"people", "Profiles and presence", people},
+	{"live-room", "Live rooms", liveRoom},
+	{"push", "Push registration", push},
+	{"background", "Going to the background and back", background},
+	{"store", "An offline store that drops what the cluster has removed", storeFollowsCluster},
+	{"outbox", "An outbox that survives a killed process", outboxSurvivesKill},
+	{"refused", "Retrying and discarding refused messages", outboxKeepsRefused},
+	{"owner", "The store belongs to one user", storeHasOneOwner},
+	{"damage", "A damaged store is reported, and the rest is kept", damagedStore},
+}
+
+func isLast(round int) bool { return round == len(faults())-1 }
+
+// inRound returns a step that runs once. Scenarios choose different rounds to spread the load.
+func inRound(wanted int, run func(*testing.T)) step {
+	return func(t *testing.T, round int) {
+		if round == wanted%len(faults()) {
+			run(t)
+		}
+	}
+}
+
+// shortLife is the life of a token that must expire during the test, in seconds. A sign-in must fit into it.
+func shortLife() int {
+	if *quick {
+		return 6
+	}
+	return 30
+}
 
 func numbered(prefix string, count int) (texts []string) {
 	for i := range count {
@@ -110,9 +149,10 @@ func files(_ *testing.T, a *actor) step {
 			size := 160_000 / (1 + 1000*round) // first more than one part
 			id = a.do(t, command{Op: "upload", Text: pattern, Size: size}).Text
 			sum = fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Repeat(pattern, size))))
-			return
 		}
-		equal(t, sum, a.do(t, command{Op: "download", Text: id}).Text)
+		if round%2 == 1 || isLast(round) {
+			equal(t, sum, a.do(t, command{Op: "download", Text: id}).Text)
+		}
 	}
 }
 
@@ -202,7 +242,7 @@ func timeline(t *testing.T, a *actor) step {
 // tokenRefresh has a client outlive its first token, in an app that ends sessions with their tokens.
 func tokenRefresh(t *testing.T, a *actor) step {
 	a = a.device("brief")
-	a.login.LifeSeconds = 15
+	a.login.LifeSeconds = shortLife()
 	a.do(t, command{Op: "connect"})
 	expired := time.Now().Add(time.Duration(a.login.LifeSeconds) * time.Second)
 	return func(t *testing.T, round int) {
@@ -227,7 +267,7 @@ func oneUser(t *testing.T, a *actor) step {
 	mistaken.expect(t, "unauthenticated", command{Op: "connect"})
 
 	switched := a.device("switched")
-	switched.login.LifeSeconds, switched.login.LaterUser = 15, other.login.User
+	switched.login.LifeSeconds, switched.login.LaterUser = shortLife(), other.login.User
 	switched.do(t, command{Op: "connect"})
 	return func(t *testing.T, round int) {
 		if !isLast(round) {

@@ -36,6 +36,9 @@ type talker struct {
 func startTraffic(t *testing.T, actors []*actor) *traffic {
 	t.Helper()
 	load := &traffic{recorder: history.NewRecorder()}
+	if len(actors) == 0 {
+		return load
+	}
 	users := []wire.UserID{actors[0].peer.User()}
 	for _, a := range actors {
 		users = append(users, a.login.User)

@@ -49,6 +49,7 @@ export class Outbox extends Live {
   readonly #queues = new Map<string, Promise<unknown>>();
   /** Bytes by `clientId`. */
   readonly #uploaded = new Map<string, number>();
+  #changed?: Deferred<undefined>;
   readonly #maxStoredBytes: number;
   private readonly store: Store;
 
@@ -65,6 +66,12 @@ export class Outbox extends Live {
     this.#turn = this.attempt(this.#restore());
     // This comes before anything is written to the new session.
     this.listen("connected", () => this.#expire());
+    const wake = () => {
+      this.#changed?.resolve(undefined);
+      this.#changed = undefined;
+    };
+    this.on("change", wake);
+    this.listen("ended", wake);
   }
 
   /**
@@ -121,6 +128,15 @@ export class Outbox extends Live {
     };
     await this.#replace(item);
     return this.#deliver(item);
+  }
+
+  /** Waits until each message is acknowledged or refused, including those of earlier runs. It fails if the outbox or the client ends first. */
+  async flush(): Promise<void> {
+    await this.#turn;
+    while (this.unsent.some(({ failure }) => !failure)) {
+      if (this.client.error) throw this.client.error;
+      await abortable((this.#changed ??= new Deferred()).promise, this.signal);
+    }
   }
 
   /** Returns how much of a message's files is uploaded, and whether they would survive a reload. Each step is a `change`. */

@@ -1,0 +1,39 @@
+import {
+  existsSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+
+/** Strings by key, with one file for each key. A killed process leaves the old value or the new one. */
+export class DirectoryStorage {
+  constructor(private readonly directory: string) {}
+
+  getItem(key: string): string | undefined {
+    const file = this.#fileOf(key);
+    return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  }
+
+  setItem(key: string, value: string): void {
+    const file = this.#fileOf(key);
+    writeFileSync(`${file}.new`, value);
+    renameSync(`${file}.new`, file);
+  }
+
+  removeItem(key: string): void {
+    rmSync(this.#fileOf(key), { force: true });
+  }
+
+  getAllKeys(): string[] {
+    return readdirSync(this.directory)
+      .filter((name) => name.endsWith(".value"))
+      .map((name) => decodeURIComponent(path.basename(name, ".value")));
+  }
+
+  #fileOf(key: string): string {
+    return path.join(this.directory, `${encodeURIComponent(key)}.value`);
+  }
+}

@@ -1,0 +1,30 @@
+// The driver of the TypeScript client in Node.js.
+import { Client, connect, signToken } from "@quorate/client";
+import { KeyValueStore } from "@quorate/client/key-value";
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { basename } from "node:path";
+import { WebSocket } from "ws";
+import { Actor, type Command } from "./actor.js";
+import { DirectoryStorage } from "./directory-storage.js";
+import { serve } from "./serve.js";
+
+serve(({ login }) => {
+  const actor = new Actor({
+    connect: (options) => connect({ ...options, WebSocket }),
+    construct: (options) => new Client({ ...options, WebSocket }),
+    signToken,
+    openStore: (onDamaged) =>
+      new KeyValueStore(new DirectoryStorage(login.store!), "app", {
+        onDamaged,
+      }),
+    fileAt: async (path) => new File([await readFile(path)], basename(path)),
+    fileOf: (content) => Promise.resolve(new Blob([content])),
+    async digest(conversation, fileId) {
+      const bytes = await (await conversation.download(fileId)).arrayBuffer();
+      return createHash("sha256").update(Buffer.from(bytes)).digest("hex");
+    },
+    setForeground: (client, foreground) => client.setForeground(foreground),
+  });
+  return (line) => actor.answer(JSON.parse(line) as Command);
+});
