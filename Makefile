@@ -185,10 +185,11 @@ tutorial: build web/node_modules/.package-lock.json
 web-bench: build web/node_modules/.package-lock.json
 	cd web && npm run --silent bench
 
-# The Kotlin client: unit tests, ktlint and Android's API level 24. It is installed into the local Maven repository.
+# The Kotlin client: ktlint, Android's API level 24, and unit tests, also after R8 and on the newest protobuf runtime.
+# It is installed into the local Maven repository.
 kotlin: kotlin/target/installed
-kotlin/target/installed: wire/quorate.proto kotlin/pom.xml $(shell find kotlin/src)
-	mvn -B -ntp -f kotlin install
+kotlin/target/installed: wire/quorate.proto kotlin/pom.xml $(shell find kotlin/src) $(BIN)/vectors.tsv
+	mvn -B -ntp -f kotlin -P variants -Dvectors=$(abspath $(BIN))/vectors.tsv install
 	@touch $@
 
 # The code of the Kotlin guide, in a new project outside the checkout.
@@ -276,9 +277,18 @@ compare-build:
 compare:
 	cd bench/compare && $(GO) vet ./... && $(GO) test ./...
 
-# Run this after a change to wire/*.proto. It needs protoc (Debian: protobuf-compiler).
+# Run this after a change to wire/*.proto or to the table of operations. It needs protoc (Debian: protobuf-compiler).
+# Kotlin's messages are not committed: Maven generates them.
 generate: $(TOOLS)/protoc-gen-go
 	PATH=$(TOOLS):$$PATH protoc --go_out=. --go_opt=module=github.com/quorate/quorate wire/quorate.proto wire/leanmessage.proto
+	$(GO) test -vet=off ./node/internal/operations -run TestClientRules -rewrite
+	$(GO) run ./internal/clientgen
+	@if command -v npm >/dev/null; then $(MAKE) web/node_modules/.package-lock.json && node web/scripts/generate.js; \
+	else echo "npm is missing, so the TypeScript client's messages were not generated"; fi
+
+# Random messages from Go's encoder, against which each client checks its decoder.
+$(BIN)/vectors.tsv: wire/quorate.proto $(wildcard internal/clientgen/*.go)
+	$(GO) run ./internal/clientgen -vectors $@
 
 clean:
 	rm -rf $(BIN) dist kotlin/target

@@ -49,6 +49,7 @@ var layers = map[string]int{
 	"histogram":                       1,
 	"internal/backoff":                1,
 	"internal/bom":                    0,
+	"internal/clientgen":              3,
 	"internal/filecheck":              0,
 	"internal/fileowner":              0,
 	"internal/fileurl":                0,

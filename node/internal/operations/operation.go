@@ -47,6 +47,11 @@ type Operation struct {
 	// Effect says whether read-only operator keys may make the request, and whether the audit log
 	// records it. The default is a change.
 	Effect audit.Effect
+	// Order says how clients order and number the request. A Command defaults to ByConversation if it
+	// has the field "conversation", and else to ByUser. A read defaults to Unordered.
+	Order Order
+	// ClientInternal marks a request that client libraries send themselves, and do not offer to apps.
+	ClientInternal bool
 
 	// Prepare, if set, normalizes the request before hooks see it.
 	Prepare func(*call)

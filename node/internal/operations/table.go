@@ -14,11 +14,11 @@ import (
 var table = []*Operation{
 	// Conversations.
 	{
-		Name: "create_conversation", Label: "conversation.create", Response: "conversation", Level: 1, FieldLevel: policyFields, Callers: Anyone, Hook: hook(gate.Start, describeCreate), Names: names("name"), Rate: NewConversations,
+		Name: "create_conversation", Label: "conversation.create", Response: "conversation", Level: 1, FieldLevel: policyFields, Callers: Anyone, Hook: hook(gate.Start, describeCreate), Names: names("name"), Rate: NewConversations, Order: ByConversation,
 		Command: createConversation, Result: createdConversation, Handle: handleCreateConversation,
 	},
 	{
-		Name: "open_pair", Response: "conversation", Level: 8, Callers: UsersOnly, Hook: hook(gate.Start, describeOpenPair), Rate: NewConversations,
+		Name: "open_pair", Response: "conversation", Level: 8, Callers: UsersOnly, Hook: hook(gate.Start, describeOpenPair), Rate: NewConversations, Order: Unordered,
 		Handle: viaChat(chat.Client.OpenPair),
 	},
 	{
@@ -39,12 +39,12 @@ var table = []*Operation{
 	},
 	{Name: "set_policy", Level: 8, FieldLevel: policyFields, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setPolicy},
 	{Name: "destroy_conversation", Label: "conversation.destroy", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: destroyConversation},
-	{Name: "block_conversation", Label: "conversation.block", Level: 1, Callers: UsersOnly, Rate: Writes, Command: blockConversation},
+	{Name: "block_conversation", Label: "conversation.block", Level: 1, Callers: UsersOnly, Rate: Writes, Order: ByUser, Command: blockConversation},
 	{
-		Name: "enter_room", Label: "room.enter", Level: 1, Callers: UsersOnly, SessionOnly: true, StoppedBy: Ban, Hook: hook(gate.Add, describeEnterRoom), Rate: Writes,
+		Name: "enter_room", Label: "room.enter", Level: 1, Callers: UsersOnly, SessionOnly: true, StoppedBy: Ban, Hook: hook(gate.Add, describeEnterRoom), Rate: Writes, Order: "rooms",
 		Handle: inSteps(enterRoom),
 	},
-	{Name: "leave_room", Label: "room.leave", Level: 1, Callers: UsersOnly, SessionOnly: true, Hook: hook(gate.Remove, describeLeaveRoom), Rate: Writes, Handle: inSteps(leaveRoom)},
+	{Name: "leave_room", Label: "room.leave", Level: 1, Callers: UsersOnly, SessionOnly: true, Hook: hook(gate.Remove, describeLeaveRoom), Rate: Writes, Order: "rooms", Handle: inSteps(leaveRoom)},
 
 	// Live rooms.
 	{Name: "configure_room", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: configureRoom},
@@ -52,7 +52,7 @@ var table = []*Operation{
 	{Name: "set_attributes", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Rate: Sends, Command: setAttributes},
 	{Name: "change_counters", Response: "counters", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Rate: Sends, Command: changeCounters, Result: changedCounters},
 	{Name: "list_viewers", Response: "viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Handle: inSteps(listViewers)},
-	{Name: "mark_viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(markViewers)},
+	{Name: "mark_viewers", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Order: "rooms", Handle: inSteps(markViewers)},
 
 	// Members.
 	{
@@ -86,7 +86,7 @@ var table = []*Operation{
 	{Name: "ban", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeBan), Names: names("reason"), Rate: Writes, Command: ban},
 	{Name: "list_bans", Response: "bans", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listBans},
 	{Name: "kick_user", Level: 8, Callers: AppOnly, Rate: Writes, Command: kickUser},
-	{Name: "report", Level: 18, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(report)},
+	{Name: "report", Level: 18, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Order: Unordered, Handle: inSteps(report)},
 
 	// Messages.
 	{
@@ -133,7 +133,7 @@ var table = []*Operation{
 	{Name: "get_extensions", Response: "extensions", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getExtensions},
 	{Name: "pin_message", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Sends, Command: pinMessage},
 	{Name: "list_pinned", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: listPinned},
-	{Name: "send_receipts", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Command: sendReceipts},
+	{Name: "send_receipts", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Order: Unordered, Command: sendReceipts},
 	{Name: "get_receipts", Response: "receipts", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getReceipts},
 	{Name: "list_readers", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listReaders},
 
@@ -152,18 +152,18 @@ var table = []*Operation{
 	{Name: "list_mentions", Response: "mentions", Level: 18, Callers: UsersOnly, Rate: Reads, Effect: audit.ReadsMessages, Handle: viaChat(chat.Client.ListMentions)},
 
 	// Files.
-	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("name"), Rate: Writes, Handle: inSteps(beginUpload)},
-	{Name: "finish_upload", Response: "uploaded", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Handle: inSteps(finishUpload)},
+	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("name"), Rate: Writes, Order: Unordered, Handle: inSteps(beginUpload)},
+	{Name: "finish_upload", Response: "uploaded", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Order: Unordered, Handle: inSteps(finishUpload)},
 	{Name: "get_file_links", Response: "file_links", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(getFileLinks)},
 
 	// Logs and read cursors.
 	{
-		Name: "subscribe", Label: "log.subscribe", Response: "subscribed", Level: 1, Callers: Anyone, SessionOnly: true, StoppedBy: Ban, Rate: Housekeeping, Effect: audit.ReadsMessages,
+		Name: "subscribe", Label: "log.subscribe", Response: "subscribed", Level: 1, Callers: Anyone, SessionOnly: true, StoppedBy: Ban, Rate: Housekeeping, Effect: audit.ReadsMessages, ClientInternal: true,
 		Handle: subscribe,
 	},
-	{Name: "unsubscribe", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: unsubscribe},
+	{Name: "unsubscribe", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, ClientInternal: true, Handle: unsubscribe},
 	{Name: "read_log", Label: "log.read", Response: "log", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: readLog},
-	{Name: "move_cursor", Label: "cursor.move", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Handle: moveCursor},
+	{Name: "move_cursor", Label: "cursor.move", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Order: Unordered, Handle: moveCursor},
 	{Name: "get_cursors", Label: "cursor.list", Response: "cursors", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getCursors},
 	{
 		Name: "get_unread", Label: "message.unread", Response: "unreads", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
@@ -172,12 +172,12 @@ var table = []*Operation{
 
 	// The chat list.
 	{Name: "list_chats", Response: "chats", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
-	{Name: "watch_chats", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Handle: watch},
-	{Name: "watch_messages", Level: 17, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Handle: watch},
+	{Name: "watch_chats", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Order: "chats", Handle: watch},
+	{Name: "watch_messages", Level: 17, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, ClientInternal: true, Handle: watch},
 	{Name: "set_chats", Level: 8, Callers: UsersOnly, Rate: Writes, Command: setChats},
 	{Name: "set_quiet", Label: "member.set_quiet", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: setQuiet},
-	{Name: "set_notify", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Handle: viaChat(chat.Client.SetNotify)},
-	{Name: "mark_all_read", Level: 8, FieldLevel: markAllReadFields, Callers: UsersOnly, Rate: Writes, Handle: viaChat(chat.Client.MarkAllRead)},
+	{Name: "set_notify", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.SetNotify)},
+	{Name: "mark_all_read", Level: 8, FieldLevel: markAllReadFields, Callers: UsersOnly, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.MarkAllRead)},
 	{Name: "change_label", Level: 8, Callers: UsersOnly, Rate: Writes, Command: changeLabel},
 	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListLabels)},
 
@@ -185,13 +185,13 @@ var table = []*Operation{
 	{Name: "set_profile", Level: 8, Callers: Anyone, Names: names("name"), Rate: Writes, Command: setProfile, Handle: handleSetProfile},
 	{Name: "set_status", Level: 8, Callers: UsersOnly, SessionOnly: true, Names: names("status"), Rate: Writes, Command: setStatus},
 	{Name: "get_people", Response: "people", Level: 8, Callers: Anyone, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.GetPeople)},
-	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: watch},
+	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Order: "people", Handle: watch},
 	{Name: "list_contacts", Response: "people", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListContacts)},
-	{Name: "add_friend", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Block, Names: names("text"), Rate: FriendRequests, Handle: viaChat(chat.Client.AddFriend)},
-	{Name: "decide_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block, Rate: Writes, Handle: viaChat(chat.Client.DecideFriend)},
+	{Name: "add_friend", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Block, Names: names("text"), Rate: FriendRequests, Order: ByUser, Handle: viaChat(chat.Client.AddFriend)},
+	{Name: "decide_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.DecideFriend)},
 	{Name: "set_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Command: setFriend},
-	{Name: "remove_friends", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Handle: viaChat(chat.Client.RemoveFriends)},
-	{Name: "block_users", Level: 8, Callers: UsersOnly, Rate: Writes, Handle: viaChat(chat.Client.BlockUsers)},
+	{Name: "remove_friends", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.RemoveFriends)},
+	{Name: "block_users", Level: 8, Callers: UsersOnly, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.BlockUsers)},
 
 	// Calls.
 	{
@@ -206,7 +206,7 @@ var table = []*Operation{
 	{Name: "get_call_token", Response: "call_token", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Rate: Reads, Effect: audit.ReadsSecrets, Handle: inSteps(getCallToken)},
 
 	// Forwarding.
-	{Name: "prepare_forward", Response: "prepared_forward", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Handle: inSteps(prepareForward)},
+	{Name: "prepare_forward", Response: "prepared_forward", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Order: Unordered, Handle: inSteps(prepareForward)},
 	{Name: "get_merged", Response: "messages", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getMerged},
 
 	// Search.
@@ -216,11 +216,11 @@ var table = []*Operation{
 	{Name: "search_members", Response: "found_members", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Members)},
 
 	// Devices and sessions.
-	{Name: "set_device", Label: "device.set", Level: 4, FieldLevel: deviceFields, Callers: UsersOnly, Rate: Writes, Handle: inSteps(setDevice)},
-	{Name: "remove_device", Label: "device.remove", Level: 4, Callers: UsersOnly, AllowsBanned: true, Rate: Writes, Handle: inSteps(removeDevice)},
+	{Name: "set_device", Label: "device.set", Level: 4, FieldLevel: deviceFields, Callers: UsersOnly, Rate: Writes, Order: "devices", Handle: inSteps(setDevice)},
+	{Name: "remove_device", Label: "device.remove", Level: 4, Callers: UsersOnly, AllowsBanned: true, Rate: Writes, Order: "devices", Handle: inSteps(removeDevice)},
 	{Name: "list_devices", Response: "devices", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: inSteps(listDevices)},
 	{Name: "sign_out", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Writes, Command: signOut},
-	{Name: "refresh_token", Response: "refreshed", Level: 11, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: inSteps(refreshToken)},
-	{Name: "set_foreground", Level: 11, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Handle: setForeground},
-	{Name: "close_session", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Handle: closeSession},
+	{Name: "refresh_token", Response: "refreshed", Level: 11, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Order: "token", Handle: inSteps(refreshToken)},
+	{Name: "set_foreground", Level: 11, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Order: "foreground", Handle: setForeground},
+	{Name: "close_session", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, ClientInternal: true, Handle: closeSession},
 }
