@@ -17,7 +17,9 @@
     <maven.compiler.release>8</maven.compiler.release>
     <kotlin.version>2.2.21</kotlin.version>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
-    <protobuf.version>4.33.5</protobuf.version>
+    <!-- Firebase's version. From 4.27 on, the runtime has DescriptorProtos, which Firebase also ships, so Android builds with both fail.
+         An app may use a newer runtime. -->
+    <protobuf.version>3.25.5</protobuf.version>
   </properties>
 
   <dependencies>
@@ -205,4 +207,44 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- "make kotlin" repeats the unit tests as apps run the client: after R8, and on the newest protobuf runtime. -->
+    <profile>
+      <id>variants</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>com.android.tools</groupId>
+                <artifactId>r8</artifactId>
+                <version>8.13.19</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-javalite</artifactId>
+                <version>4.36.2</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>variants</id>
+                <phase>verify</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/test/variants.xml" dir="${project.basedir}" inheritRefs="true">
+                      <property name="client.jar" value="${project.build.directory}/${project.build.finalName}.jar"/>
+                    </ant>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

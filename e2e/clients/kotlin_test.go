@@ -12,19 +12,24 @@ import (
 	"github.com/quorate/quorate/e2e"
 )
 
-const kotlinClassPath = "../../kotlin/target/classpath"
+var (
+	_ = register(kotlin("kotlin", "Kotlin", "../../kotlin/target/classpath"))
+	_ = register(kotlin("kotlin-r8", "", "../../kotlin/target/r8/classpath"))
+)
 
-var _ = register(language{
-	name: "kotlin", title: "Kotlin",
-	missing: func() error { return needFile(kotlinClassPath) },
-	command: kotlinDriver,
-	lacks:   []string{"timeline-at", "calls", "people", "live-room", "push", "background", "refused", "owner", "damage"},
-})
+// kotlin declares a build of the driver, by the file in which "make kotlin" leaves its class path.
+func kotlin(name, title, classPathFile string) language {
+	return language{
+		name: name, title: title,
+		missing: func() error { return needFile(classPathFile) },
+		command: func(t *testing.T, ca string) *exec.Cmd { return kotlinDriver(t, classPathFile, ca) },
+	}
+}
 
 // kotlinDriver uses TLS 1.2, like Android 9 and older.
-func kotlinDriver(t *testing.T, ca string) *exec.Cmd {
+func kotlinDriver(t *testing.T, classPathFile, ca string) *exec.Cmd {
 	t.Helper()
-	classPath, err := os.ReadFile(kotlinClassPath)
+	classPath, err := os.ReadFile(classPathFile)
 	must(t, err)
 	trusted := filepath.Join(t.TempDir(), "trusted.p12")
 	keytool := exec.Command("keytool", "-importcert", "-noprompt", "-file", ca, "-keystore", trusted, "-storepass", "public")

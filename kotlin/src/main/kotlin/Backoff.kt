@@ -10,3 +10,5 @@ internal fun backoff(failures: Int): Long {
 
 /** Ages are measured in wall time, because the monotonic clock stands still while a phone sleeps. */
 internal fun now(): Long = System.currentTimeMillis()
+
+internal fun monotonicMillis(): Long = System.nanoTime() / 1_000_000

@@ -70,10 +70,15 @@ public class Client(private val options: Options) {
     @Volatile private var welcome = Welcome.getDefaultInstance()
 
     @Volatile private var clockOffset = 0L
+    private var monotonicOffset = 0L
+
+    /** The latest node's time, which a change of the device's clock does not affect. It falls behind while a phone sleeps. */
+    internal val monotonicServerMillis get() = monotonicMillis() + monotonicOffset
 
     /** The page sizes of the open chat lists, which share the session's one watch. */
     internal val chatListSizes = ArrayList<Int>()
     internal val storedTimelines = StoredTimelines(this)
+    internal val peopleWatch by lazy { PeopleWatch(this) }
 
     /** Sends messages that survive a restart of the app, if there is an [Options.store]. */
     public val outbox: Outbox = Outbox(this)
@@ -81,9 +86,12 @@ public class Client(private val options: Options) {
     /** The state of the connection. */
     public val state: StateFlow<ConnectionState> = connection.asStateFlow()
 
-    /** The events from the start of the collection to the end of the client. A collector that is 4,096 events behind gets [Code.LIMIT]. */
+    /**
+     * The events from the start of the collection to the end of the client, after the last 100 [Event.Failed] that no collector has had.
+     * A collector that is 4,096 events behind gets [Code.LIMIT].
+     */
     public val events: Flow<Event> = callbackFlow {
-        loop.listen(this) {
+        loop.collect(this) {
             if (trySend(it).isFailure) channel.close(QuorateException(Code.LIMIT, "the collector is $MAX_UNREAD_EVENTS events behind"))
         }
         loop.job.join()
@@ -251,6 +259,7 @@ public class Client(private val options: Options) {
         welcome = session.welcome
         httpBase = httpBaseOf(session.server)
         clockOffset = welcome.serverMillis - now()
+        monotonicOffset = welcome.serverMillis - monotonicMillis()
         link.begin(session)
         subscriptions.begin(session)
         messageWatch.begin()

@@ -21,13 +21,13 @@ public sealed interface Event {
     /** Chats have changed, after [Requests.watchChats]. A [ChatList] keeps them in order. */
     public data class Chats(val change: ChatsChanged) : Event
 
-    /** A profile or presence has changed, after [Requests.watchPeople]. */
+    /** A profile or presence has changed, after [Requests.watchPeople]. [People] keeps them. */
     public data class Person(val person: quorate.v1.Person) : Event
 
     /** The cluster has refused a request for now, and the client will retry it. */
     public data class Refused(val error: QuorateException) : Event
 
-    /** Background work has failed: the store, a token refresh, or restoring a room or a watch. */
+    /** Background work has failed: the store, a token refresh, a watch, or restoring a room. */
     public data class Failed(val error: QuorateException) : Event
 }
 

@@ -4,8 +4,12 @@ import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.SupervisorJob
+import kotlinx.coroutines.job
 import kotlinx.coroutines.withContext
+import java.util.concurrent.ConcurrentLinkedQueue
 import java.util.concurrent.CopyOnWriteArrayList
+
+private const val MAX_UNREPORTED = 100
 
 /**
  * Runs a client's coroutines one at a time, in the order of their dispatch. All mutable state of this package is confined to it, unless it is
@@ -15,14 +19,39 @@ internal class EventLoop {
     private val dispatcher = Dispatchers.Default.limitedParallelism(1)
     private val listeners = CopyOnWriteArrayList<(Event) -> Unit>()
 
+    /** The app's collectors, and the failures that wait for one. A damaged store is found before an app can collect. */
+    private val collectors = CopyOnWriteArrayList<(Event) -> Unit>()
+    private val unreported = ConcurrentLinkedQueue<Event.Failed>()
+
     /** Is cancelled when the client ends. */
     val job: Job = SupervisorJob()
     val scope = CoroutineScope(dispatcher + job)
+
+    /** Returns the scope of a view, which ends with the client or earlier. */
+    fun childScope() = CoroutineScope(dispatcher + SupervisorJob(job))
 
     suspend fun <T> confined(block: suspend CoroutineScope.() -> T): T = withContext(dispatcher, block)
 
     fun emit(event: Event) {
         for (listener in listeners) listener(event)
+        if (event !is Event.Failed) return collectors.forEach { it(event) }
+        unreported += event
+        if (unreported.size > MAX_UNREPORTED) unreported.poll()
+        reportFailures()
+    }
+
+    /** Like [listen], for the app. */
+    fun collect(owner: CoroutineScope, collector: (Event) -> Unit) {
+        collectors += collector
+        owner.coroutineContext.job.invokeOnCompletion { collectors -= collector }
+        reportFailures()
+    }
+
+    private fun reportFailures() {
+        while (collectors.isNotEmpty()) {
+            val failure = unreported.poll() ?: return
+            for (collector in collectors) collector(failure)
+        }
     }
 
     /** Calls the listener on the loop with each event, until the [owner] has completed. */

@@ -17,7 +17,7 @@ private val validKey = Regex("[a-z0-9-]{1,100}")
 
 /**
  * A [Store] with one file for each record, in a [directory] that it creates. A record is written to a temporary file, synced and renamed, so
- * a crash leaves the old record or the new one. Reading a damaged record throws [IOException].
+ * a crash leaves the old record or the new one. Reading a damaged record throws [DamagedRecordException].
  */
 public class FileStore(private val directory: File) : Store {
     private var swept = false
@@ -31,7 +31,7 @@ public class FileStore(private val directory: File) : Store {
         val file = fileOf(key).takeIf { it.exists() } ?: return null
         val bytes = file.readBytes()
         val record = bytes.copyOfRange(minOf(HEADER_BYTES, bytes.size), bytes.size)
-        if (!bytes.contentEquals(encode(record))) throw IOException("$file is damaged, or was written by a newer version")
+        if (!bytes.contentEquals(encode(record))) throw DamagedRecordException("$file is damaged, or was written by a newer version")
         return record
     }
 

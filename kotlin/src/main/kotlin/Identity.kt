@@ -40,5 +40,11 @@ internal class Identity(options: Options, private val end: (QuorateException) ->
         if (recorded != owner) throw foreignStore().also(end)
     }
 
+    /** Ends the client, because the store's records may be another user's. */
+    fun unknownStore(cause: Throwable): QuorateException {
+        val message = "the store is damaged, and its owner is not known: clear it, or use another (${cause.message})"
+        return QuorateException(Code.INVALID, message, cause = cause).also(end)
+    }
+
     private fun foreignStore() = QuorateException(Code.INVALID, "the store belongs to another user or app: clear it, or use one store for each user")
 }

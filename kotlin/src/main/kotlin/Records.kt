@@ -1,5 +1,6 @@
 package quorate.client
 
+import com.google.protobuf.InvalidProtocolBufferException
 import com.google.protobuf.MessageLite
 import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.Dispatchers
@@ -12,6 +13,9 @@ import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
 
 internal const val OWNER_KEY = "owner"
+
+/** The owner is stored twice, because no other record can be used without it. */
+internal val ownerKeys = listOf(OWNER_KEY, "owner-copy")
 
 /** How long changes of cached records are gathered, to spare the device's flash memory. */
 private const val WRITE_DELAY_MILLIS = 500L
@@ -40,15 +44,23 @@ internal class Records(private val store: Store?, private val identity: Identity
         if (store == null || claimed) return
         if (!waited && identity.owner == null) withTimeoutOrNull(TOKEN_WAIT_MILLIS) { identity.settled.await() }
         waited = true
-        val recorded = withContext(io) { store.get(OWNER_KEY) }
-        if (recorded != null) identity.checkStore(recorded.decodeToString())
+        val copies = ownerKeys.associateWith { key -> attempt { withContext(io) { store.get(key) }?.decodeToString() } }
+        val recorded = copies.values.firstNotNullOfOrNull { it.getOrNull() }
+        val failure = copies.values.firstNotNullOfOrNull { it.exceptionOrNull() }
+        if (recorded != null) identity.checkStore(recorded)
+        if (recorded == null && failure != null) throw if (failure is DamagedRecordException) identity.unknownStore(failure) else failure
+        if (failure != null) loop.emit(Event.Failed(failure.wrapped(Code.INTERNAL, "read the store's owner")))
         val owner = identity.owner ?: return
-        claimed = recorded != null || loop.reporting("write to the store") { withContext(io) { store.put(OWNER_KEY, owner.toByteArray()) } } != null
+        val missing = copies.filterValues { it.getOrNull() != owner }.keys
+        val written = loop.reporting("write to the store") { withContext(io) { for (key in missing) store.put(key, owner.toByteArray()) } }
+        claimed = recorded != null || written != null
     }
 
-    /** Returns a cached record. One that cannot be read is reported, and counts as absent. */
+    /** Returns a cached record. One that cannot be read is reported, and counts as absent. A damaged one is also deleted. */
     suspend fun <T> cached(key: String, parse: (ByteArray) -> T): T? = loop.reporting("read $key from the store") {
-        (if (key in dirty) dirty[key]?.toByteArray() else access { get(key) })?.let(parse)
+        attempt { (if (key in dirty) dirty[key]?.toByteArray() else access { get(key) })?.let(parse) }
+            .onFailure { if ((it is DamagedRecordException || it is InvalidProtocolBufferException) && key !in dirty) cache(key, null) }
+            .getOrThrow()
     }
 
     /** Writes a record that the cluster can replace: soon, and at the latest when the client ends. */

@@ -1,5 +1,10 @@
 package quorate.client
 
+import java.io.IOException
+
+/** A record that will never be readable. The client reports it, and keeps the other records. Other exceptions of a [Store] count as temporary. */
+public class DamagedRecordException(message: String, cause: Throwable? = null) : IOException(message, cause)
+
 /**
  * Keeps one user's data between runs. [FileStore] is one. Implement it to use the app's database, or to encrypt the records.
  *
@@ -9,7 +14,7 @@ public interface Store {
     /** Returns all keys, in any order. */
     public fun keys(): List<String>
 
-    /** Returns a record, or null if there is none. */
+    /** Returns a record, or null if there is none. It throws [DamagedRecordException] for a damaged one. */
     public fun get(key: String): ByteArray?
 
     /** Replaces a record atomically, and returns when it is durable. */
@@ -20,6 +25,6 @@ public interface Store {
 
     /** Deletes everything, as after a sign-out. Close the client first. */
     public fun clear() {
-        for (key in keys().sortedBy { it == OWNER_KEY }) delete(key) // after a crash, what is left still has its owner
+        for (key in keys().sortedBy { it in ownerKeys }) delete(key) // after a crash, what is left still has its owner
     }
 }

@@ -28,9 +28,11 @@ internal class StoredTimelines(private val client: Client) {
     private val opened = ArrayList<String>()
     private val disappearing = DueTimer(loop.scope, { client.serverMillis }) { dropDisappeared() }
 
-    suspend fun open(conversation: String): TimelineRecord? {
+    suspend fun get(conversation: String): TimelineRecord? = read(keyOf(conversation))
+
+    /** Says that a timeline keeps the record current, until [close]. */
+    fun open(conversation: String) {
         opened += conversation
-        return read(keyOf(conversation))
     }
 
     fun close(conversation: String) {

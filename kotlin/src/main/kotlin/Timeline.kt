@@ -11,16 +11,13 @@ import kotlinx.coroutines.flow.update
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
-import quorate.v1.History
 import quorate.v1.LogEntry
 import quorate.v1.Message
-import quorate.v1.MessagePage
 import quorate.v1.Receipt
 import java.io.Closeable
 
 /** How many messages may arrive on top of those that were loaded, before the oldest are dropped. */
 private const val MAX_GROWTH = 1000
-private const val MAX_PAGE = 1000
 
 /** How long a subscription must last for the backoff between subscriptions to start again. */
 private const val STEADY_MILLIS = 1000
@@ -28,11 +25,12 @@ private const val STEADY_MILLIS = 1000
 /**
  * What a [Timeline] shows.
  *
- * @property messages The newest messages without gaps, oldest first.
+ * @property messages Messages without gaps, oldest first.
  * @property more Whether [Timeline.loadOlder] may find more.
  * @property loaded Whether the messages were read from the cluster, and not only from the store.
  * @property receipts The readers of the user's own messages that ask for receipts, by message id.
  * @property error Why it is not kept current. If the user has lost access, it is empty, and resumes when they join again.
+ * @property moreNewer Whether [Timeline.loadNewer] has anything to load. While it has, new messages are not added.
  */
 public data class TimelineState(
     val messages: List<Message> = emptyList(),
@@ -40,6 +38,7 @@ public data class TimelineState(
     val loaded: Boolean = false,
     val receipts: Map<String, Receipt> = emptyMap(),
     val error: QuorateException? = null,
+    val moreNewer: Boolean = false,
 )
 
 /**
@@ -47,21 +46,24 @@ public data class TimelineState(
  *
  * @param thread Shows only the replies to the message with this id. Such a timeline is not stored.
  * @param withoutReplies Leaves out the replies of all threads.
+ * @param at Where to open. Default: at the end. An unknown message is an [Event.Failed], and the timeline opens at the end.
  */
-public class Timeline(
+public class Timeline @JvmOverloads constructor(
     public val conversation: Conversation,
     private val pageSize: Int = 50,
-    private val thread: String = "",
-    private val withoutReplies: Boolean = false,
+    thread: String = "",
+    withoutReplies: Boolean = false,
+    private var at: TimelineTarget? = null,
 ) : Closeable {
     init {
-        require(pageSize in 1..MAX_PAGE) { "pageSize must be 1 to $MAX_PAGE" }
+        require(pageSize in 1..MAX_HISTORY_PAGE) { "pageSize must be 1 to $MAX_HISTORY_PAGE" }
     }
 
     private val client = conversation.client
     private val job = SupervisorJob(client.loop.job)
     private val scope = CoroutineScope(client.loop.scope.coroutineContext + job)
     private val stored = client.storedTimelines.takeIf { thread.isEmpty() }
+    private val history = TimelineHistory(conversation, pageSize, thread, withoutReplies)
     private val shown = MutableStateFlow(TimelineState())
     private val messages get() = shown.value.messages
     private val streams = StreamReader(conversation, scope) { show(shown.value) }
@@ -75,6 +77,20 @@ public class Timeline(
     private var position = 0L
     private var capacity = pageSize + MAX_GROWTH
 
+    /** The sequence number at which the messages after the loaded ones begin. Null: the timeline is at the end. */
+    private var newerFrom: Long? = null
+
+    /** Counts the jumps. Only the latest takes effect. */
+    private var jumps = 0
+
+    /** Whether this timeline keeps the store's record current. That holds the newest messages, so it does only at the end. */
+    private var saving = false
+        set(value) {
+            if (value && !field) stored?.open(conversation.id)
+            if (field && !value) stored?.close(conversation.id)
+            field = value
+        }
+
     /** The current state. */
     public val state: StateFlow<TimelineState> = shown.asStateFlow()
 
@@ -86,12 +102,14 @@ public class Timeline(
         }
         scope.launch {
             try {
-                stored?.open(conversation.id)?.let { saved -> show(TimelineState(saved.messagesList.filter(::selects), saved.more)) }
+                saving = true
+                val saved = stored?.get(conversation.id)?.let { TimelineState(it.messagesList.filter(history::selects), it.more) }
+                if (saved != null && at.let { it == null || saved.find(it) != null }) show(saved)
                 keepCurrent()
             } catch (e: QuorateException) {
                 show(shown.value.copy(error = e))
             } finally {
-                stored?.close(conversation.id)
+                saving = false
             }
         }
     }
@@ -102,12 +120,58 @@ public class Timeline(
         if (!shown.value.loaded) return@confined
         mutex.withLock {
             if (!shown.value.more || messages.firstOrNull()?.seq != oldest) return@confined
-            val page = if (oldest == 1L) MessagePage.getDefaultInstance() else read(fromSeq = oldest?.dec() ?: 0, pageSize) { it.isNotEmpty() }
-            val older = page.messagesList.filter { it.offset <= position }.asReversed()
-            capacity = older.size + messages.size + MAX_GROWTH
-            showAndSave(shown.value.copy(messages = older + messages, more = page.more))
-            receipts.refresh(older)
+            val before = oldest ?: newerFrom
+            val page = history.older(before)
+            val older = page.messages.filter { before != null || it.offset <= position }
+            showRead(older + messages, page.more, older)
         }
+    }
+
+    /** Adds a page of newer messages. Concurrent calls add one page together. After the last page, new messages are added as they arrive. */
+    public suspend fun loadNewer(): Unit = client.loop.confined {
+        val from = newerFrom ?: return@confined
+        mutex.withLock {
+            if (newerFrom != from) return@confined
+            val page = history.newer(from)
+            newerFrom = page.newerFrom
+            showRead(messages + page.messages, shown.value.more, page.messages)
+        }
+    }
+
+    /**
+     * Makes a message part of the state, and returns it. Unless it is loaded, a page on each side of it replaces the messages. An unknown id
+     * throws [Code.NOT_FOUND]. It returns null if there are no messages, or if a later jump has overtaken this one.
+     */
+    public suspend fun jumpTo(target: TimelineTarget): Message? = client.loop.confined {
+        val held = shown.value.find(target)
+        val jump = beginJump(held)
+        held ?: history.resolve(target).let { seq -> if (replace(jump) { history.around(seq) }) messages.nearest(seq) else null }
+    }
+
+    /** Shows the newest messages, without loading those in between. */
+    public suspend fun jumpToLatest(): Unit = client.loop.confined {
+        val jump = beginJump(null)
+        if (newerFrom != null) replace(jump) { history.older(null) }
+    }
+
+    /** Overtakes earlier jumps and [at]. A [held] message that came from the store must still be there after the first load. */
+    private fun beginJump(held: Message?): Int {
+        if (!shown.value.loaded) at = held?.let { TimelineTarget.Seq(it.seq) }
+        return ++jumps
+    }
+
+    /** Replaces the messages, unless a later jump overtakes this one. */
+    private suspend fun replace(jump: Int, read: suspend () -> Span): Boolean {
+        scope.launch { shown.first { it.loaded || it.error != null } }.join()
+        mutex.withLock {
+            shown.value.error?.let { throw it }
+            if (!job.isActive) throw client.error ?: closedByCaller()
+            val span = if (jump == jumps) read() else null
+            if (span == null || jump != jumps) return false
+            newerFrom = span.newerFrom
+            showRead(span.messages, span.more, span.messages)
+        }
+        return true
     }
 
     /** Stops keeping it current. */
@@ -123,7 +187,10 @@ public class Timeline(
             } catch (e: QuorateException) {
                 if (client.error != null || !(e.accessLost || e.code == Code.START_OVER)) throw e
                 if (e.accessLost) {
-                    mutex.withLock { show(TimelineState(error = e)) }
+                    mutex.withLock {
+                        newerFrom = null
+                        show(TimelineState(error = e))
+                    }
                     stored?.delete(conversation.id)
                 }
             }
@@ -132,15 +199,35 @@ public class Timeline(
         }
     }
 
-    /** Reads the newest page, and as many more as it takes to replace the messages that were loaded before. */
     private suspend fun load() = mutex.withLock {
+        var span: Span
+        do {
+            val target = at
+            span = target?.let { readAt(it) } ?: readHeld()
+        } while (at != target)
+        at = null
+        position = span.offset
+        newerFrom = span.newerFrom
+        capacity = maxOf(capacity, span.messages.size)
+        receipts.invalidate()
+        showAndSave(TimelineState(span.messages, span.more, loaded = true))
+    }
+
+    private suspend fun readAt(target: TimelineTarget): Span? {
+        val seq = history.resolveOrNull(target)
+        if (seq == null) client.loop.emit(Event.Failed(noSuchMessage()))
+        return seq?.let { history.around(it) }
+    }
+
+    /** Reads the last page, and as many more as it takes to replace the messages that were loaded before. */
+    private suspend fun readHeld(): Span {
         val held = if (shown.value.loaded) messages else emptyList()
         val oldest = held.firstOrNull()?.seq ?: Long.MAX_VALUE
-        val page = read(0, held.size.coerceIn(pageSize, MAX_PAGE)) { it.size >= capacity || (it.size >= pageSize && it.last().seq <= oldest) }
-        val needed = page.messagesList.filterIndexed { newer, message -> newer < pageSize || message.seq >= oldest }
-        position = page.lastOffset
-        receipts.invalidate()
-        showAndSave(TimelineState(needed.asReversed(), more = page.more || needed.size < page.messagesCount, loaded = true))
+        val span = history.older(newerFrom, held.size.coerceIn(pageSize, MAX_HISTORY_PAGE)) {
+            it.size >= capacity || (it.size >= pageSize && it.last().seq <= oldest)
+        }
+        val needed = span.messages.filterIndexed { index, message -> index >= span.messages.size - pageSize || message.seq >= oldest }
+        return span.copy(messages = needed, more = span.more || needed.size < span.messages.size)
     }
 
     /** Subscribes to the user's log before it reads, so that no join falls between the two. */
@@ -153,17 +240,6 @@ public class Timeline(
             log.entries.first { it.joined.conversation == joinable }
             load()
         }
-    }
-
-    /** Reads strongly, newest first, until it has [enough]. The result has the offset of the first page. */
-    private suspend fun read(fromSeq: Long, limit: Int, enough: (List<Message>) -> Boolean): MessagePage {
-        val query = History.newBuilder().setThread(thread).setWithoutReplies(withoutReplies).setLimit(limit).build()
-        val all = conversation.history { mergeFrom(query).setFromSeq(fromSeq).setAtLeastOffset(0) }.toBuilder()
-        while (all.more && all.nextSeq > 0 && !enough(all.messagesList)) {
-            val page = conversation.history { mergeFrom(query).setFromSeq(all.nextSeq) }
-            all.addAllMessages(page.messagesList).setMore(page.more).setNextSeq(page.nextSeq)
-        }
-        return all.build()
     }
 
     /** Applies entries. It returns when the messages must be read again, which also tells whether the user still may. */
@@ -193,19 +269,24 @@ public class Timeline(
         client.user in entry.membersRemoved.usersList ||
         (entry.hasRewritten() && (!shown.value.more || entry.rewritten.uptoSeq >= (messages.firstOrNull()?.seq ?: 0)))
 
-    private fun selects(message: Message) = (thread.isEmpty() && !withoutReplies) || message.thread == thread
-
     private fun take(entry: LogEntry) {
         position = entry.offset
-        if (entry.hasMessage() && !selects(entry.message)) return
+        if (entry.hasMessage() && (newerFrom != null || !history.selects(entry.message))) return
         val noOlder = entry.hasCleared() || (entry.hasTrimmed() && entry.trimmed.uptoSeq + 1 >= (messages.firstOrNull()?.seq ?: Long.MAX_VALUE))
         val all = messages.applyEntry(entry, client.user)
         showAndSave(shown.value.copy(messages = all.takeLast(capacity), more = all.size > capacity || (shown.value.more && !noOlder)))
     }
 
+    private fun showRead(all: List<Message>, more: Boolean, added: List<Message>) {
+        capacity = all.size + MAX_GROWTH
+        showAndSave(shown.value.copy(messages = all, more = more))
+        receipts.refresh(added)
+    }
+
     private fun showAndSave(next: TimelineState) {
         show(next)
-        if (job.isActive) stored?.put(conversation.id, messages, next.more, position)
+        saving = job.isActive && newerFrom == null && next.error == null
+        if (saving) stored?.put(conversation.id, messages, next.more, position)
     }
 
     private fun show(next: TimelineState) {
@@ -213,6 +294,8 @@ public class Timeline(
         val visible = streams.extend(next.messages.withoutDue(client.serverMillis))
         receipts.dropBefore(if (next.error != null) Long.MAX_VALUE else visible.firstOrNull()?.seq ?: 0)
         disappearing.set(visible.nextDue())
-        shown.value = next.copy(messages = visible, receipts = receipts.counts)
+        shown.value = next.copy(messages = visible, receipts = receipts.counts, moreNewer = newerFrom != null)
+        // An empty list cannot be scrolled to load more.
+        if (visible.isEmpty() && newerFrom != null) scope.launch { client.loop.reporting("load newer messages") { loadNewer() } }
     }
 }

@@ -5,7 +5,7 @@ import quorate.v1.WatchChats
 import quorate.v1.WatchPeople
 
 /** How many users one request names, so that it fits into a frame. */
-private const val USERS_AT_ONCE = 100
+internal const val USERS_AT_ONCE = 100
 
 /** What belongs to a session, and so is requested again of each new one: its room, and its watches of chats and people. */
 internal class Watches {

@@ -9,12 +9,15 @@ import kotlinx.coroutines.awaitAll
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.launch
 import okio.Buffer
+import quorate.v1.Attribute
 import quorate.v1.Join
 import quorate.v1.LogEntry
 import quorate.v1.Message
+import quorate.v1.Online
 import java.io.File
 import java.io.IOException
 import java.util.concurrent.ConcurrentHashMap
+import java.util.concurrent.CopyOnWriteArrayList
 import java.util.concurrent.atomic.AtomicInteger
 
 /** Drives Kotlin clients for the scenarios in e2e/clients, which defines the commands and replies. */
@@ -28,12 +31,15 @@ fun main() {
     val scope = CoroutineScope(Dispatchers.Default)
     System.`in`.reader().forEachLine { line ->
         val command = gson.fromJson(line, Command::class.java)
-        val actor = actors.getOrPut(command.client) { Actor() }
+        if (command.op == "connect") actors[command.client] = Actor(scope)
+        val actor = actors.getValue(command.client)
         scope.launch {
             val reply = try {
                 actor.execute(command) + mapOf("node" to actor.client.node, "tokens" to actor.tokens.get())
             } catch (e: QuorateException) {
                 mapOf("error" to e.code.toString(), "text" to e.message)
+            } catch (e: IOException) {
+                mapOf("error" to "driver", "text" to e.toString())
             }
             System.out.write((gson.toJson(reply + ("id" to command.id)) + "\n").toByteArray())
         }
@@ -41,7 +47,7 @@ fun main() {
     Runtime.getRuntime().halt(0)
 }
 
-private class Login(
+internal class Login(
     val server: String,
     val app: String,
     val key: String,
@@ -54,7 +60,7 @@ private class Login(
     val offline: Boolean,
 )
 
-private class Command(
+internal class Command(
     val id: Int,
     val client: String,
     val op: String,
@@ -66,12 +72,13 @@ private class Command(
     val users: List<String>,
     val size: Int,
     val strong: Boolean,
+    val on: Boolean,
 )
 
 private typealias Json = Map<String, Any?>
 
 /** One client, and what earlier commands have opened. */
-private class Actor {
+private class Actor(private val scope: CoroutineScope) {
     lateinit var client: Client
     val tokens = AtomicInteger()
     private val logs = ConcurrentHashMap<String, Subscription>()
@@ -80,6 +87,10 @@ private class Actor {
     private val resets = AtomicInteger()
     private lateinit var incoming: MessageStream
     private lateinit var stream: Stream
+    private val people by lazy { People(client) }
+    private lateinit var calls: Calls
+    private lateinit var room: LiveRoom
+    private val problems = CopyOnWriteArrayList<String>()
 
     suspend fun execute(c: Command): Json {
         if (c.op == "connect") start(c.client, c.login)
@@ -92,8 +103,11 @@ private class Actor {
             "recall" -> talk.recall(c.message)
             "react" -> talk.call(Requests.react) { setId(c.message).setEmoji(c.text) }
             "follow" -> logs[talk.id] = talk.subscribe(0)
-            "open" -> timeline = Timeline(talk, c.size, c.message, withoutReplies = c.message.isEmpty())
+            "open" -> timeline = Timeline(talk, c.size, c.message, c.message.isEmpty(), c.text.ifEmpty { null }?.let(TimelineTarget::Id))
             "older" -> timeline.loadOlder()
+            "newer" -> timeline.loadNewer()
+            "latest" -> timeline.jumpToLatest()
+            "jump" -> timeline.jumpTo(TimelineTarget.Id(c.message))
             "watch" -> {
                 client.loop.listen(client.loop.scope) { if (it is Event.Chats && it.change.reset) resets.incrementAndGet() }
                 chats = ChatList(client, c.size)
@@ -103,6 +117,20 @@ private class Actor {
             "append" -> stream.append(c.text)
             "end" -> stream.end(c.text)
             "queue" -> for (text in c.texts) client.outbox.send(talk.id, text, if (c.text.isEmpty()) emptyList() else listOf(File(c.text)))
+            "flush" -> client.outbox.flush()
+            "retry" -> for (item in failed()) client.outbox.retry(item.clientId)
+            "discard" -> for (item in failed()) client.outbox.discard(item.clientId)
+            "watchPeople" -> people.watch(c.users)
+            "watchCalls" -> calls = Calls(client)
+            "acceptCall" -> talk.call(Requests.acceptCall) { callId = c.message }
+            "rejectCall" -> talk.call(Requests.rejectCall) { callId = c.message }
+            "cancelCall" -> talk.call(Requests.cancelCall) { callId = c.message }
+            "openRoom" -> room = LiveRoom.open(talk)
+            "setAttribute" -> talk.call(Requests.setAttributes) { addChanges(Attribute.newBuilder().setKey(c.message).setValue(c.text)) }
+            "addToCounter" -> talk.call(Requests.changeCounters) { putAdd(c.message, c.size.toLong()) }
+            "setPush" -> client.call(Requests.setDevice) { setId(c.client).setService("webhook").setToken(c.text) }
+            "removePush" -> client.call(Requests.removeDevice) { id = c.client }
+            "foreground" -> client.setForeground(c.on)
             else -> return query(talk, c)
         }
         return emptyMap()
@@ -118,7 +146,7 @@ private class Actor {
             mapOf("messages" to page.messagesList.map { it.json() }, "more" to page.more, "last" to page.lastOffset, "lastSeq" to page.lastSeq)
         }
         "next" -> mapOf("entry" to logs.getValue(talk.id).next().json())
-        "timeline" -> timeline.state.value.run { mapOf("messages" to messages.map { it.json() }, "more" to more) }
+        "timeline" -> timeline.state.value.run { mapOf("messages" to messages.map { it.json() }, "more" to more, "moreNewer" to moreNewer) }
         "chats" -> {
             chats.loadMore()
             val state = chats.state.value
@@ -134,12 +162,27 @@ private class Actor {
             mapOf("text" to element.file.fileId)
         }
         "download" -> mapOf("text" to Buffer().also { talk.download(c.text, it.outputStream()) }.sha256().hex())
-        "flush" -> {
-            client.outbox.flush()
-            mapOf("text" to client.outbox.unsent.value.joinToString { "${it.draft.text}: ${it.failure}" })
+        "unsent" -> {
+            client.outbox.discard("") // returns when the store is read
+            val (waiting, refused) = client.outbox.unsent.value.partition { it.failure == null }
+            mapOf("texts" to waiting.map { it.draft.text }, "failed" to refused.map { it.failure?.code.toString() })
+        }
+        "problems" -> mapOf("texts" to problems.toList())
+        "people" -> {
+            val known = c.users.mapNotNull { people.state.value[it] }
+            mapOf("texts" to known.map { "${it.user}|${it.profile.name}|${it.presence.online == Online.ONLINE_YES}" })
+        }
+        "calls" -> calls.state.value.run {
+            mapOf("texts" to ringing.map { it.id }, "text" to byId[c.message]?.getInvitees(0)?.state?.name?.removePrefix("CALL_STATE_")?.lowercase())
+        }
+        "startCall" -> mapOf("text" to talk.call(Requests.startCall) { timeoutSeconds = c.size }.id)
+        "room" -> room.state.value.run {
+            mapOf("texts" to attributes.map { "${it.key}=${it.value.value}" } + counters.map { "${it.key}#${it.value}" })
         }
         else -> error("unknown operation ${c.op}")
     }
+
+    private fun failed() = client.outbox.unsent.value.filter { it.failure != null }
 
     private suspend fun start(device: String, login: Login) {
         val store = login.store?.let { FileStore(File(it)) }
@@ -152,6 +195,7 @@ private class Actor {
             }
         }
         client = if (login.offline) Client(options) else connect(options)
+        scope.launch { client.events.collect { if (it is Event.Failed) problems += it.error.message } }
     }
 }
 

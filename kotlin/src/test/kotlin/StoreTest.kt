@@ -1,6 +1,7 @@
 package quorate.client
 
 import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.flow.filterIsInstance
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.yield
 import org.junit.Assert.assertEquals
@@ -47,7 +48,33 @@ class StoreTest {
         outbox.retry("id")
         assertEquals("hi", next().answer().sendMessage.text)
         outbox.flush()
-        assertEquals(listOf(OWNER_KEY), store.keys())
+        assertEquals(ownerKeys, store.keys().sorted())
+    }
+
+    @Test fun `a damaged owner record is repaired from its copy, and two end the client`() = withNode {
+        val tom = client(store)
+        tom.outbox.send("c", "kept")
+        next()
+        tom.close()
+        fun damage(key: String) = File(folder.root, "$key.record").writeText("damaged")
+        for (key in ownerKeys) {
+            damage(key)
+            assertCode(Code.INVALID) { client(store, user = "eve").outbox.flush() }
+            val client = client(store)
+            assertEquals("kept", next().sendMessage.text)
+            assertTrue("$key.record is damaged" in client.events.filterIsInstance<Event.Failed>().first().error.message)
+            client.close()
+        }
+        ownerKeys.forEach(::damage)
+        assertTrue("damaged" in assertCode(Code.INVALID) { client(store).outbox.flush() }.message)
+        assertEquals(3, store.keys().size)
+    }
+
+    @Test fun `a damaged timeline is reported to a later collector, and deleted`() = withNode {
+        File(folder.root, "timeline-1.record").writeText("damaged")
+        val client = client(store)
+        while ("timeline-1" in store.keys()) yield()
+        assertTrue("timeline-1" in client.events.filterIsInstance<Event.Failed>().first().error.message)
     }
 
     @Test fun `refused, discarded and changed messages do not hold up the rest`() = withNode {
