@@ -24,7 +24,7 @@ func (a *arrangement) repair(s *Shard) Command {
 	if len(view.Wrong) > 0 && len(a.readyWithRoom(s)) > len(p.Voters)/2 {
 		return s.place(func(p *Placement) { p.seat(view.Wrong[0]) })
 	}
-	if target := a.target(s); !slices.Equal(target, p.goal()) && (p.moves() || a.moving < maxMoves) {
+	if target := a.target(s); !slices.Equal(target, p.goal()) && (p.moves() || a.mayMove(s, target)) {
 		return a.move(s, target)
 	}
 	if p.moves() {

@@ -8,6 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// mayMove reports whether a shard may begin to move to a target now. Its leader sends the copies.
+func (a *arrangement) mayMove(s *Shard, target []wire.NodeID) bool {
+	busy := func(id wire.NodeID) bool { return a.copies[id] >= movesPerNode }
+	return a.moving < baseMoves || !busy(a.Shards[s.ID].Leader) && !slices.ContainsFunc(without(target, s.Placement.Voters...), busy)
+}
+
 // move begins a move, or gives one another end.
 func (a *arrangement) move(s *Shard, target []wire.NodeID) Command {
 	a.moving++
@@ -25,6 +31,10 @@ func (a *arrangement) book(s *Shard, goal []wire.NodeID) {
 		a.held[id]++
 		if !p.votes(id) {
 			a.incoming[id] += a.footprint(s)
+			if leader := a.Shards[s.ID].Leader; leader != "" {
+				a.copies[leader]++
+				a.copies[id]++
+			}
 		} else if a.Nodes[id].LacksFiles { // files follow the vote
 			a.incoming[id] += a.Shards[s.ID].FileBytes
 		}

@@ -59,7 +59,7 @@ func (a *arrangement) onlyFileHolder(voters []wire.NodeID) wire.NodeID {
 func (a *arrangement) evacuate() (commands []Command) {
 	largestFirst := func(x, y *Shard) int { return cmp.Compare(a.footprint(y), a.footprint(x)) }
 	for _, s := range slices.SortedStableFunc(a.shards(), largestFirst) {
-		if target := a.roomier(s); target != nil && a.moving < maxMoves {
+		if target := a.roomier(s); target != nil && a.mayMove(s, target) {
 			commands = append(commands, a.move(s, target))
 		}
 	}

@@ -22,9 +22,8 @@ type TransferLeader struct {
 
 func (TransferLeader) step() {}
 
-// maxTransfers bounds the transfers of one plan: a shard takes no commands
-// while it is being handed over, so a restarted node gets its shards back a
-// few at a time.
+// maxTransfers bounds the transfers from one node in one plan. A shard takes no commands while it
+// is being handed over, so a restarted node gets its shards back a few at a time.
 const maxTransfers = 4
 
 // Plan says which leaderships to hand over; [Arrange] plans all else. It is a pure function: the same world gives the
@@ -46,7 +45,11 @@ func Plan(w World) []Step {
 	}
 
 	var steps []Step
+	given := make(map[wire.NodeID]int)
 	move := func(s *Shard, from, to wire.NodeID) {
+		if given[from]++; given[from] > maxTransfers {
+			return
+		}
 		led[from]--
 		led[to]++
 		steps = append(steps, TransferLeader{Shard: s.ID, From: from, To: to})
@@ -69,7 +72,7 @@ func Plan(w World) []Step {
 			move(s, view.Leader, to)
 		}
 	}
-	return steps[:min(len(steps), maxTransfers)]
+	return steps
 }
 
 // readyWithRoom returns the ready voters of a shard whose disks are not full.
@@ -105,8 +108,17 @@ func (a *arrangement) evenLeaders() (commands []Command) {
 			commands = append(commands, s.prefer(to))
 		}
 	}
+	if len(commands) > 0 {
+		return commands
+	}
+	fewest := len(a.Table.Shards())
 	for _, n := range a.Table.Nodes() {
-		if len(commands) == 0 {
+		if a.takes(n.ID) {
+			fewest = min(fewest, led[n.ID])
+		}
+	}
+	for _, n := range a.Table.Nodes() {
+		if len(commands) == 0 && led[n.ID] >= fewest+2 {
 			commands = a.passOn(n.ID, led)
 		}
 	}

@@ -187,11 +187,12 @@ func TestPlanIsBounded(t *testing.T) {
 		if len(steps) == 0 {
 			break
 		}
-		if len(steps) > maxTransfers || round > 64 {
-			t.Fatalf("round %d has %d steps, want at most %d and an end", round, len(steps), maxTransfers)
-		}
+		given := map[wire.NodeID]int{}
 		for _, s := range steps {
 			move := s.(TransferLeader)
+			if given[move.From]++; given[move.From] > maxTransfers || round > 64 {
+				t.Fatalf("round %d has the steps %v, want at most %d from a node, and an end", round, steps, maxTransfers)
+			}
 			view := w.Shards[move.Shard]
 			if view.Leader != move.From {
 				t.Fatalf("step %+v, but shard %d is led by %s", move, move.Shard, view.Leader)

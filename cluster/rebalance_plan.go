@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxMoves is how many shards move at a time: each is copied whole.
-const maxMoves = 4
+// Any cluster moves baseMoves shards at a time. A further move begins only if none of its nodes already
+// sends or receives movesPerNode copies, so a large cluster rebuilds faster without loading any node more.
+const baseMoves, movesPerNode = 4, 2
 
 // Arrange returns what the leader of the meta group should propose next. It is a pure
 // function, and a world that is as it should be gives nothing. Each command names the
@@ -46,13 +47,16 @@ type arrangement struct {
 	policy Policy
 	held   map[wire.NodeID]int // replicas, once the moves so far have ended
 	moving int
+	copies map[wire.NodeID]int // the copies that a node sends or receives for those moves
 
 	incoming map[wire.NodeID]uint64 // the bytes that those moves bring to a node
 	shedding map[wire.NodeID]bool   // one of them takes a replica from the node
 }
 
 func newArrangement(w World) *arrangement {
-	a := &arrangement{World: w, held: map[wire.NodeID]int{}, incoming: map[wire.NodeID]uint64{}, shedding: map[wire.NodeID]bool{}}
+	a := &arrangement{
+		World: w, held: map[wire.NodeID]int{}, copies: map[wire.NodeID]int{}, incoming: map[wire.NodeID]uint64{}, shedding: map[wire.NodeID]bool{},
+	}
 	a.policy, _ = PolicyOf(w.Table)
 	for s := range a.shards() {
 		a.book(s, s.Placement.goal())

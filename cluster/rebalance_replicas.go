@@ -36,7 +36,7 @@ func (a *arrangement) improve() []Command {
 	}
 	var commands []Command
 	for s := range a.shards() {
-		if target := a.evener(s); target != nil && a.moving < maxMoves {
+		if target := a.evener(s); target != nil && a.mayMove(s, target) {
 			commands = append(commands, a.move(s, target))
 		}
 	}
