@@ -219,7 +219,7 @@ func TestEdgeKeysSwitchWhileClientsChat(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		e1, e2, n1 := c.addEdge(), c.addEdge(), c.nodes[0].node
 		recommended := func() bool {
-			return slices.ContainsFunc(n1.examine(t.Context(), false), func(f Finding) bool { return strings.Contains(fmt.Sprint(f), "edges.keys=off") })
+			return slices.ContainsFunc(n1.examine(t.Context(), false).Findings, func(f Finding) bool { return strings.Contains(fmt.Sprint(f), "edges.keys=off") })
 		}
 		end := c.chatThrough(e1, e2)
 		defer end()

@@ -153,7 +153,7 @@ func TestMissingEdgeBlocksNothing(t *testing.T) {
 		if s := n1.status.Cluster(t.Context()); !s.Healthy || !slices.Equal(s.Warnings, []string{"edge e1 is not serving"}) || s.Edges[0].State != "down" {
 			t.Errorf("status: %+v", s)
 		}
-		if found := n1.examine(t.Context(), false); slices.ContainsFunc(found, func(f Finding) bool { return f.Level == FindingProblem }) {
+		if found := n1.examine(t.Context(), false).Findings; slices.ContainsFunc(found, func(f Finding) bool { return f.Level == FindingProblem }) {
 			t.Errorf("doctor finds %+v", found)
 		}
 		c.operate(http.MethodPost, "/v1/app/erase", map[string]string{"user": "tom"}, nil)

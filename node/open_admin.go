@@ -66,7 +66,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 // doctorRefreshTimeout bounds how long the doctor waits for changes that were made through other nodes.
 const doctorRefreshTimeout = 2 * time.Second
 
-func (n *Node) examine(ctx context.Context, fix bool) []Finding {
+func (n *Node) examine(ctx context.Context, fix bool) Examination {
 	refreshCtx, cancel := context.WithTimeout(ctx, doctorRefreshTimeout)
 	defer cancel()
 	_ = n.meta.Refresh(refreshCtx) // the doctor must also work without a quorum, and then names the missing nodes

@@ -10,7 +10,7 @@ import (
 
 // runDiskJobs starts following the disks of the other nodes, and reclaiming space on this one.
 func (n *Node) runDiskJobs() {
-	statuses := rebalance.StatusFunc(n.status.Nodes)
+	statuses := rebalance.StatusFunc(n.status.Neighbours)
 	n.diskWatch = rebalance.NewDiskWatch(rebalance.DiskWatchOptions{
 		Table: n.meta.Table, Statuses: statuses, Disk: n.disk, Admission: n.admission,
 		Notify: func(id wire.NodeID) {

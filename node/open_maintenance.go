@@ -14,12 +14,12 @@ import (
 func (n *Node) runRebalancing() {
 	logger := n.env.Logger
 	fitness := rebalance.Fitness{Disk: n.disk, Latency: n.local.Latency, Skewed: n.clock.Skewed}
-	n.leaders = rebalance.NewLeaders(n.meta, n.shards, fitness, n.status.Nodes, logger)
+	n.leaders = rebalance.NewLeaders(n.meta, n.shards, fitness, n.status.Neighbours, logger)
 	n.sealer = rebalance.NewSealer(n.meta, n.shards, n.mux.Call, logger)
 	n.planner = rebalance.NewPlanner(n.meta, n.sealer, n.status.Nodes, n.serving.Load, logger)
 	n.parts.run("divergence detection", divergence.NewDetector(n.shards, n.status.Nodes, n.compareMeta).Run)
 	n.parts.run("leader balancing", n.leaders.Run)
-	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, logger).Run)
+	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, n.status.Neighbours, logger).Run)
 	n.parts.run("planner", n.planner.Run)
 }
 

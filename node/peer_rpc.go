@@ -94,6 +94,7 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 		}},
 		route.MethodDiskChanged: {Inline: func(_ []byte, reply func([]byte, error)) {
 			n.diskWatch.Wake()
+			n.planner.Wake()
 			reply(nil, nil)
 		}},
 		route.MethodChatUpdates: {Handle: func(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {

@@ -10,17 +10,17 @@ import (
 
 // Doctor serves "quorate doctor".
 type Doctor struct {
-	examine func(ctx context.Context, fix bool) []adminapi.Finding
+	examine func(ctx context.Context, fix bool) adminapi.Examination
 }
 
 // NewDoctor returns the handler. examine runs all checks.
-func NewDoctor(examine func(ctx context.Context, fix bool) []adminapi.Finding) *Doctor {
+func NewDoctor(examine func(ctx context.Context, fix bool) adminapi.Examination) *Doctor {
 	return &Doctor{examine: examine}
 }
 
 func (h *Doctor) run(rw http.ResponseWriter, r *http.Request) {
 	var request adminapi.Examination
 	if httpjson.Read(rw, r, &request) {
-		httpjson.Write(rw, http.StatusOK, adminapi.Examination{Findings: h.examine(r.Context(), request.Fix)})
+		httpjson.Write(rw, http.StatusOK, h.examine(r.Context(), request.Fix))
 	}
 }

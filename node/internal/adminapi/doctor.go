@@ -23,4 +23,6 @@ const (
 type Examination struct {
 	Fix      bool      `json:"fix,omitempty"` // also repair what is safe to repair
 	Findings []Finding `json:"findings,omitempty"`
+	// Summary has the same findings, grouped by cause and zone. Only large clusters have one.
+	Summary []Finding `json:"summary,omitempty"`
 }

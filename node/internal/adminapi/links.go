@@ -13,9 +13,32 @@ type LinkFault struct {
 	Via  wire.NodeID `json:"via,omitempty"` // the relay; empty if the peer is unreachable
 }
 
-// CutLinks describes each pair of running nodes that cannot connect. Both must report it, which
-// leaves out a node that has just started.
-func CutLinks(nodes []ProcessStatus) (texts []string) {
+// Cut is a pair of running nodes that cannot connect.
+type Cut struct {
+	From wire.NodeID
+	LinkFault
+}
+
+func (c Cut) String() string {
+	text := fmt.Sprintf("nodes %s and %s cannot reach each other", c.From, c.Peer)
+	if c.Via != "" {
+		text += fmt.Sprintf(" directly: node %s relays their traffic", c.Via)
+	}
+	return text
+}
+
+// Cuts returns the cut links between storage nodes, and then those of edges.
+func Cuts(s *Status) []Cut { return append(nodeCuts(s.Nodes), edgeCuts(s)...) }
+
+// CutLinks describes each pair of running storage nodes that cannot connect.
+func CutLinks(nodes []ProcessStatus) []string { return describe(nodeCuts(nodes)) }
+
+// CutEdgeLinks describes each running edge that cannot connect to a running storage node. Storage
+// nodes do not watch these links.
+func (s *Status) CutEdgeLinks() []string { return describe(edgeCuts(s)) }
+
+// nodeCuts returns the faults that both nodes report, which leaves out a node that has just started.
+func nodeCuts(nodes []ProcessStatus) (cuts []Cut) {
 	faults := map[wire.NodeID][]LinkFault{}
 	for i := range nodes {
 		faults[nodes[i].ID] = nodes[i].LinkFaults
@@ -23,35 +46,31 @@ func CutLinks(nodes []ProcessStatus) (texts []string) {
 	for i := range nodes {
 		id := nodes[i].ID
 		for _, f := range faults[id] {
-			if f.Peer < id || !slices.ContainsFunc(faults[f.Peer], func(back LinkFault) bool { return back.Peer == id }) {
-				continue
+			if f.Peer >= id && slices.ContainsFunc(faults[f.Peer], func(back LinkFault) bool { return back.Peer == id }) {
+				cuts = append(cuts, Cut{id, f})
 			}
-			texts = append(texts, f.describe(id))
 		}
 	}
-	return texts
+	return cuts
 }
 
 // settledMS is how long a node must have run before an edge is expected to have a link to it.
 const settledMS = 5000
 
-// CutEdgeLinks describes each running edge that cannot connect to a running storage node. Storage
-// nodes do not watch these links.
-func (s *Status) CutEdgeLinks() (texts []string) {
+func edgeCuts(s *Status) (cuts []Cut) {
 	for i := range s.Edges {
 		for _, f := range s.Edges[i].LinkFaults {
 			if slices.ContainsFunc(s.Nodes, func(n ProcessStatus) bool { return n.ID == f.Peer && n.UptimeMS > settledMS }) {
-				texts = append(texts, f.describe(s.Edges[i].ID))
+				cuts = append(cuts, Cut{s.Edges[i].ID, f})
 			}
 		}
 	}
-	return texts
+	return cuts
 }
 
-func (f LinkFault) describe(from wire.NodeID) string {
-	text := fmt.Sprintf("nodes %s and %s cannot reach each other", from, f.Peer)
-	if f.Via != "" {
-		text += fmt.Sprintf(" directly: node %s relays their traffic", f.Via)
+func describe(cuts []Cut) (texts []string) {
+	for _, c := range cuts {
+		texts = append(texts, c.String())
 	}
-	return text
+	return texts
 }

@@ -18,6 +18,8 @@ type Status struct {
 	Healthy bool   `json:"healthy"`
 	// Warnings describe what makes the cluster unhealthy, or soon will.
 	Warnings []string `json:"warnings,omitempty"`
+	// Summary has the warnings and the unhealthy nodes and shards, grouped by cause and zone. It is for people.
+	Summary []string `json:"summary,omitempty"`
 
 	Nodes  []ProcessStatus `json:"nodes"`
 	Shards []ShardStatus   `json:"shards"`
@@ -33,6 +35,9 @@ type Status struct {
 	// SeenFrom is the node that collected the status. The nodes that it cannot reach appear as down.
 	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
 }
+
+// Large reports whether the cluster has too many nodes or shards to show each of them unasked.
+func (s *Status) Large() bool { return len(s.Nodes)+len(s.Edges) > 12 || len(s.Shards) > 64 }
 
 // ProcessStatus is the status that one node reports. If the node does not
 // respond, Up is false and Error gives the reason.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/health"
 	"github.com/quorate/quorate/node/internal/oslimit"
 	"github.com/quorate/quorate/wire"
 )
@@ -26,7 +27,8 @@ type examination struct {
 	now    time.Time
 	found  []adminapi.Finding
 
-	replicas int // the cluster's setting
+	replicas int  // the cluster's setting
+	brief    bool // zones, links and shards get one finding for each cause
 }
 
 // nodes returns the storage nodes, and then the edges.
@@ -34,26 +36,21 @@ func (e *examination) nodes() []adminapi.ProcessStatus {
 	return slices.Concat(e.status.Nodes, e.status.Edges)
 }
 
+// report returns the findings, and for a large cluster their summary.
+func (e *examination) report() adminapi.Examination {
+	brief := *e
+	brief.found, brief.brief = slices.Clone(e.found), true
+	x := adminapi.Examination{Findings: e.run()}
+	if e.status.Large() {
+		x.Summary = health.Group(&e.status, brief.run())
+	}
+	return x
+}
+
 // run returns the findings, grouped by check.
 func (e *examination) run() (all []adminapi.Finding) {
-	nodes := e.nodes()
-	for i := range nodes {
-		if i < len(e.status.Nodes) || nodes[i].Up {
-			e.checkNode(&nodes[i])
-		} else {
-			e.warn("nodes", nodes[i].ID, "this edge is not serving: "+nodes[i].Error, fmt.Sprintf(`start it, or run "quorate node remove %s"`, nodes[i].ID))
-		}
-		if v := e.vitals[i]; v != nil {
-			e.checkClock(nodes[i].ID, v)
-			e.checkMachine(nodes[i].ID, v)
-			e.checkDirectory(nodes[i].ID, v)
-			e.checkAddresses(nodes[i].ID, v)
-		}
-	}
-	for _, text := range append(adminapi.CutLinks(e.status.Nodes), e.status.CutEdgeLinks()...) {
-		e.problem("nodes", "", text, "correct any changed address that is reported for them; otherwise check the network and the firewalls between their peer ports, "+
-			"and their certificates; stop no other node meanwhile")
-	}
+	e.checkNodes()
+	e.checkLinks()
 	e.checkConfirmed()
 	e.checkShards()
 	e.checkVersions()
@@ -67,6 +64,46 @@ func (e *examination) run() (all []adminapi.Finding) {
 		all = append(all, found...)
 	}
 	return all
+}
+
+// checkNodes checks each storage node and edge.
+func (e *examination) checkNodes() {
+	var downZones map[string]string
+	if e.brief {
+		downZones = health.DownZones(&e.status)
+	}
+	for _, zone := range slices.Sorted(maps.Keys(downZones)) {
+		e.problem("nodes", "", downZones[zone], `check the zone's power and network; its nodes catch up when they return, `+
+			`and after the time in the cluster setting lost.after their replicas are rebuilt in the other zones`)
+	}
+	nodes := e.nodes()
+	for i := range nodes {
+		switch {
+		case downZones[nodes[i].Zone] != "":
+			e.checkCertificates(&nodes[i])
+		case i < len(e.status.Nodes) || nodes[i].Up:
+			e.checkNode(&nodes[i])
+		default:
+			e.warn("nodes", nodes[i].ID, "this edge is not serving: "+nodes[i].Error, fmt.Sprintf(`start it, or run "quorate node remove %s"`, nodes[i].ID))
+		}
+		if v := e.vitals[i]; v != nil {
+			e.checkClock(nodes[i].ID, v)
+			e.checkMachine(nodes[i].ID, v)
+			e.checkDirectory(nodes[i].ID, v)
+			e.checkAddresses(nodes[i].ID, v)
+		}
+	}
+}
+
+func (e *examination) checkLinks() {
+	texts := append(adminapi.CutLinks(e.status.Nodes), e.status.CutEdgeLinks()...)
+	if e.brief {
+		texts = health.SummarizeLinks(&e.status)
+	}
+	for _, text := range texts {
+		e.problem("nodes", "", text, "correct any changed address that is reported for them; otherwise check the network and the firewalls between their peer ports, "+
+			"and their certificates; stop no other node meanwhile")
+	}
 }
 
 func (e *examination) add(level, check string, node wire.NodeID, text, advice string) {
@@ -99,6 +136,10 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 	if node.Files.Lost > 0 {
 		e.problem("disks", node.ID, fmt.Sprintf("%d uploaded files are on no node", node.Files.Lost), "its log names them")
 	}
+	e.checkCertificates(node)
+}
+
+func (e *examination) checkCertificates(node *adminapi.ProcessStatus) {
 	const renew = "replace its file; a node with tls.authority renews certificates of the cluster's CA by itself"
 	for _, c := range node.Certificates {
 		switch text := c.Warning(node.ID, e.now); {
@@ -142,20 +183,43 @@ func (e *examination) checkDirectory(node wire.NodeID, v *Vitals) {
 	}
 }
 
+const forkedAdvice = `a replica that differs from most others is rebuilt automatically; see "quorate cluster status"`
+
 func (e *examination) checkShards() {
+	if e.brief {
+		e.summarizeShards()
+	} else {
+		e.checkEachShard()
+	}
+	e.checkReplicaCount()
+	e.checkZones()
+}
+
+func (e *examination) summarizeShards() {
+	const list = `; "quorate shard list --problems" lists the shards`
+	s := health.SummarizeShards(&e.status)
+	for _, f := range [][2]string{
+		{s.Leaderless, "a majority of each shard's replicas must be running" + list},
+		{s.Forked, forkedAdvice},
+		{s.Short, "do not stop another node until they are back" + list},
+	} {
+		if f[0] != "" {
+			e.problem("shards", "", f[0], f[1])
+		}
+	}
+}
+
+func (e *examination) checkEachShard() {
 	for i := range e.status.Shards {
 		switch s := &e.status.Shards[i]; {
 		case s.Leader == "":
 			e.problem("shards", "", fmt.Sprintf("shard %d has no leader, and accepts no commands", s.ID), fmt.Sprintf("a majority of %v must be running", s.Voters))
 		case s.Forked > 0:
-			e.problem("shards", "", fmt.Sprintf("shard %d has replicas that differ", s.ID),
-				`a replica that differs from most others is rebuilt automatically; see "quorate cluster status"`)
+			e.problem("shards", "", fmt.Sprintf("shard %d has replicas that differ", s.ID), forkedAdvice)
 		case len(s.Missing()) > 0:
 			e.problem("shards", "", fmt.Sprintf("shard %d lacks its replica on %v", s.ID, s.Missing()), "do not stop another node until it is back")
 		}
 	}
-	e.checkReplicaCount()
-	e.checkZones()
 }
 
 func (e *examination) checkVersions() {

@@ -35,7 +35,7 @@ func New(self wire.NodeID, status func(context.Context) adminapi.Status, table f
 }
 
 // Examine runs all checks. With fix, each node first repairs what is safe to repair.
-func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
+func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	statusCtx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
@@ -50,6 +50,9 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	e.vitals = make([]*Vitals, len(e.nodes()))
 	// A node that does not respond is down or runs an older version. The checks report both.
 	_ = tasks.All(e.nodes(), func(i int, node adminapi.ProcessStatus) error {
+		if !node.Up {
+			return nil // it would only hold the others up again
+		}
 		before := d.wall()
 		v, err := peer.CallStream[Vitals](ctx, d.peers, node.ID, route.MethodVitals, fix)
 		if err == nil {
@@ -60,5 +63,5 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) []adminapi.Finding {
 	})
 	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
 	e.checkIDURLs(d.table().Apps())
-	return e.run()
+	return e.report()
 }

@@ -55,7 +55,34 @@ func DownReason(err error) string {
 
 // Nodes queries all storage nodes concurrently.
 func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
-	members := peer.Members(c.local.Table())
+	return c.query(ctx, peer.Members(c.local.Table()))
+}
+
+// Neighbours queries this node and those that share a Raft group with it. Jobs that run on every node
+// use it, because their traffic must not grow with the cluster.
+func (c *Collector) Neighbours(ctx context.Context) []adminapi.ProcessStatus {
+	return c.query(ctx, neighbours(c.local.Table(), c.local.ID))
+}
+
+// neighbours returns a node and those with which it has, or is about to have, a shard or a vote in the
+// meta group. The relation is symmetric.
+func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
+	near := map[wire.NodeID]bool{self: true}
+	add := func(group []wire.NodeID) {
+		if slices.Contains(group, self) {
+			for _, id := range group {
+				near[id] = true
+			}
+		}
+	}
+	add(table.MetaVoters())
+	for _, sh := range table.Shards() {
+		add(slices.Concat(sh.Placement.Voters, sh.Placement.Nonvoters, sh.Placement.Target))
+	}
+	return slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !near[n.ID] })
+}
+
+func (c *Collector) query(ctx context.Context, members []cluster.Node) []adminapi.ProcessStatus {
 	nodes := make([]adminapi.ProcessStatus, len(members))
 	var all sync.WaitGroup
 	for i := range members {
@@ -84,10 +111,7 @@ func (c *Collector) settledNodes(ctx context.Context) []adminapi.ProcessStatus {
 
 // mayBeTransferring reports whether a shard has all its voters, and yet no leader.
 func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) bool {
-	return slices.ContainsFunc(table.Shards(), func(sh cluster.Shard) bool {
-		s := ShardStatus(table, &sh, nodes)
-		return s.Leader == "" && len(s.Missing()) == 0
-	})
+	return slices.ContainsFunc(ShardStatuses(table, nodes), func(s adminapi.ShardStatus) bool { return s.Leader == "" && len(s.Missing()) == 0 })
 }
 
 // Cluster queries all nodes, and combines their responses.
@@ -97,9 +121,7 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
 	table := c.local.Table()
 	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
-	for _, sh := range table.Shards() {
-		s.Shards = append(s.Shards, ShardStatus(table, &sh, s.Nodes))
-	}
+	s.Shards = ShardStatuses(table, s.Nodes)
 	for i := range s.Nodes {
 		node := &s.Nodes[i]
 		if m := node.Meta; m != nil && (s.Meta.Leader == "" || m.Applied > s.Meta.Applied) {
@@ -124,6 +146,7 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 	warnOfEdges(&s, c.local.Wall())
 	warnOfDivergence(&s)
 	warnOfNoOperator(&s, table)
+	s.Summary = Summarize(&s)
 	return s
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/wire"
 )
 
 // edges queries all edge nodes concurrently. It takes from a response only what an edge knows best.
@@ -34,12 +35,14 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 	return all
 }
 
+func edgeDownWarning(id wire.NodeID) string { return "edge " + string(id) + " is not serving" }
+
 // warnOfEdges adds warnings, and never makes the cluster unhealthy.
 func warnOfEdges(s *adminapi.Status, now time.Time) {
 	for i := range s.Edges {
 		e := &s.Edges[i]
 		if !e.Up {
-			warn(s, "edge %s is not serving", e.ID)
+			warn(s, "%s", edgeDownWarning(e.ID))
 		}
 		for _, c := range e.Certificates {
 			if warning := c.Warning(e.ID, now); warning != "" {

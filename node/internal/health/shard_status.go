@@ -8,22 +8,33 @@ import (
 	"github.com/quorate/quorate/raftnet"
 )
 
-// ShardStatus combines what the nodes report about one shard. It ignores replicas
-// of another incarnation of the shard, and those that are no longer members.
-func ShardStatus(table *cluster.Table, sh *cluster.Shard, nodes []adminapi.ProcessStatus) adminapi.ShardStatus {
+// ShardStatuses combines what the nodes report about each shard, in the order of the table. It ignores
+// replicas of another incarnation of a shard, and those that are no longer members.
+func ShardStatuses(table *cluster.Table, nodes []adminapi.ProcessStatus) (all []adminapi.ShardStatus) {
+	reported := map[cluster.Life][]adminapi.ReplicaStatus{}
+	for i := range nodes {
+		for _, r := range nodes[i].Replicas {
+			reported[r.Life()] = append(reported[r.Life()], r)
+		}
+	}
+	for _, sh := range table.Shards() {
+		all = append(all, shardStatus(table, &sh, reported[sh.Life()]))
+	}
+	return all
+}
+
+func shardStatus(table *cluster.Table, sh *cluster.Shard, reported []adminapi.ReplicaStatus) adminapi.ShardStatus {
 	s := adminapi.ShardStatus{
 		ID: sh.ID, First: sh.First, Last: sh.Last, Chains: "behind", Since: sh.Life().Since, Voters: sh.Placement.Voters, Target: sh.Placement.Target,
 	}
 	members := table.Members(sh.ID)
-	for i := range nodes {
-		for _, r := range nodes[i].Replicas {
-			if r.Life() != sh.Life() || !slices.ContainsFunc(members, func(m raftnet.Member) bool { return r.Is(m.Server) }) {
-				continue
-			}
-			s.Replicas = append(s.Replicas, r)
-			if r.Ready && r.Term >= s.Term {
-				s.Leader, s.Term, s.Load = r.Node, r.Term, r.Load
-			}
+	for _, r := range reported {
+		if !slices.ContainsFunc(members, func(m raftnet.Member) bool { return r.Is(m.Server) }) {
+			continue
+		}
+		s.Replicas = append(s.Replicas, r)
+		if r.Ready && r.Term >= s.Term {
+			s.Leader, s.Term, s.Load = r.Node, r.Term, r.Load
 		}
 	}
 	var applied uint64
@@ -33,7 +44,7 @@ func ShardStatus(table *cluster.Table, sh *cluster.Shard, nodes []adminapi.Proce
 	for i := range s.Replicas {
 		s.Replicas[i].Lag = applied - s.Replicas[i].Applied
 	}
-	compareChains(&s, nodes)
+	compareChains(&s, []adminapi.ProcessStatus{{Replicas: reported}})
 	s.Healthy = s.Leader != "" && s.Forked == 0 && len(s.Missing()) == 0
 	for i := range s.Replicas {
 		s.Replicas[i].Checkpoints = nil

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -23,5 +24,22 @@ func TestStatusWarnsOfExpiry(t *testing.T) {
 	warnOfCertificates(&s, start.Add(7*day))
 	if s.Healthy || !strings.Contains(s.Warnings[1], "expired on 2026-01-07") {
 		t.Errorf("%v, %q", s.Healthy, s.Warnings)
+	}
+}
+
+// TestSummaryGroupsWarnings uses names without digits, one of which is an ordinary word.
+func TestSummaryGroupsWarnings(t *testing.T) {
+	s := adminapi.Status{Nodes: []adminapi.ProcessStatus{
+		{ID: "ash", Up: true, SlowDisk: true, SyncLatency: time.Second},
+		{ID: "elm", Up: true, SlowDisk: true, SyncLatency: 2 * time.Second},
+		{ID: "clock", Up: true, ClockSkewed: true},
+	}}
+	for i := range s.Nodes {
+		warnOfUnfitLeader(&s, &s.Nodes[i])
+	}
+	warn(&s, "%s", NoOperatorWarning)
+	want := []string{"2 nodes (ash and elm), such as ash: " + s.Warnings[0], s.Warnings[2], NoOperatorWarning}
+	if got := Summarize(&s); !slices.Equal(got, want) {
+		t.Errorf("the summary is %q, want %q", got, want)
 	}
 }

@@ -21,7 +21,7 @@ const (
 	maxLag = 1000
 )
 
-// StatusFunc returns the status of every node. A node that has not answered when ctx is done is down.
+// StatusFunc returns the status of every node, or of this node's neighbours. A node that has not answered when ctx is done is down.
 type StatusFunc func(ctx context.Context) []adminapi.ProcessStatus
 
 // poll calls f with a short timeout.
@@ -41,8 +41,8 @@ func worldOf(table *cluster.Table, nodes []adminapi.ProcessStatus) cluster.World
 			w.MetaVoters = append(o.Meta.Voters, o.ID) // a leader counts until its demotion is committed
 		}
 	}
-	for _, sh := range table.Shards() {
-		w.Shards[sh.ID] = viewOf(health.ShardStatus(table, &sh, nodes))
+	for _, s := range health.ShardStatuses(table, nodes) {
+		w.Shards[s.ID] = viewOf(s)
 	}
 	return w
 }

@@ -21,7 +21,7 @@ const diskPollInterval = time.Second
 // DiskWatchOptions configure a [DiskWatch].
 type DiskWatchOptions struct {
 	Table     func() *cluster.Table
-	Statuses  StatusFunc
+	Statuses  StatusFunc // of the neighbours
 	Disk      Disk
 	Admission *disk.Admission
 	// Notify has a node call [DiskWatch.Wake]. It must not block, and may fail silently.
@@ -45,7 +45,7 @@ func (w *DiskWatch) Wake() { tasks.Signal(w.wake) }
 
 // Run watches until ctx is done.
 func (w *DiskWatch) Run(ctx context.Context) error {
-	var notified time.Time
+	var notified, woken time.Time
 	var level disk.Level
 	for poll := false; ; poll = true {
 		changed := w.opts.Disk.Changed()
@@ -59,12 +59,14 @@ func (w *DiskWatch) Run(ctx context.Context) error {
 			}
 		}
 		var again <-chan time.Time
-		if poll && w.refresh(ctx) {
+		// A move can make the full node a neighbour before it repeats its notification.
+		if poll && (w.refresh(ctx) || time.Since(woken) < IdleInterval) {
 			again = time.After(diskPollInterval)
 		}
 		select {
 		case <-changed:
 		case <-w.wake:
+			woken = time.Now()
 		case <-again:
 		case <-ctx.Done():
 			return nil
@@ -110,13 +112,13 @@ func quorumOf(w cluster.World, sh *cluster.Shard) disk.Quorum {
 // AppliedByAll returns, for each shard whose replicas all respond, the last entry that all have applied.
 func (f StatusFunc) AppliedByAll(ctx context.Context, table *cluster.Table) map[cluster.Life]uint64 {
 	nodes, applied := f.poll(ctx), map[cluster.Life]uint64{}
-	for _, sh := range table.Shards() {
+	for _, sh := range health.ShardStatuses(table, nodes) {
 		var indexes []uint64
-		for _, r := range health.ShardStatus(table, &sh, nodes).Replicas {
+		for _, r := range sh.Replicas {
 			indexes = append(indexes, r.Applied)
 		}
 		if len(indexes) == len(table.Members(sh.ID)) {
-			applied[sh.Life()] = slices.Min(indexes)
+			applied[cluster.Life{Shard: sh.ID, Since: sh.Since}] = slices.Min(indexes)
 		}
 	}
 	return applied

@@ -40,7 +40,7 @@ type Leaders struct {
 	unfit atomic.Pointer[[]wire.NodeID] // the peers that last reported a slow disk or a skewed clock
 }
 
-// NewLeaders returns a Leaders for the replicas of a set.
+// NewLeaders returns a Leaders for the replicas of a set. statuses must cover the node's neighbours.
 func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Fitness, statuses StatusFunc, logger *slog.Logger) *Leaders {
 	l := &Leaders{meta: meta, replicas: set, own: own, statuses: statuses, logger: logger}
 	l.unfit.Store(new([]wire.NodeID))

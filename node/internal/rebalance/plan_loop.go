@@ -8,12 +8,17 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/wire"
 )
 
 // planInterval is how often the planner runs while something moves or has just changed.
 const planInterval = 200 * time.Millisecond
+
+// idleNodes is how many nodes the planner polls in one interval, on average, while all is well.
+const idleNodes = 10
 
 // freeingTime is how long a node may take to reclaim the space of a replica that it has deleted.
 const freeingTime = 30 * time.Second
@@ -26,25 +31,32 @@ type Planner struct {
 	statuses StatusFunc
 	serving  func() bool
 	logger   *slog.Logger
+	wake     chan struct{} // capacity 1
 }
 
 // NewPlanner returns a planner. It plans only while serving reports true.
 func NewPlanner(meta *cluster.Meta, sealer *Sealer, statuses StatusFunc, serving func() bool, logger *slog.Logger) *Planner {
-	return &Planner{meta: meta, sealer: sealer, statuses: statuses, serving: serving, logger: logger}
+	return &Planner{meta: meta, sealer: sealer, statuses: statuses, serving: serving, logger: logger, wake: make(chan struct{}, 1)}
 }
 
-// Run plans until ctx is done. It runs less often the longer the table stays unchanged.
+// Wake has the planner run now. It does not block.
+func (p *Planner) Wake() { tasks.Signal(p.wake) }
+
+// Run plans until ctx is done. It runs less often the longer the table stays unchanged, and while
+// all is well, the more nodes there are to poll.
 func (p *Planner) Run(ctx context.Context) error {
 	downSince := map[wire.NodeID]time.Time{}
 	shedAt := map[wire.NodeID]time.Time{}
 	for lastChange := time.Now(); ; {
-		changed := p.meta.Changed()
+		changed, stretch := p.meta.Changed(), time.Duration(idleNodes)
 		switch table := p.meta.Table(); {
 		case !p.meta.IsLeader() || !p.serving():
 			clear(downSince)
 		case cluster.Reshaping(table) != nil && p.finishReshape(ctx, table):
 		default:
-			p.step(ctx, downSince, shedAt)
+			if p.step(ctx, downSince, shedAt) {
+				stretch = time.Duration(max(idleNodes, len(peer.Members(table))))
+			}
 		}
 		longest := IdleInterval
 		if cluster.Reshaping(p.meta.Table()) != nil { // commands are waiting
@@ -53,7 +65,8 @@ func (p *Planner) Run(ctx context.Context) error {
 		select {
 		case <-changed:
 			lastChange = time.Now()
-		case <-time.After(min(max(planInterval, time.Since(lastChange)/10), longest)):
+		case <-time.After(min(max(planInterval, time.Since(lastChange)/10), longest) * stretch / idleNodes):
+		case <-p.wake:
 		case <-ctx.Done():
 			return nil
 		}
@@ -67,8 +80,8 @@ func (p *Planner) finishReshape(ctx context.Context, table *cluster.Table) bool 
 	return ok && p.Propose(ctx, []cluster.Command{cluster.Succeed{Epoch: table.Epoch(), Sealed: sealed}}) == nil
 }
 
-// step proposes the commands that are due now.
-func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]time.Time) {
+// step proposes the commands that are due now. It reports whether there were none, and all is well.
+func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]time.Time) (idle bool) {
 	world := p.World(ctx)
 	markFreeing(world, shedAt)
 	for id, view := range world.Nodes {
@@ -82,9 +95,25 @@ func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]ti
 		view.Down = time.Since(downSince[id])
 		world.Nodes[id] = view
 	}
-	if err := p.Propose(ctx, cluster.Arrange(world)); err != nil {
+	commands := cluster.Arrange(world)
+	if err := p.Propose(ctx, commands); err != nil {
 		p.logger.Debug("planner step failed", "error", err)
 	}
+	return len(commands) == 0 && allWell(world)
+}
+
+// allWell reports whether the planner waits for nothing: no node is down or short of space or files,
+// and every shard is in place with all its voters.
+func allWell(w cluster.World) bool {
+	for _, n := range w.Nodes {
+		if !n.Up || n.Full || n.LacksFiles || n.Disk.Filling() {
+			return false
+		}
+	}
+	return cluster.Reshaping(w.Table) == nil && !slices.ContainsFunc(w.Table.Shards(), func(sh cluster.Shard) bool {
+		p, view := &sh.Placement, w.Shards[sh.ID]
+		return len(p.Target)+len(p.Nonvoters) > 0 || view.Follows != p.Version || len(view.Ready) < len(p.Voters)
+	})
 }
 
 // markFreeing notes in shedAt which nodes are giving up a replica, and marks those that did so lately.

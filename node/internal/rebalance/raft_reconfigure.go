@@ -30,13 +30,14 @@ type Reconfigurer struct {
 	self     wire.NodeID
 	meta     *cluster.Meta
 	replicas *replicas.Set
-	statuses StatusFunc
+	all      StatusFunc // for the meta group, of which every node is a member
+	near     StatusFunc // for shards
 	logger   *slog.Logger
 }
 
-// NewReconfigurer returns a reconfigurer.
-func NewReconfigurer(meta *cluster.Meta, set *replicas.Set, statuses StatusFunc, logger *slog.Logger) *Reconfigurer {
-	return &Reconfigurer{self: set.Self().Node, meta: meta, replicas: set, statuses: statuses, logger: logger}
+// NewReconfigurer returns a reconfigurer. It polls all nodes only while it changes the meta group.
+func NewReconfigurer(meta *cluster.Meta, set *replicas.Set, all, neighbours StatusFunc, logger *slog.Logger) *Reconfigurer {
+	return &Reconfigurer{self: set.Self().Node, meta: meta, replicas: set, all: all, near: neighbours, logger: logger}
 }
 
 // ledGroup is a Raft group that this node leads.
@@ -60,8 +61,12 @@ func (r *Reconfigurer) Run(ctx context.Context) error {
 		changed := r.meta.Changed()
 		delay := IdleInterval
 		pending := map[cluster.Life]uint64{}
-		nodes := sync.OnceValue(func() []adminapi.ProcessStatus { return r.statuses.poll(ctx) })
+		near := sync.OnceValue(func() []adminapi.ProcessStatus { return r.near.poll(ctx) })
 		for _, g := range r.ledGroups() {
+			nodes := near
+			if g.replica == nil {
+				nodes = sync.OnceValue(func() []adminapi.ProcessStatus { return r.all.poll(ctx) })
+			}
 			if r.reconfigure(ctx, g, func(s raftnet.Server) bool {
 				return hasApplied(nodes(), s, g.Shard, cmp.Or(committed[g.Life], g.applied))
 			}) {
@@ -149,7 +154,7 @@ func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) 
 		return errors.Join(errSelfDemotion, g.replica.Raft.TransferLeadership(ctx, ""))
 	}
 	if c.Server.Node == r.self {
-		return errors.Join(errSelfDemotion, handOverMeta(r.meta, r.statuses.poll(ctx), func(id wire.NodeID) bool { return id != r.self }))
+		return errors.Join(errSelfDemotion, handOverMeta(r.meta, r.all.poll(ctx), func(id wire.NodeID) bool { return id != r.self }))
 	}
 	err := g.raft.Change(ctx, c)
 	if err == nil {
