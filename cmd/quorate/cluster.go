@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -29,12 +30,15 @@ type clusterCmd struct {
 type clusterStatusCmd struct {
 	asking
 	JSON   bool `name:"json" help:"Print JSON."`
+	All    bool `help:"List every node, shard and warning, also of a large cluster."`
 	Strict bool `help:"Also exit with 1 on warnings, such as a certificate that expires within 30 days."`
 }
 
 // Help is what --help adds.
 func (clusterStatusCmd) Help() string {
 	return `LEADS is the number of shards that a node leads. LAG is how many log entries the slowest replica of a shard is behind; it is above 0 under load. CHAINS compares the replicas' hash chains: they agree, one is behind (nothing can be compared right now), or they have forked.
+
+A cluster with more than 12 nodes and edges, or more than 64 shards, is summarized by zone, and its problems are grouped by cause.
 
 Exits with 1 if the cluster is not healthy. Needs the app's master key (QUORATE_MASTER_KEY or the profile).`
 }
@@ -51,14 +55,17 @@ func (c *clusterStatusCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	if c.JSON {
-		if err := e.printJSON(s); err != nil {
-			return err
-		}
-	} else if err := e.printStatus(&s); err != nil {
-		return err
+	switch {
+	case c.JSON:
+		err = e.printJSON(s)
+	case s.Large() && !c.All:
+		err = e.printSummary(&s)
+	default:
+		err = e.printStatus(&s)
 	}
 	switch {
+	case err != nil:
+		return err
 	case !s.Healthy:
 		return errUnhealthy
 	case c.Strict && len(s.Warnings) > 0:
@@ -92,23 +99,16 @@ func (e *env) printStatus(s *node.Status) error {
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "cluster %s, meta leader %s\n\n", s.Cluster, orDash(string(s.Meta.Leader)))
 	fmt.Fprintln(w, "NODE\tSTATE\tLEADS\tSESSIONS\tDISK FREE\tUP\tHTTP\tQUIC")
-	for _, n := range s.Nodes {
-		state := stateOf(&n)
-		switch {
-		case !n.Up:
+	for _, n := range inReadingOrder(s, s.Nodes) {
+		state := nodeCondition(&n)
+		if !n.Up {
 			fmt.Fprintf(w, "%s\t%s\t-\t-\t-\t-\t%s\t%s\n", n.ID, state, n.HTTP, n.QUIC)
 			continue
-		case n.StorageFull:
-			state = "storage full"
-		case n.ClockSkewed && state == "up":
-			state = "wrong clock"
-		case n.SlowDisk && state == "up":
-			state = "slow disk"
 		}
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\t%s\t%s\n", n.ID, state, n.Leads, n.Sessions, bytesText(n.DiskFree),
 			(time.Duration(n.UptimeMS) * time.Millisecond).Round(time.Second), n.HTTP, n.QUIC)
 	}
-	printEdges(w, s.Edges)
+	printEdges(w, inReadingOrder(s, s.Edges))
 	fmt.Fprintln(w, "\nSHARD\tSLOTS\tLEADER\tTERM\tAPPLIED\tLAG\tREPLICAS\tCHAINS")
 	for i := range s.Shards {
 		sh := &s.Shards[i]
@@ -118,19 +118,37 @@ func (e *env) printStatus(s *node.Status) error {
 		}
 		fmt.Fprintf(w, "%d\t%d-%d\t%s\t%d\t%d\t%d\t%d\t%s\n", sh.ID, sh.First, sh.Last, orDash(string(sh.Leader)), sh.Term, applied, lag, len(sh.Replicas), sh.Chains)
 	}
+	printNotes(w, s)
+	printWarnings(w, s.Warnings)
+	return w.Flush()
+}
+
+// inReadingOrder sorts the nodes of a large cluster by zone, and n2 before n10.
+func inReadingOrder(s *node.Status, nodes []node.ProcessStatus) []node.ProcessStatus {
+	if !s.Large() {
+		return nodes
+	}
+	return slices.SortedFunc(slices.Values(nodes), func(a, b node.ProcessStatus) int {
+		return cmp.Or(cmp.Compare(a.Zone, b.Zone), len(a.ID)-len(b.ID), cmp.Compare(a.ID, b.ID))
+	})
+}
+
+func printNotes(w io.Writer, s *node.Status) {
 	if s.UpgradeHeld {
 		fmt.Fprintf(w, "\nThe format level is held at %d. When you no longer need to roll back, run %s.\n", s.FormatLevel, release.EndHoldCommand)
 	}
 	if !s.Healthy && s.SeenFrom != "" {
 		fmt.Fprintf(w, "\nThis is the view of node %s.\n", s.SeenFrom)
 	}
-	if len(s.Warnings) > 0 {
+}
+
+func printWarnings(w io.Writer, warnings []string) {
+	if len(warnings) > 0 {
 		fmt.Fprintln(w)
 	}
-	for _, warning := range s.Warnings {
+	for _, warning := range warnings {
 		fmt.Fprintln(w, "warning: "+safe(warning, "\n"))
 	}
-	return w.Flush()
 }
 
 func printEdges(w io.Writer, all []node.ProcessStatus) {

@@ -28,6 +28,7 @@ type devCmd struct {
 	Dir     string `help:"The cluster's data directory, which is reused at the next start." default:"quorate-dev" type:"path"`
 	Port    int    `help:"Client port of the first node. Node n adds 10 × (n − 1)." default:"7400"`
 	Shards  int    `help:"Number of shards in a new cluster. Default: one per node."`
+	Zones   int    `help:"Number of zones of a new cluster, named z1, z2 and so on. The nodes are dealt to them in turn."`
 	Samples bool   `help:"Create sample chats, once, for everyone who signs in to the demo chat."`
 	Verbose bool   `help:"Print each node's command line and log."`
 	JSON    bool   `name:"json" help:"Print one line of JSON when the cluster is ready."`
@@ -65,6 +66,9 @@ func (c *devCmd) checkFlags() error {
 	}
 	if c.Edges < 0 || c.Edges > 99 {
 		return misused("--edges must be 0 to 99")
+	}
+	if c.Zones < 0 {
+		return misused("--zones must not be negative")
 	}
 	if c.Port < 1 || c.Port+10*(c.Nodes+c.Edges) > 65535 {
 		return misused("--port must be a port with %d free ports above it", 10*(c.Nodes+c.Edges))

@@ -55,6 +55,7 @@ type devSecrets struct {
 	Cluster string `json:"cluster"`
 	Nodes   int    `json:"nodes"`
 	Shards  int    `json:"shards"`
+	Zones   int    `json:"zones,omitempty"`
 	Gossip  string `json:"gossip_key"`
 	App     devApp `json:"app"`
 }
@@ -149,7 +150,7 @@ func (l *devLayout) loadSecrets(c *devCmd) error {
 		return fmt.Errorf("create an app: %w", err)
 	}
 	l.devSecrets = devSecrets{
-		Cluster: devPrefix + strings.ToLower(rand.Text()[:10]), Nodes: c.Nodes, Shards: c.Shards,
+		Cluster: devPrefix + strings.ToLower(rand.Text()[:10]), Nodes: c.Nodes, Shards: c.Shards, Zones: c.Zones,
 		Gossip: node.NewGossip().Key,
 		App:    devApp{ID: string(app.ID), Key: string(app.Key), MasterKey: string(app.MasterKey)},
 	}
@@ -217,10 +218,12 @@ func (l *devLayout) config(p devPlace) node.Config {
 			},
 		}},
 	}
-	for _, o := range l.places {
-		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, node.BootstrapNode{
-			ID: wire.NodeID(o.name), Peer: o.peer, Gossip: o.gossip, HTTP: o.client, QUIC: o.client,
-		})
+	for i, o := range l.places {
+		n := node.BootstrapNode{ID: wire.NodeID(o.name), Peer: o.peer, Gossip: o.gossip, HTTP: o.client, QUIC: o.client}
+		if l.Zones > 0 {
+			n.Zone = fmt.Sprint("z", i%l.Zones+1)
+		}
+		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, n)
 	}
 	if p.role == node.RoleEdge {
 		cfg.Role, cfg.TLS.Authority, cfg.Gossip = p.role, "", node.Gossip{}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/node"
@@ -12,12 +13,13 @@ import (
 type doctorCmd struct {
 	asking
 	Fix  bool `help:"Fix what is safe to fix: directories that other users can read."`
+	All  bool `help:"Print every finding, also of a large cluster."`
 	JSON bool `name:"json" help:"Print JSON, one line per finding."`
 }
 
 // Help is what --help adds.
 func (doctorCmd) Help() string {
-	return "Checks nodes, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count."
+	return "Checks nodes, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
 }
 
 // Run prints the findings.
@@ -26,14 +28,24 @@ func (c *doctorCmd) Run(ctx context.Context, e *env) error {
 	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {
 		return err
 	}
+	shown := x.Findings
+	if len(x.Summary) > 0 && !c.All && !c.JSON {
+		rank := func(f node.Finding) int {
+			return slices.Index([]string{node.FindingProblem, node.FindingWarning, node.FindingFixed, node.FindingOK}, f.Level)
+		}
+		shown = slices.SortedStableFunc(slices.Values(x.Summary), func(a, b node.Finding) int { return rank(a) - rank(b) })
+	}
 	problems := 0
-	for _, f := range x.Findings {
+	for _, f := range shown {
 		if f.Level == node.FindingProblem {
 			problems++
 		}
 		if err := c.print(e, f); err != nil {
 			return err
 		}
+	}
+	if len(shown) < len(x.Findings) {
+		fmt.Fprintf(e.stdout, "\nFindings with one cause are grouped. \"quorate doctor --all\" prints all %d.\n", len(x.Findings))
 	}
 	if problems > 0 {
 		return fmt.Errorf("problems found: %d", problems)

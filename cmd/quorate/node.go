@@ -20,7 +20,9 @@ type nodeCmd struct {
 
 type nodeListCmd struct {
 	asking
-	JSON bool `name:"json" help:"Print JSON, one line per node."`
+	Zone     *string `help:"List only the nodes of this zone."`
+	Problems bool    `help:"List only the nodes that are not simply up, such as those with a full or slow disk."`
+	JSON     bool    `name:"json" help:"Print JSON, one line per node."`
 }
 
 // Help is what --help adds.
@@ -46,17 +48,27 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	nodes := slices.Concat(s.Nodes, s.Edges)
+	if c.Zone != nil && !slices.ContainsFunc(nodes, func(n node.ProcessStatus) bool { return n.Zone == *c.Zone }) {
+		return fmt.Errorf("no node is in zone %q: \"quorate node list\" shows the zones", *c.Zone)
+	}
+	if s.Large() && !c.JSON {
+		e.say("%s", countNodes(&s))
+		nodes = slices.Concat(inReadingOrder(&s, s.Nodes), inReadingOrder(&s, s.Edges))
+	}
 	var all []listedNode
-	for i, n := range slices.Concat(s.Nodes, s.Edges) {
+	for i, n := range nodes {
+		if c.Zone != nil && n.Zone != *c.Zone || c.Problems && nodeCondition(&n) == "up" {
+			continue
+		}
 		one := listedNode{Name: n.ID, State: stateOf(&n), Leads: n.Leads, HTTP: cmp.Or(n.URL, n.HTTP), Zone: n.Zone, Role: node.RoleStorage, Sessions: n.Sessions}
 		if i >= len(s.Nodes) {
 			one.Role = node.RoleEdge
 		}
-		for _, sh := range s.Shards {
-			if slices.Contains(sh.Voters, n.ID) || slices.ContainsFunc(sh.Replicas, func(r node.ReplicaStatus) bool { return r.Node == n.ID }) {
-				one.Replicas++
-			}
+		if !c.JSON && (s.Large() || c.Problems) {
+			one.State = nodeCondition(&n)
 		}
+		one.Replicas = len(shardsOn(&s, n.ID))
 		all = append(all, one)
 	}
 	return printList(e, c.JSON, all, "NODE\tSTATE\tLEADS\tREPLICAS\tZONE\tHTTP\tROLE", func(n listedNode) []any {
@@ -64,11 +76,22 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 	})
 }
 
+// shardsOn returns the shards of which a node has a replica, or should have one.
+func shardsOn(s *node.Status, id wire.NodeID) (shards []node.ShardStatus) {
+	for _, sh := range s.Shards {
+		if slices.Contains(sh.Voters, id) || slices.ContainsFunc(sh.Replicas, func(r node.ReplicaStatus) bool { return r.Node == id }) {
+			shards = append(shards, sh)
+		}
+	}
+	return shards
+}
+
 type nodeDrainCmd struct {
 	wishing
-	Name        wire.NodeID `arg:"" help:"The node's name."`
-	Cancel      bool        `help:"Cancel the drain, so that the node is used again."`
-	FewerCopies bool        `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
+	Name        wire.NodeID   `arg:"" help:"The node's name."`
+	More        []wire.NodeID `arg:"" optional:"" help:"Further nodes. All drain at once, so that no replica moves from one of them to another."`
+	Cancel      bool          `help:"Cancel the drain, so that the node is used again."`
+	FewerCopies bool          `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
 }
 
 // Help is what --help adds.
@@ -82,13 +105,14 @@ func (c *nodeDrainCmd) Run(ctx context.Context, e *env) error {
 	if c.Cancel {
 		done = "node %s is no longer draining"
 	}
-	return c.grant(ctx, e, cluster.Wish{Do: cluster.Drain, Node: c.Name, Cancel: c.Cancel, Fewer: c.FewerCopies}, fmt.Sprintf(done, c.Name))
+	return c.grantEach(ctx, e, cluster.Wish{Do: cluster.Drain, Cancel: c.Cancel, Fewer: c.FewerCopies}, appendMissing([]wire.NodeID{c.Name}, c.More...), done)
 }
 
 type nodeRemoveCmd struct {
 	wishing
-	Name        wire.NodeID `arg:"" help:"The node's name. It may be down."`
-	FewerCopies bool        `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
+	Name        wire.NodeID   `arg:"" help:"The node's name. It may be down."`
+	More        []wire.NodeID `arg:"" optional:"" help:"Further nodes. All drain at once, so that no replica moves from one of them to another."`
+	FewerCopies bool          `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
 }
 
 const removedText = "node %s is removed. If it is still running, it exits by itself. Wipe its directory, which on a storage node holds the cluster's keys; if your profile.json is in there, move it out first"
@@ -100,7 +124,7 @@ func (nodeRemoveCmd) Help() string {
 
 // Run removes.
 func (c *nodeRemoveCmd) Run(ctx context.Context, e *env) error {
-	return c.grant(ctx, e, cluster.Wish{Do: cluster.Remove, Node: c.Name, Fewer: c.FewerCopies}, fmt.Sprintf(removedText, c.Name))
+	return c.grantEach(ctx, e, cluster.Wish{Do: cluster.Remove, Fewer: c.FewerCopies}, appendMissing([]wire.NodeID{c.Name}, c.More...), removedText)
 }
 
 type nodeReplaceCmd struct {

@@ -46,7 +46,7 @@ func protection(server string) int {
 	}
 }
 
-func appendMissing(list []string, more ...string) []string {
+func appendMissing[T comparable](list []T, more ...T) []T {
 	for _, one := range more {
 		if !slices.Contains(list, one) {
 			list = append(list, one)

@@ -66,13 +66,22 @@ func (p profile) ask(ctx context.Context, q question, into any) error {
 		return err
 	}
 	defer hc.CloseIdleConnections()
-	var errs error
-	for i, server := range p.Servers {
-		base, ok := httpURL(server)
-		if !ok {
-			continue
+	var bases []string
+	for _, server := range p.Servers {
+		if base, ok := httpURL(server); ok {
+			bases = append(bases, base)
 		}
-		answer, err := p.call(ctx, hc, base, q, len(p.Servers)-i)
+	}
+	var errs []error
+	for probe := true; len(bases) > 0; {
+		i := 0
+		if probe && len(bases) > maxShares {
+			i = firstResponding(ctx, hc, bases)
+			probe, i = i >= 0, max(i, 0)
+		}
+		base := bases[i]
+		answer, err := p.call(ctx, hc, base, q, min(len(bases), maxShares))
+		bases = slices.Delete(bases, i, i+1)
 		if err == nil {
 			if err = json.Unmarshal(answer, into); err == nil {
 				q.answered(base)
@@ -86,14 +95,23 @@ func (p profile) ask(ctx context.Context, q question, into any) error {
 		if q.once && !errors.As(err, new(*undoneError)) {
 			return fmt.Errorf("the outcome is unknown, so check whether it was done before you try again: %w", err)
 		}
-		if errs == nil || errs.Error() != err.Error() {
-			errs = errors.Join(errs, err)
+		if len(errs) != 1 || errs[0].Error() != err.Error() {
+			errs = append(errs, err)
 		}
 	}
-	if errs == nil {
+	return joinFailures(errs)
+}
+
+// joinFailures returns why no server has answered, in a few lines however many there are.
+func joinFailures(errs []error) error {
+	const maxShown = 5
+	if len(errs) == 0 {
 		return misused("none of the servers has an HTTP address: add one as http://host:port")
 	}
-	return errs
+	if len(errs) > maxShown+1 {
+		errs = append(errs[:maxShown], fmt.Errorf("%d more servers have failed", len(errs)-maxShown))
+	}
+	return errors.Join(errs...)
 }
 
 func httpURL(server string) (string, bool) {
@@ -128,12 +146,11 @@ type undoneError struct{ error }
 
 func (e *undoneError) Unwrap() error { return e.error }
 
-// call asks one node, of so many that are left to be asked: each gets its share of
-// the time.
-func (p profile) call(ctx context.Context, hc *http.Client, base string, q question, left int) ([]byte, error) {
+// call asks one node. It takes at most one of so many equal shares of the time that is left.
+func (p profile) call(ctx context.Context, hc *http.Client, base string, q question, shares int) ([]byte, error) {
 	if end, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, time.Until(end)/time.Duration(left))
+		ctx, cancel = context.WithTimeout(ctx, time.Until(end)/time.Duration(shares))
 		defer cancel()
 	}
 	body, encoded := q.body.(json.RawMessage)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node"
@@ -19,7 +20,9 @@ type shardCmd struct {
 
 type shardListCmd struct {
 	asking
-	JSON bool `name:"json" help:"Print JSON, one line per shard."`
+	Node     wire.NodeID `help:"List only the shards that have a replica on this node."`
+	Problems bool        `help:"List only the shards that are not healthy, with their state."`
+	JSON     bool        `name:"json" help:"Print JSON, one line per shard."`
 }
 
 // Help is what --help adds.
@@ -37,6 +40,9 @@ type listedShard struct {
 	Target   []wire.NodeID `json:"target,omitempty"`
 	Healthy  bool          `json:"healthy"`
 	node.Load
+
+	state   string
+	missing []wire.NodeID
 }
 
 // Run lists.
@@ -45,12 +51,30 @@ func (c *shardListCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	var all []listedShard
-	for _, sh := range s.Shards {
-		all = append(all, listedShard{sh.ID, sh.First, sh.Last, sh.Leader, sh.Voters, sh.Target, sh.Healthy, sh.Load})
+	shards := s.Shards
+	if c.Node != "" {
+		if !slices.ContainsFunc(s.Nodes, func(n node.ProcessStatus) bool { return n.ID == c.Node }) {
+			return fmt.Errorf("there is no storage node %s: \"quorate node list\" lists the nodes", c.Node)
+		}
+		shards = shardsOn(&s, c.Node)
 	}
-	return printList(e, c.JSON, all, "SHARD\tSLOTS\tLEADER\tREPLICAS\tMOVES TO\tSIZE\tCOMMANDS/S", func(s listedShard) []any {
-		return []any{s.ID, fmt.Sprintf("%d-%d", s.First, s.Last), s.Leader, joined(s.Replicas), joined(s.Target), bytesText(s.Bytes), int(s.Commands)}
+	var all []listedShard
+	for _, sh := range shards {
+		if !c.Problems || !sh.Healthy {
+			all = append(all, listedShard{sh.ID, sh.First, sh.Last, sh.Leader, sh.Voters, sh.Target, sh.Healthy, sh.Load, shardCondition(&sh), sh.Missing()})
+		}
+	}
+	if s.Large() && !c.JSON {
+		e.say("%s", countShards(&s))
+	}
+	head := []string{"SHARD", "SLOTS", "LEADER", "REPLICAS", "MOVES TO", "SIZE", "COMMANDS/S"}
+	if s.Large() || c.Problems {
+		head = append(head, "STATE", "MISSING")
+	}
+	return printList(e, c.JSON, all, strings.Join(head, "\t"), func(s listedShard) []any {
+		return []any{
+			s.ID, fmt.Sprintf("%d-%d", s.First, s.Last), s.Leader, joined(s.Replicas), joined(s.Target), bytesText(s.Bytes), int(s.Commands), s.state, joined(s.missing),
+		}[:len(head)]
 	})
 }
 

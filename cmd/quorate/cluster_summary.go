@@ -1,0 +1,165 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/quorate/quorate/cmd/internal/plural"
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
+)
+
+// maxListedZones bounds the rows of a summary.
+const maxListedZones = 10
+
+// printSummary prints the status in a number of lines that does not depend on the size of the cluster.
+func (e *env) printSummary(s *node.Status) error {
+	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
+	verdict := "healthy"
+	if !s.Healthy {
+		verdict = "not healthy"
+	}
+	fmt.Fprintf(w, "cluster %s, meta leader %s: %s\n%s\n%s\n", s.Cluster, orDash(string(s.Meta.Leader)), verdict, countNodes(s), countShards(s))
+	warnings := s.Summary
+	if len(warnings) == 0 { // there are none, or the node is of an earlier version
+		warnings = s.Warnings
+	}
+	printWarnings(w, warnings)
+	printZones(w, s)
+	printNotes(w, s)
+	fmt.Fprintln(w, "\n\"quorate cluster status --all\" lists every node, shard and warning.")
+	return w.Flush()
+}
+
+// countNodes returns a line such as "30 nodes: 20 up, 10 down".
+func countNodes(s *node.Status) string {
+	text := countStates(s.Nodes, "node", nodeCondition)
+	if len(s.Edges) > 0 {
+		text += "; " + countStates(s.Edges, "edge", nodeCondition)
+	}
+	return text
+}
+
+func countShards(s *node.Status) string { return countStates(s.Shards, "shard", shardCondition) }
+
+// countStates counts items by their state, the most frequent first.
+func countStates[T any](items []T, noun string, state func(*T) string) string {
+	counts := map[string]int{}
+	for i := range items {
+		counts[state(&items[i])]++
+	}
+	var parts []string
+	for _, name := range slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) }) {
+		parts = append(parts, fmt.Sprintf("%d %s", counts[name], safe(name, "")))
+	}
+	return plural.Of(len(items), noun, noun+"s") + ": " + strings.Join(parts, ", ")
+}
+
+// nodeCondition is a node's state, or what is wrong with it although it is up.
+func nodeCondition(n *node.ProcessStatus) string {
+	switch state := stateOf(n); {
+	case n.StorageFull:
+		return "storage full"
+	case n.ClockSkewed && state == "up":
+		return "wrong clock"
+	case n.SlowDisk && state == "up":
+		return "slow disk"
+	default:
+		return state
+	}
+}
+
+// shardCondition uses the words of the console.
+func shardCondition(s *node.ShardStatus) string {
+	switch {
+	case s.Leader == "":
+		return "leaderless"
+	case s.Forked > 0:
+		return "forked"
+	case !s.Healthy:
+		return "under-replicated"
+	case len(s.Target) > 0:
+		return "moving"
+	default:
+		return "healthy"
+	}
+}
+
+// zoneRow sums up the nodes of a zone. The lists have a value for each storage node that is up.
+type zoneRow struct {
+	name                         string
+	nodes, edges, edgesUp        int
+	voters, sessions, lag        int
+	leads, replicas, freeOnDisks []uint64
+}
+
+func (z *zoneRow) down() int { return z.nodes - len(z.leads) + z.edges - z.edgesUp }
+
+// zoneRows returns the zones, those with most nodes down first.
+func zoneRows(s *node.Status) []*zoneRow {
+	held, lag := map[wire.NodeID]uint64{}, map[wire.NodeID]uint64{}
+	for i := range s.Shards {
+		for _, r := range s.Shards[i].Replicas {
+			held[r.Node]++
+			lag[r.Node] = max(lag[r.Node], r.Lag)
+		}
+	}
+	zones := map[string]*zoneRow{}
+	for i, n := range slices.Concat(s.Nodes, s.Edges) {
+		z := cmp.Or(zones[n.Zone], &zoneRow{name: n.Zone})
+		zones[n.Zone] = z
+		z.sessions += n.Sessions
+		if slices.Contains(s.Meta.Voters, n.ID) {
+			z.voters++
+		}
+		if i >= len(s.Nodes) {
+			if z.edges++; n.Up {
+				z.edgesUp++
+			}
+		} else if z.nodes++; n.Up {
+			z.leads, z.replicas, z.freeOnDisks = append(z.leads, uint64(n.Leads)), append(z.replicas, held[n.ID]), append(z.freeOnDisks, n.DiskFree)
+			z.lag = max(z.lag, int(lag[n.ID]))
+		}
+	}
+	return slices.SortedFunc(maps.Values(zones), func(a, b *zoneRow) int { return cmp.Or(b.down()-a.down(), cmp.Compare(a.name, b.name)) })
+}
+
+func printZones(w io.Writer, s *node.Status) {
+	fmt.Fprintln(w, "\nZONE\tNODES UP\tEDGES UP\tMETA VOTERS\tLEADS\tREPLICAS\tLAG\tSESSIONS\tLEAST DISK FREE")
+	zones := zoneRows(s)
+	for _, z := range zones[:min(len(zones), maxListedZones)] {
+		lag, free := "-", "-"
+		if len(z.leads) > 0 {
+			lag, free = fmt.Sprint(z.lag), bytesText(slices.Min(z.freeOnDisks))
+		}
+		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t%s\t%d\t%s\n", orDash(safe(z.name, "")), fraction(len(z.leads), z.nodes), fraction(z.edgesUp, z.edges),
+			z.voters, valueRange(z.leads), valueRange(z.replicas), lag, z.sessions, free)
+	}
+	if more := len(zones) - maxListedZones; more > 0 {
+		fmt.Fprintf(w, "and %s\n", plural.Of(more, "more zone", "more zones"))
+	}
+}
+
+func fraction(part, all int) string {
+	if all == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%d of %d", part, all)
+}
+
+// valueRange returns "3 each" or "2-4 each".
+func valueRange(values []uint64) string {
+	switch {
+	case len(values) == 0:
+		return "-"
+	case slices.Min(values) == slices.Max(values):
+		return fmt.Sprintf("%d each", values[0])
+	default:
+		return fmt.Sprintf("%d-%d each", slices.Min(values), slices.Max(values))
+	}
+}
