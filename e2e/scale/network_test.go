@@ -65,7 +65,9 @@ func (n *network) host(address string) host {
 	return host{partition: -1}
 }
 
-func (n *network) reaches(from, to string) bool { return n.host(from).partition == n.host(to).partition }
+func (n *network) reaches(from, to string) bool {
+	return n.host(from).partition == n.host(to).partition
+}
 
 // partition moves hosts to a new partition.
 func (n *network) partition(hosts ...string) {

@@ -69,6 +69,7 @@ type world struct {
 	options options
 	logger  *slog.Logger
 	network *network
+	reroute func(at *machine, o *client.Options) // if set, it leads clients to real processes
 
 	nodes, edges []*machine
 	made         struct{ nodes, edges int } // including those that were removed
@@ -278,6 +279,9 @@ func (w *world) dial(user wire.UserID, at *machine, change func(*client.Options)
 		Dialer: func(ctx context.Context, s client.Server, _ *tls.Config) (transport.Conn, error) {
 			return w.network.dial(ctx, clientHost, s.Address)
 		},
+	}
+	if w.reroute != nil {
+		w.reroute(at, &o)
 	}
 	if change != nil {
 		change(&o)
