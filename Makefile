@@ -128,6 +128,16 @@ scale-quic: build
 	@mkdir -p $(BIN)/scale
 	QUORATE_SCALE_REPORT=$(abspath $(BIN))/scale/quic.md $(GO) test -vet=off -count=1 -tags=e2e -v -run TestScaleQUIC ./e2e
 
+# 30 nodes under load in virtual time: they grow from 3, lose a zone, restart and shrink again.
+.PHONY: scale-life
+scale-life:
+	SCALE_LIFE=$(abspath $(BIN))/scale/life.md $(GO) test -vet=off -count=1 -timeout 20m -v -run '^TestLife$$' ./e2e/scale
+
+# The counts of virtual time against those of 15 real processes, which then lose a zone.
+.PHONY: scale-processes
+scale-processes: build
+	SCALE_PROCESSES=$(abspath $(BIN))/scale/processes.md $(GO) test -vet=off -count=1 -v -run '^TestProcesses$$' ./e2e/scale
+
 # A rolling upgrade under load, from the binary of an earlier commit.
 FROM ?= 88eceed
 upgrade: build
