@@ -26,6 +26,8 @@ type File struct {
 var backends = map[string]func(*Schema) []File{
 	"kotlin": kotlinFiles,
 
+	"swift": swiftFiles,
+
 	"typescript": typescriptFiles,
 }
 
