@@ -24,6 +24,8 @@ type File struct {
 //
 //nolint:gochecknoglobals // a lookup table
 var backends = map[string]func(*Schema) []File{
+	"dart": dartFiles,
+
 	"kotlin": kotlinFiles,
 
 	"swift": swiftFiles,

@@ -1,0 +1,396 @@
+import 'dart:async';
+import 'dart:math';
+
+import '../cancellation.dart';
+import '../connection/core.dart';
+import '../connection/link.dart';
+import '../content.dart';
+import '../exception.dart';
+import '../file_source.dart';
+import '../ids.dart';
+import '../streams.dart';
+import '../transfer.dart';
+import '../waiting.dart';
+import '../wire/message.dart';
+import 'formats.dart';
+import 'stored_files.dart';
+
+/// The cluster remembers a client id for a day. An hour is left for clocks that differ.
+const _maxAgeMillis = 23 * 3600 * 1000;
+const _maxUnsent = 10000;
+
+/// The cluster's limit for one message.
+const _maxFiles = 20;
+const _prefix = 'unsent-';
+
+/// An id begins with this many hex digits, which give the order.
+const _orderDigits = 12;
+
+/// A message that the cluster has not acknowledged.
+final class Unsent {
+  Unsent._(_Item item)
+    : draft = item.record.draft,
+      millis = item.record.millis,
+      files = item.files,
+      progress = item.progress,
+      failure = item.failure;
+
+  /// The message, without its [files].
+  final SendMessage draft;
+
+  /// When it was queued.
+  final int millis;
+
+  /// The attached files.
+  final List<FileSource> files;
+
+  /// How much of all its files is uploaded. It is null until the upload begins.
+  final Progress? progress;
+
+  /// Why it was refused, or could not be read from the store.
+  ///
+  /// It then waits for [Outbox.retry] or [Outbox.discard].
+  final QuorateException? failure;
+
+  /// The [Message.clientId] that it will have in a timeline.
+  String get clientId => draft.clientId;
+
+  /// Where it goes. It is empty if its record could not be read.
+  String get conversation => draft.conversation;
+}
+
+/// What an [Outbox] holds.
+final class OutboxState {
+  /// Creates a state.
+  const OutboxState({this.unsent = const [], this.loaded = false});
+
+  /// What is not acknowledged, oldest first, including what has failed.
+  final List<Unsent> unsent;
+
+  /// Whether the messages of earlier runs have been read from the store.
+  final bool loaded;
+}
+
+final class _Item {
+  _Item(this.id, this.record, this.files);
+
+  final String id;
+  UnsentRecord record;
+  List<FileSource> files;
+  Progress? progress;
+
+  /// Why its record could not be read.
+  QuorateException? unreadable;
+
+  /// Stops the storing or the sending. It is null while neither runs.
+  Cancellation? work;
+
+  /// Its snapshot, until it changes.
+  Unsent? shown;
+
+  String get key => _prefix + id;
+
+  QuorateException? get failure => switch (record.failure) {
+    final info? => QuorateException.fromInfo(info),
+    null => unreadable,
+  };
+}
+
+Outbox openOutbox(Core core) => Outbox._(core);
+
+extension OutboxInternals on Outbox {
+  /// Completes when the changes that have begun are over.
+  Future<void> get settled => Future.wait(_changes.toList());
+}
+
+/// Stores each message before it sends it.
+///
+/// The next client on that store sends what is left, and the cluster drops
+/// duplicates by their client id. The messages of a conversation go in order, and
+/// one that was refused does not hold up the others.
+final class Outbox {
+  Outbox._(this._core) : _files = StoredFiles(_core.records) {
+    _core.lifetime.onCancel((_) => _state.close());
+    _core.background.spawn('read the outbox', _load);
+    // A store that has failed may have recovered.
+    _core.state.changes.listen(_core.lifetime, (_) {
+      if (_loading == null && _core.link.ended == null) {
+        _core.background.spawn('read the outbox', _load);
+      }
+    });
+  }
+
+  final Core _core;
+  final StoredFiles _files;
+  final _state = Observable(const OutboxState());
+  final _changed = Condition();
+  final _changes = <Future<void>>{};
+
+  /// By client id, oldest first.
+  final _items = <String, _Item>{};
+
+  /// At most one for each conversation. A retried message waits for a later one that is here.
+  final _sending = <_Item>{};
+  Future<void>? _loading;
+  int _lastOrder = 0;
+
+  /// The current state.
+  OutboxState get state => _state.value;
+
+  /// The current [state], and then each change, until the client ends.
+  Stream<OutboxState> get states => _state.stream;
+
+  /// Queues a message, and completes when it and copies of its [files] are in the store.
+  ///
+  /// It appears in [state] before that. If the store fails, so does this call, and
+  /// nothing is sent. The [draft] has further fields, such as `replyTo` or `thread`.
+  Future<Unsent> send(
+    String conversation,
+    String text, {
+    SendMessage draft = const SendMessage(),
+    List<FileSource> files = const [],
+  }) => _change(() async {
+    final message = _complete(conversation, text, draft, files);
+    if (_items.containsKey(message.clientId)) {
+      throw const QuorateException(Code.exists, 'a message with this client id is queued already');
+    }
+    if (_items.length >= _maxUnsent) {
+      throw const QuorateException(Code.limit, 'the outbox has $_maxUnsent messages already');
+    }
+    final id = (++_lastOrder).toRadixString(16).padLeft(_orderDigits, '0') + randomHex(8);
+    final record = (
+      draft: message,
+      millis: nowMillis(),
+      failure: null,
+      files: [
+        for (final FileSource(:name, :size, :contentType, :media) in files)
+          (name: name, size: size, contentType: contentType, media: media),
+      ],
+    );
+    final item = _items[message.clientId] = _Item(id, record, List.unmodifiable(files));
+    await _store(item);
+    return Unsent._(item);
+  });
+
+  /// Waits until each message is acknowledged or has failed, including those of earlier runs.
+  Future<void> flush({Cancellation? cancel}) => _core.lifetime.within(cancel, (both) async {
+    await both.race(_load());
+    while (_items.values.any((item) => item.failure == null)) {
+      await _changed.wait(both);
+    }
+  });
+
+  /// Sends a failed message again. After [Code.tooOld], it may then be in the conversation twice.
+  ///
+  /// If its record was unreadable and still is, this call fails.
+  Future<void> retry(String clientId) => _change(() async {
+    final item = _items[clientId];
+    if (item == null || item.failure == null || item.work != null) return;
+    final work = item.work = Cancellation();
+    try {
+      if (item.unreadable != null) return await _reread(item);
+      final old = item.record;
+      final record = (draft: old.draft, millis: nowMillis(), failure: null, files: old.files);
+      await _core.records.put(item.key, encodeUnsent(record));
+      item.record = record;
+    } finally {
+      if (!work.isCancelled) item.work = null;
+      _update(item);
+    }
+  });
+
+  /// Forgets a message, and stops sending it. If it has reached the cluster, it stays there.
+  Future<void> discard(String clientId) => _change(() async {
+    final item = _items[clientId];
+    if (item == null) return;
+    (item.work ??= Cancellation()).cancel();
+    try {
+      await _core.records.delete(item.key);
+    } on QuorateException catch (error) {
+      // The next run would send it, so the app must still see it.
+      item
+        ..record = _failed(item.record, error)
+        ..work = null;
+      _update(item);
+      rethrow;
+    }
+    await _forget(item);
+  });
+
+  /// Runs a change once the store is read.
+  Future<T> _change<T>(Future<T> Function() change) async {
+    _core.lifetime.throwIfCancelled();
+    return _track(_load().then((_) => change()));
+  }
+
+  /// Closing the client waits for the work, so that the next client finds the store at rest.
+  Future<T> _track<T>(Future<T> work) {
+    final over = work.then<void>((_) {}, onError: (Object _) {});
+    _changes.add(over);
+    return work.whenComplete(() => _changes.remove(over));
+  }
+
+  Future<void> _load() => _loading ??= _track(_readAll()).onError<Object>((error, trace) {
+    _loading = null;
+    Error.throwWithStackTrace(error, trace);
+  });
+
+  Future<void> _readAll() async {
+    final ids = [
+      for (final key in await _core.records.keys(_prefix)) key.substring(_prefix.length),
+    ];
+    for (final id in ids) {
+      final order = int.tryParse(id.substring(0, min(_orderDigits, id.length)), radix: 16);
+      _lastOrder = max(_lastOrder, order ?? 0);
+      try {
+        if (await _read(id) case final item?) _add(item);
+      } on QuorateException catch (error) {
+        // It becomes a failed message, so that the user learns of the loss.
+        final draft = SendMessage(clientId: _prefix + id);
+        _add(
+          _Item(id, (draft: draft, millis: 0, failure: null, files: []), [])..unreadable = error,
+        );
+        _core.background.errors.emit(error);
+      }
+    }
+    await _core.background.attempt('clean the store', () => _files.sweep(ids.toSet()));
+    _update();
+  }
+
+  Future<_Item?> _read(String id) async {
+    final record = await _core.records.get(_prefix + id, decodeUnsent);
+    return record == null ? null : _Item(id, record, _files.open(id, record.files));
+  }
+
+  /// A second record with the same client id is the same message, whose deletion has failed.
+  void _add(_Item item) {
+    if (_items.putIfAbsent(item.record.draft.clientId, () => item) == item) return;
+    _core.background.spawn('clean the store', () => _core.records.delete(item.key));
+  }
+
+  Future<void> _reread(_Item unreadable) async {
+    final item = await _read(unreadable.id);
+    if (_items.remove(unreadable.key) == null || item == null) return;
+    final all = [..._items.values, item]..sort((a, b) => a.id.compareTo(b.id));
+    _items.clear();
+    all.forEach(_add);
+  }
+
+  Future<void> _store(_Item item) async {
+    final work = item.work = Cancellation();
+    _update();
+    try {
+      if (_core.records.hasStore && item.files.isNotEmpty) {
+        await _files.copy(item.id, item.files, work);
+        item.files = _files.open(item.id, item.record.files);
+      }
+      work.throwIfCancelled();
+      await _core.records.put(item.key, encodeUnsent(item.record));
+    } on Object {
+      // A store may fail after the write, and the next run must not send the message.
+      if (!work.isCancelled) {
+        await _core.records.delete(item.key).onError<QuorateException>((_, _) {});
+      }
+      await _forget(item);
+      if (!work.isCancelled) rethrow;
+    }
+    if (!work.isCancelled) item.work = null;
+    _update(item);
+  }
+
+  Future<void> _forget(_Item item) async {
+    _items.removeWhere((_, other) => other == item);
+    _update();
+    if (item.files.isEmpty) return;
+    await _core.background.attempt('delete a stored file', () => _files.delete(item.id));
+  }
+
+  /// Publishes the state, and starts the first message of each conversation.
+  void _update([_Item? changed]) {
+    changed?.shown = null;
+    if (_core.lifetime.isCancelled) return;
+    final busy = {for (final item in _sending) item.record.draft.conversation};
+    for (final item in _items.values) {
+      if (item.failure == null && busy.add(item.record.draft.conversation) && item.work == null) {
+        final work = item.work = _core.lifetime.child();
+        _sending.add(item);
+        _core.background.spawn('update the outbox', () => _track(_deliver(item, work)));
+      }
+    }
+    final unsent = _items.values.map((item) => item.shown ??= Unsent._(item));
+    _state.value = OutboxState(unsent: List.unmodifiable(unsent), loaded: true);
+    _changed.notify();
+  }
+
+  Future<void> _deliver(_Item item, Cancellation work) async {
+    QuorateException? failure;
+    try {
+      final deadline = item.record.millis + _maxAgeMillis;
+      await _core.link.call(await _uploadFiles(item, work), cancel: work, notAfterMillis: deadline);
+    } on Object catch (error) {
+      failure = wrapError(error, Code.internal, 'send the message');
+    }
+    // If the store fails below, the next run sends the message again, which is harmless.
+    try {
+      if (failure == null) {
+        await _core.records.delete(item.key);
+      } else if (!work.isCancelled) {
+        await _core.records.put(item.key, encodeUnsent(_failed(item.record, failure)));
+      }
+    } finally {
+      _sending.remove(item);
+      if (failure != null && !work.isCancelled) {
+        item
+          ..record = _failed(item.record, failure)
+          ..progress = null
+          ..work = null;
+      }
+      work.cancel();
+      failure == null ? await _forget(item) : _update(item);
+    }
+  }
+
+  /// Returns the draft with its files.
+  Future<SendMessage> _uploadFiles(_Item item, Cancellation work) async {
+    final (:draft, :millis, :files, failure: _) = item.record;
+    final total = files.fold(0, (sum, file) => sum + file.size);
+    final elements = [...draft.elements];
+    var done = 0;
+    for (final (index, file) in item.files.indexed) {
+      final transfer = Transfer(_core, draft.conversation, (progress) {
+        _update(item..progress = (bytes: done + progress.bytes, total: total));
+      });
+      // The key resumes the upload after a restart. It changes with a retry, because uploads
+      // expire.
+      elements.add(await transfer.upload(file, '${item.id}-$millis-$index', work));
+      done += file.size;
+    }
+    return draft.copyWith(elements: elements);
+  }
+}
+
+/// Returns the message to queue, or throws if it could never be sent.
+SendMessage _complete(String conversation, String text, SendMessage draft, List<FileSource> files) {
+  final message = draftOf(
+    text,
+    draft,
+    asElement: files.isNotEmpty,
+  ).copyWith(conversation: conversation, clientId: draft.clientId.isEmpty ? randomHex(16) : null);
+  final problem = switch (message) {
+    SendMessage(conversation: '') => "the conversation's id is empty",
+    SendMessage(transient: true) => 'a transient message cannot be queued',
+    _ when files.length > _maxFiles || files.isNotEmpty && message.body.isNotEmpty =>
+      'a message can have up to $_maxFiles files, with a text or elements',
+    _ => null,
+  };
+  if (problem != null) throw QuorateException(Code.invalid, problem);
+  encodeOperation(message);
+  return SendMessage.fromBytes(message.toBytes()); // the app may change its lists later
+}
+
+UnsentRecord _failed(UnsentRecord record, QuorateException error) => (
+  draft: record.draft,
+  millis: record.millis,
+  failure: ErrorInfo(code: error.code.index, text: error.message, op: error.op),
+  files: record.files,
+);

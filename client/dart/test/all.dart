@@ -1,0 +1,22 @@
+/// Runs the unit tests: `dart --enable-asserts test/all.dart VECTORS [FILTER]`.
+library;
+
+import 'codec_tests.dart';
+import 'connection_tests.dart';
+import 'log_tests.dart';
+import 'network_tests.dart';
+import 'outbox_tests.dart';
+import 'runner.dart';
+import 'store_tests.dart';
+import 'view_tests.dart';
+
+Future<void> main(List<String> arguments) async {
+  codecTests(arguments.first);
+  connectionTests();
+  logTests();
+  networkTests();
+  outboxTests();
+  storeTests();
+  viewTests();
+  await runTests(arguments.elementAtOrNull(1) ?? '');
+}
