@@ -1,0 +1,42 @@
+/// What the latest session has told the client. Any thread may read it.
+struct SessionFacts: Sendable {
+  var user = ""
+  var device = ""
+  var httpBase = ""
+  var wallOffset: Int64 = 0
+  var monotonicOffset = wallMillis() - monotonicMillis()
+
+  /// The time by the node's clock.
+  var serverMillis: Int64 { wallMillis() &+ wallOffset }
+
+  /// Setting the device's clock does not move it. It may fall behind while the device sleeps.
+  var monotonicServerMillis: Int64 { monotonicMillis() &+ monotonicOffset }
+}
+
+/// The parts of a client on which its views and its outbox are built.
+@QuorateActor
+final class Context {
+  /// Ends with the client.
+  let scope = TaskScope()
+  let events: EventHub
+  let identity: Identity
+  let link: Link
+  let subscriptions: Subscriptions
+  let records: Records
+  let transport: any Transport
+  let facts: Locked<SessionFacts>
+
+  init(options: ClientOptions, transport: any Transport, facts: Locked<SessionFacts>) {
+    self.transport = transport
+    self.facts = facts
+    events = EventHub(scope: scope)
+    identity = Identity(app: options.app, user: options.user)
+    link = Link(scope: scope, events: events, maxPending: options.maxPending)
+    subscriptions = Subscriptions(link: link, scope: scope)
+    records = Records(store: options.store, identity: identity, events: events, scope: scope)
+  }
+
+  var user: String { facts.value.user }
+
+  var serverMillis: Int64 { facts.value.serverMillis }
+}

@@ -1,0 +1,206 @@
+/// Goes from session to session, and passes what arrives to the client's parts.
+///
+/// It does not point to its ``Client``, so the app's last reference to that closes it.
+@QuorateActor
+final class Engine {
+  private static let goodbyeMillis: Int64 = 2000
+
+  let context: Context
+  let messageWatch: MessageWatch
+  let chatWatch: ChatWatch
+  let peopleWatch: PeopleWatch
+  let storedTimelines: StoredTimelines
+  let outbox: OutboxModel
+
+  private let connector: Connector
+  private let state: Observed<ConnectionState>
+  private let silenceMillis: Int64
+  private let changed = Signal()
+  private var watches = Watches()
+  private var closing: Task<Void, Never>?
+  private var link: Link { context.link }
+
+  init(
+    options: ClientOptions, servers: Servers, transport: any Transport, facts: Locked<SessionFacts>,
+    state: Observed<ConnectionState>, unsent: Observed<[Unsent]>
+  ) {
+    let context = Context(options: options, transport: transport, facts: facts)
+    self.context = context
+    self.state = state
+    silenceMillis = options.silenceMillis
+    connector = Connector(
+      options: options, servers: servers, identity: context.identity, transport: transport, scope: context.scope)
+    messageWatch = MessageWatch(link: context.link)
+    chatWatch = ChatWatch(link: context.link)
+    peopleWatch = PeopleWatch(context: context)
+    storedTimelines = StoredTimelines(context: context)
+    outbox = OutboxModel(context: context, shown: unsent)
+
+    context.identity.onMismatch = { [weak self] in self?.end($0) }
+    connector.onFailure = { [weak self] in self?.publish(.disconnected($0)) }
+    link.onStart = { [weak self] in self?.noteStart(of: $0) }
+    link.onSuccess = { [weak self] in self?.noteSuccess(of: $0, $1) }
+    context.scope.launch {
+      do {
+        try await self.keepConnected()
+      } catch {
+        self.end(QuorateError(wrapping: error, as: .internal, doing: "run the client"))
+      }
+    }
+  }
+
+  func waitUntilReady(timeoutMillis: Int64) async throws {
+    try await changed.wait(millis: timeoutMillis) { link.session != nil || link.ended != nil }
+    switch state.value {
+    case .connected:
+      break
+    case .ended(let error):
+      throw error
+    case .disconnected(let error):
+      let cause = error?.message ?? "the token function or the first node has not responded"
+      throw QuorateError(.unavailable, "not connected after \(timeoutMillis) ms: \(cause)")
+    }
+  }
+
+  /// Waits for the first sign-in, and returns the device.
+  func device() async throws -> String {
+    try await changed.wait { !context.facts.value.httpBase.isEmpty || link.ended != nil }
+    if let ended = link.ended { throw ended }
+    return context.facts.value.device
+  }
+
+  func reconnect() { link.session?.end(QuorateError(.unavailable, "the app has asked for a new connection")) }
+
+  /// Returns a task that ends when the store's writes are done.
+  @discardableResult
+  func close() -> Task<Void, Never> {
+    if let closing { return closing }
+    let task = Task {
+      if let goodbye = try? link.start(CloseSession(), .bound) {
+        _ = try? await goodbye.settled.wait(millis: Self.goodbyeMillis) { goodbye.outcome != nil }
+      }
+      end(.closedByCaller)
+      await outbox.waitForChanges()
+      await context.records.waitForWrites()
+    }
+    closing = task
+    return task
+  }
+
+  /// Throws the reason why there is no next session.
+  private func keepConnected() async throws {
+    var session = try await connector.connect()
+    await context.events.reporting("open the store") { try await context.records.claim() }
+    while true {
+      try Task.checkCancellation()
+      begin(session)
+      try await session.waitUntilLeaving()
+      let next = try await connector.replace(session)
+      let reason = session.end(QuorateError(.closed, "the client has moved to another node"))
+      if closing != nil { throw QuorateError.closedByCaller }
+      if next == nil, reason.isFatal, !reason.needsToken { throw reason }
+      link.lose()
+      publish(.disconnected(reason))
+      if let next { session = next } else { session = try await connector.connect(after: session) }
+    }
+  }
+
+  private func begin(_ session: Session) {
+    let welcome = session.welcome
+    let facts = SessionFacts(
+      user: welcome.user, device: welcome.device, httpBase: session.server.httpBase,
+      wallOffset: welcome.serverMillis &- wallMillis(), monotonicOffset: welcome.serverMillis &- monotonicMillis())
+    context.facts.update { $0 = facts }
+    link.begin(session)
+    context.subscriptions.begin(session)
+    messageWatch.begin()
+    for request in watches.requests { restore(request, in: session) }
+    session.scope.launch { try await self.keepTokenFresh(welcome) }
+    session.start(
+      silenceMillis: silenceMillis, isOwing: { self.link.isOwing },
+      onFrame: { frame in
+        if let response = frame.response { self.link.take(response) }
+        if let events = frame.events { self.take(events) }
+      })
+    publish(.connected(node: welcome.node))
+  }
+
+  private func restore<R: WireRequest>(_ request: R, in session: Session) {
+    let started = Result { try link.start(request, .bound) }
+    session.scope.launch { [self] in
+      do {
+        try await link.finish(try started.get(), as: R.self)
+      } catch let error as QuorateError where !error.code.isRetryable {
+        if let room = request as? EnterRoom { watches.forget(room: room.conversation) }
+        context.events.report(error, doing: "restore a watch")
+      }
+    }
+  }
+
+  /// Refreshes after 80% of each token's life. The times are the node's, so the device's clock may be wrong.
+  private func keepTokenFresh(_ welcome: Welcome) async throws {
+    guard welcome.expiresMillis > 0 else { return }  // an older node
+    var lifeMillis: Int64? = welcome.expiresMillis &- welcome.serverMillis
+    var retryMillis: Int64 = 0
+    while true {
+      retryMillis = lifeMillis == nil ? min(retryMillis * 2, 60_000) : 1000
+      try await sleep(millis: max((lifeMillis ?? 0) / 5 * 4, retryMillis))
+      lifeMillis = await context.events.reporting("refresh the token") {
+        let refreshed = try await link.call(RefreshToken(token: try await connector.fetchToken()))
+        return refreshed.expiresMillis &- refreshed.serverMillis
+      }
+    }
+  }
+
+  private func noteStart(of op: Request.Op) {
+    switch op {
+    case .setForeground(let request):
+      connector.background = !request.foreground
+      if request.foreground, link.session?.isStale == true { reconnect() }
+      if !request.foreground { context.records.flush() }  // iOS may end a suspended app without notice
+    case .watchChats:
+      watches.resume.clear()
+    default:
+      break
+    }
+  }
+
+  private func noteSuccess(of op: Request.Op, _ response: Response) {
+    watches.note(op)
+    if let page = response.chats { watches.resume.add(page.chats) }
+    if let refreshed = response.refreshed { connector.sessionToken = refreshed.sessionToken }
+  }
+
+  private func take(_ events: Events) {
+    let hub = context.events
+    for batch in events.logs { context.subscriptions.push(batch) }
+    for cursor in events.cursors { hub.emit(.cursor(cursor)) }
+    for message in events.transients { hub.emit(.transient(message)) }
+    for piece in events.pieces { hub.emit(.piece(piece)) }
+    for receipt in events.receipts { hub.emit(.receipt(receipt)) }
+    for person in events.people { hub.emit(.person(person)) }
+    if let messages = events.messages { messageWatch.push(messages) }
+    if let change = events.chats {
+      link.seen.note(change.chats)
+      watches.resume.note(change)
+      hub.emit(.chats(change))
+    }
+  }
+
+  private func publish(_ next: ConnectionState) {
+    guard context.scope.isActive else { return }
+    state.update { $0 = next }
+    context.events.emit(.connection(next))
+    changed.notify()
+  }
+
+  private func end(_ reason: QuorateError) {
+    guard link.ended == nil else { return }
+    link.end(reason)
+    publish(.ended(reason))
+    state.finish()
+    context.subscriptions.end(reason)
+    messageWatch.end(reason)
+    context.scope.cancel()
+  }
+}

@@ -1,0 +1,52 @@
+import Foundation
+
+extension Conversation {
+  /// Uploads a file for one message, and returns the element to send within a day.
+  ///
+  /// It resumes after a lost connection or node. With the same `key`, a later call resumes it too, also after a
+  /// restart. Use a key for one content and one message only.
+  @QuorateActor public func upload(
+    _ file: FileSource, key: String? = nil, onProgress: @escaping @Sendable (TransferProgress) -> Void = { _ in }
+  ) async throws -> MessageElement {
+    defer { withExtendedLifetime(client) {} }
+    return try await transfer(onProgress).upload(file, key: key ?? randomHex(16))
+  }
+
+  /// Returns a file's content. It resumes after a lost connection or node.
+  @QuorateActor public func download(
+    _ fileID: String, onProgress: @escaping @Sendable (TransferProgress) -> Void = { _ in }
+  ) async throws -> Data {
+    defer { withExtendedLifetime(client) {} }
+    var content = Data()
+    try await transfer(onProgress).download(fileID) { content.append($0) }
+    return content
+  }
+
+  /// Saves a file without holding it in memory. `destination` is replaced only when the file is complete.
+  @QuorateActor public func download(
+    _ fileID: String, to destination: URL, onProgress: @escaping @Sendable (TransferProgress) -> Void = { _ in }
+  ) async throws {
+    defer { withExtendedLifetime(client) {} }
+    let file = try await onDiskQueue { try AtomicFile(replacing: destination) }
+    try await transfer(onProgress).download(fileID) { part in try await onDiskQueue { try file.append(part) } }
+    try await onDiskQueue { try file.commit() }
+  }
+
+  /// Returns the URLs of up to 100 files and their thumbnails.
+  ///
+  /// They expire, and work only while the user can read the message.
+  @QuorateActor public func fileLinks(_ fileIDs: [String]) async throws -> FileLinks {
+    var found = try await call(GetFileLinks(fileIDs: fileIDs))
+    for index in found.links.indices {
+      for variant in [\FileLink.original, \.thumbnail, \.large] {
+        guard let path = found.links[index][keyPath: variant]?.url else { continue }
+        found.links[index][keyPath: variant]?.url = client.httpBase + path
+      }
+    }
+    return found
+  }
+
+  @QuorateActor private func transfer(_ onProgress: @escaping @Sendable (TransferProgress) -> Void) throws -> Transfer {
+    Transfer(context: client.engine.current.context, conversation: try checkedID()) { onProgress($0) }
+  }
+}

@@ -1,0 +1,28 @@
+import Foundation
+
+/// Keeps one user's data between runs. ``FileStore`` is one.
+///
+/// Implement it to use the app's database, or to encrypt the records. A client makes one call at a time. Keys have up
+/// to 200 lowercase ASCII letters, digits and hyphens, and records are at most a few MiB.
+public protocol Store: Sendable {
+  /// Returns all keys, in any order.
+  func keys() async throws -> [String]
+
+  /// Returns a record, or nil if there is none.
+  func record(forKey key: String) async throws -> Data?
+
+  /// Replaces a record atomically, and returns when it is durable.
+  func setRecord(_ record: Data, forKey key: String) async throws
+
+  /// Deletes a record, if there is one.
+  func removeRecord(forKey key: String) async throws
+}
+
+extension Store {
+  /// Deletes everything, as after a sign-out. Close the client first.
+  public func clear() async throws {
+    // After a crash, what is left still has its owner.
+    for key in try await keys() where key != Records.ownerKey { try await removeRecord(forKey: key) }
+    try await removeRecord(forKey: Records.ownerKey)
+  }
+}

@@ -1,0 +1,62 @@
+/// The user's chats, in order and current, until it is closed or released.
+public final class ChatList: Sendable {
+  /// What a chat list shows.
+  public struct State: Sendable, Equatable, ViewState {
+    /// The top of the list, without gaps.
+    public internal(set) var chats: [Chat] = []
+    /// The unread messages of all chats, including those that are not loaded.
+    public internal(set) var totals = Totals()
+    /// Whether ``ChatList/loadMore()`` has anything to load.
+    public internal(set) var more = false
+    /// False while the list comes from the store, or the client has no node.
+    public internal(set) var current = false
+    /// Why the list is no longer kept current.
+    public internal(set) var error: QuorateError?
+
+    /// Creates the empty state.
+    public init() {}
+  }
+
+  private let handle: ViewHandle<State, ChatListModel>
+
+  /// Opens the list without waiting. A page has 1 to 100 chats.
+  public init(_ client: Client, pageSize: Int = 50) {
+    handle = ViewHandle(client, State()) { engine, scope, shown in
+      ChatListModel(
+        context: engine.context, watch: engine.chatWatch, scope: scope, shown: shown,
+        pageSize: UInt32(min(max(pageSize, 1), 100)))
+    }
+  }
+
+  /// The current state.
+  public var state: State { handle.state }
+
+  /// The current state and each later one, until it is closed. A slow reader skips to the newest.
+  public var states: AsyncStream<State> { handle.states }
+
+  /// Adds the next page. If the cluster resets the list meanwhile, the page comes with a later state.
+  @QuorateActor public func loadMore() async throws { try await handle.use { try await $0.loadMore() } }
+
+  /// Stops keeping it current.
+  public func close() { handle.close() }
+}
+
+/// The session's one watch of chats, which all open lists share.
+@QuorateActor
+final class ChatWatch {
+  private let link: Link
+  private var pageSizes: [UInt32] = []
+
+  init(link: Link) { self.link = link }
+
+  /// Asks for a reset, and keeps the watch until the scope ends.
+  func start(pageSize: UInt32, during scope: TaskScope) throws -> PendingCall {
+    pageSizes.append(pageSize)
+    scope.onCancel { [self] in
+      if let index = pageSizes.firstIndex(of: pageSize) { pageSizes.remove(at: index) }
+      if pageSizes.isEmpty { link.startInBackground(WatchChats(stop: true), doing: "stop watching chats") }
+    }
+    // Every list gets the reset, so its page must fill the longest.
+    return try link.start(WatchChats(limit: pageSizes.max() ?? pageSize))
+  }
+}
