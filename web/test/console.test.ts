@@ -17,7 +17,7 @@ import {
 } from "vitest";
 import { WebSocket } from "ws";
 import type { Status } from "../console/src/cluster/status.js";
-import { largeStatus } from "./console/large-status.js";
+import { largeStatus, withZoneDown } from "./console/large-status.js";
 import { Tab } from "./console/tab.js";
 import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
@@ -528,6 +528,7 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     );
     onTestFinished(() => tab.page.unroute("**/v1/cluster/status"));
     await tab.page.emulateMedia({ colorScheme: "dark" });
+    await tab.go("overview");
     await tab.press("Refresh");
     await tab.sees("1–25 of 100");
     await tab.sees("n77", tab.card("Nodes").locator("tbody tr").first());
@@ -542,6 +543,46 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     );
     await tab.press("Next", tab.card("All shards"));
     await tab.sees("26–50 of 1,000");
+  });
+
+  test("a zone that is down is shown once, with its details on request", async () => {
+    const json = withZoneDown(
+      largeStatus(await call<Status>("GET", "/v1/cluster/status")),
+    );
+    const problem = (text: string) => ({
+      level: "problem",
+      check: "nodes",
+      text,
+    });
+    await tab.page.route("**/v1/cluster/status", (route) =>
+      route.fulfill({ json }),
+    );
+    await tab.page.route("**/v1/cluster/doctor", (route) =>
+      route.fulfill({
+        json: {
+          findings: json.warnings!.map(problem),
+          summary: json.summary!.map(problem),
+        },
+      }),
+    );
+    onTestFinished(() => tab.page.unrouteAll());
+    await tab.go("overview");
+    await tab.sees('zone "b" is down');
+    await tab.sees("0 of 33", tab.card("Zones").locator("tbody tr").first());
+    expect(await tab.page.locator(".topology text").allTextContents()).toEqual([
+      "a",
+      "b",
+      "c",
+    ]);
+    await tab.inspect("zone down");
+    await tab.go("shards");
+    await tab.sees("1,000 under-replicated");
+    await tab.look("zone down, shards");
+    await tab.go("doctor");
+    expect(await tab.page.locator("tbody tr").count()).toBe(2);
+    await tab.look("zone down, doctor");
+    await tab.press("Show all 33");
+    await tab.sees("1–25 of 33");
   });
 
   test("every page works on a phone while another node is killed", async () => {

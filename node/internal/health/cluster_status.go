@@ -3,6 +3,7 @@ package health
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -36,6 +37,9 @@ func (c *Collector) Node(ctx context.Context, id wire.NodeID) adminapi.ProcessSt
 		return c.local.Status()
 	}
 	s, err := peer.Call[adminapi.ProcessStatus](ctx, c.visit, id, route.MethodStatus, nil)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = fmt.Errorf("node %s has not responded in time", id)
+	}
 	if err != nil {
 		known, _ := c.local.Table().NodeOrEdge(id)
 		return adminapi.ProcessStatus{

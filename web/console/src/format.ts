@@ -41,3 +41,11 @@ export const jsonText = (value: unknown): string =>
 
 /** Orders names so that n2 precedes n10. */
 export const byName = new Intl.Collator("en", { numeric: true }).compare;
+
+/** Lists names, or the first few of many. */
+export function names(all: string[]): string {
+  const sorted = all.toSorted(byName);
+  return all.length > 4
+    ? `${sorted.slice(0, 3).join(", ")} and ${all.length - 3} more`
+    : sorted.join(", ");
+}

@@ -34,3 +34,36 @@ export function largeStatus(real: Status): Status {
   shards[10]!.replicas![1]!.out_of_service = true;
   return { ...real, healthy: false, nodes, shards };
 }
+
+/** Deals the nodes of a large status to three zones, and takes zone "b" down. */
+export function withZoneDown(large: Status): Status {
+  const nodes = large.nodes.map((node, i): Node => {
+    const zone = ["a", "b", "c"][i % 3]!;
+    const state = zone === "b" ? "down" : "up";
+    const up = state === "up";
+    return { ...node, zone, state, up, leads: up ? 15 : 0, link_faults: [] };
+  });
+  const shards = large.shards.map((shard, i): Shard => {
+    const voters = [0, 1, 2].map((step) => nodes[(i + step) % 99]!);
+    const running = voters.filter((n) => n.up).map((n) => n.id);
+    return {
+      ...shard,
+      voters: voters.map((n) => n.id),
+      leader: running[0],
+      target: undefined,
+      healthy: false,
+      replicas: running.map((node) => ({ node, applied: 5000, lag: 0 })),
+    };
+  });
+  const down = nodes.filter((n) => !n.up);
+  return {
+    ...large,
+    nodes,
+    shards,
+    warnings: down.map((n) => `visit node ${n.id}: context deadline exceeded`),
+    summary: [
+      'zone "b" is down with all its 33 nodes (n2: visit node n2: context deadline exceeded)',
+      '1000 shards (1, 2, 3 and 997 more) still work, without the replicas on all 33 nodes of zone "b"',
+    ],
+  };
+}

@@ -1,4 +1,5 @@
-import { time } from "../format.js";
+import { useState } from "react";
+import { count, time } from "../format.js";
 import { useQuery } from "../query.js";
 import { Card } from "../ui/card.js";
 import { Badge, Loaded } from "../ui/notice.js";
@@ -20,18 +21,35 @@ interface Finding {
   advice?: string;
 }
 
-/** The findings of "quorate doctor". */
+/** The findings of "quorate doctor". Those of a large cluster are grouped by cause and zone at first. */
 export function Doctor() {
-  const query = useQuery<{ findings: Finding[] }>("/v1/cluster/doctor", {
-    body: {},
-    every: 60_000,
-  });
+  const query = useQuery<{ findings: Finding[]; summary?: Finding[] }>(
+    "/v1/cluster/doctor",
+    {
+      body: {},
+      every: 60_000,
+    },
+  );
+  const [all, setAll] = useState(false);
+  const { findings = [], summary = findings } = query.data ?? {};
   return (
-    <Card title="Findings" help={query.at && `Checked at ${time(query.at)}.`}>
+    <Card
+      title="Findings"
+      help={query.at && `Checked at ${time(query.at)}.`}
+      actions={
+        summary.length < findings.length && (
+          <button onClick={() => setAll(!all)}>
+            {all ? "Group by cause" : `Show all ${count(findings.length)}`}
+          </button>
+        )
+      }
+    >
       <Loaded query={query}>
-        {({ findings }) => (
+        {() => (
           <Table
-            rows={worstFirst(findings, (f) => ({ tone: tones[f.level] }))}
+            rows={worstFirst(all ? findings : summary, (f) => ({
+              tone: tones[f.level],
+            }))}
             empty="No findings."
             columns={{
               Result: (f) => <Badge tone={tones[f.level]}>{f.level}</Badge>,

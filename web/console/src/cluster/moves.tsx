@@ -1,5 +1,5 @@
 import type { Api } from "../api.js";
-import { bytes, count } from "../format.js";
+import { bytes, count, names } from "../format.js";
 import { Card } from "../ui/card.js";
 import { Table } from "../ui/table.js";
 import type { Shard, Status } from "./status.js";
@@ -39,14 +39,15 @@ function progress(shard: Shard): [step: number, text: string] {
 
 /** The shards that are moving, and what draining nodes have left. */
 export function Moves({ status: { nodes, shards } }: { status: Status }) {
-  const drains = nodes
-    .filter((n) => n.state === "draining")
-    .map(
-      (n) =>
-        `Replicas left on draining node ${n.id}: ${shards.filter((s) => s.voters.includes(n.id)).length}.`,
-    );
+  const draining = nodes.filter((n) => n.state === "draining").map((n) => n.id);
+  const left = shards
+    .flatMap((s) => s.voters)
+    .filter((id) => draining.includes(id));
+  const drains =
+    draining.length > 0 &&
+    `Replicas left on draining ${draining.length > 1 ? "nodes" : "node"} ${names(draining)}: ${count(left.length)}.`;
   return (
-    <Card title="Moves" help={drains.join(" ")}>
+    <Card title="Moves" help={drains}>
       <Table
         rows={shards.filter((s) => s.target)}
         empty="No shard is moving."

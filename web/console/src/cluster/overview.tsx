@@ -8,12 +8,14 @@ import { Table } from "../ui/table.js";
 import { Moves, work } from "./moves.js";
 import { Placement, ShardMap, Topology } from "./pictures.js";
 import {
+  maxDetailedNodes,
   nodeState,
   useStatus,
   worstFirst,
   type Node,
   type Status,
 } from "./status.js";
+import { Zones } from "./zones.js";
 
 const maxWarnings = 5;
 
@@ -23,7 +25,8 @@ export function Overview() {
   return (
     <Loaded query={query}>
       {(status) => {
-        const { shards, edges = [], warnings = [] } = status;
+        const { shards, edges = [] } = status;
+        const warnings = status.summary ?? status.warnings ?? [];
         const nodes = [...status.nodes, ...edges].sort((a, b) =>
           byName(a.id, b.id),
         );
@@ -53,6 +56,9 @@ export function Overview() {
                   `And ${warnings.length - maxWarnings} more. `}
                 <a href={link("doctor")}>See what to do</a>
               </Notice>
+            )}
+            {nodes.length > maxDetailedNodes && nodes.some((n) => n.zone) && (
+              <Zones status={status} />
             )}
             <div className="columns">
               <Topology nodes={nodes} edges={edges} />

@@ -1,7 +1,8 @@
-import { count } from "../format.js";
+import { byName, count } from "../format.js";
 import { Card } from "../ui/card.js";
 import { Badge } from "../ui/notice.js";
 import {
+  maxDetailedNodes,
   nodeState,
   replicaFault,
   shardState,
@@ -9,14 +10,25 @@ import {
   type Shard,
 } from "./status.js";
 
-/** Above this many nodes, only faulty links are drawn, and only nodes with a problem are named. */
-const maxDetailedNodes = 12;
+/** More labels than this would overlap on a large ring. */
+const maxLabels = 8;
 
-/** The nodes on a ring, with the links between them. Edge nodes are squares. */
+const shorten = (name: string) =>
+  name.length > 12 ? `…${name.slice(-11)}` : name;
+const anchor = (dx: number) =>
+  dx > 0.2 ? "start" : dx < -0.2 ? "end" : "middle";
+
+/**
+ * The nodes on a ring, with the links between them. Edge nodes are squares. A large ring is sorted by
+ * zone and has only the faulty links. It names the nodes with a problem if those are few, or else the zones.
+ */
 export function Topology({ nodes, edges }: { nodes: Node[]; edges: Node[] }) {
   const detailed = nodes.length <= maxDetailedNodes;
   const radius = Math.min(18, 260 / nodes.length);
-  const points = nodes.map((node, i) => {
+  const ring = detailed
+    ? nodes
+    : nodes.toSorted((a, b) => byName(a.zone ?? "", b.zone ?? ""));
+  const points = ring.map((node, i) => {
     const angle = (2 * Math.PI * i) / nodes.length;
     const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
     return {
@@ -42,6 +54,19 @@ export function Topology({ nodes, edges }: { nodes: Node[]; edges: Node[] }) {
     }),
   );
   const faulty = links.filter((l) => l.state !== "direct");
+  const troubled = new Set([
+    ...nodes.filter((n) => nodeState(n).tone !== "good"),
+    ...faulty.flatMap((l) => [l.a.node, l.b.node]),
+  ]);
+  const few = troubled.size <= maxLabels;
+  const zones = [...new Set(nodes.flatMap((n) => n.zone ?? []))];
+  const zoneLabels =
+    detailed || (few && troubled.size > 0) || zones.length > maxLabels
+      ? []
+      : zones.map((zone) => {
+          const arc = points.filter((p) => p.node.zone === zone);
+          return { zone, ...arc[Math.floor(arc.length / 2)]! };
+        });
   return (
     <Card
       title="Links"
@@ -52,7 +77,7 @@ export function Topology({ nodes, edges }: { nodes: Node[]; edges: Node[] }) {
       }
     >
       <svg
-        className="topology"
+        className={detailed ? "topology" : "topology dense"}
         viewBox="-250 -132 500 264"
         role="img"
         aria-label={`${nodes.length} nodes, ${faulty.length} faulty links. ${faulty
@@ -74,10 +99,7 @@ export function Topology({ nodes, edges }: { nodes: Node[]; edges: Node[] }) {
         ))}
         {points.map(({ node, x, y, dx, dy }) => {
           const { text, tone } = nodeState(node);
-          const named =
-            detailed ||
-            tone !== "good" ||
-            faulty.some((l) => l.a.node === node || l.b.node === node);
+          const named = detailed || (few && troubled.has(node));
           return (
             <g
               key={node.id}
@@ -100,14 +122,24 @@ export function Topology({ nodes, edges }: { nodes: Node[]; edges: Node[] }) {
                 <text
                   x={dx * (radius + 9)}
                   y={dy * (radius + 12)}
-                  textAnchor={dx > 0.2 ? "start" : dx < -0.2 ? "end" : "middle"}
+                  textAnchor={anchor(dx)}
                 >
-                  {node.id.length > 12 ? `…${node.id.slice(-11)}` : node.id}
+                  {shorten(node.id)}
                 </text>
               )}
             </g>
           );
         })}
+        {zoneLabels.map(({ zone, x, y, dx, dy }) => (
+          <text
+            key={zone}
+            x={x + dx * (radius + 9)}
+            y={y + dy * (radius + 12)}
+            textAnchor={anchor(dx)}
+          >
+            {shorten(zone)}
+          </text>
+        ))}
       </svg>
       <p className="legend">
         {["direct", "relayed", "cut"].map((state) => (
@@ -126,7 +158,6 @@ export function Topology({ nodes, edges }: { nodes: Node[]; edges: Node[] }) {
 /** One tile for each shard, coloured by its state. */
 export function ShardMap({ shards }: { shards: Shard[] }) {
   const detailed = shards.length <= 12;
-  const states = shards.map(shardState);
   return (
     <Card title="Shards and leaders" help="In the order of their slots.">
       <div className={detailed ? "tiles" : "tiles dense"}>
@@ -148,16 +179,22 @@ export function ShardMap({ shards }: { shards: Shard[] }) {
           ))}
       </div>
       <p className="legend">
-        {[...new Map(states.map((s) => [s.text, s.tone]))].map(
+        <ShardCounts shards={shards} />
+      </p>
+    </Card>
+  );
+}
+
+/** How many shards are in each state. */
+export function ShardCounts({ shards }: { shards: Shard[] }) {
+  const states = shards.map(shardState);
+  return [...new Map(states.map((s) => [s.text, s.tone]))].map(
           ([text, tone]) => (
             <Badge key={text} tone={tone}>
               {count(states.filter((s) => s.text === text).length)} {text}
             </Badge>
           ),
-        )}
-      </p>
-    </Card>
-  );
+        );
 }
 
 /** The slots of which a node has replicas. Those that it leads are solid. */

@@ -6,6 +6,7 @@ import { Field, useFilter } from "../ui/form.js";
 import { Badge, Loaded } from "../ui/notice.js";
 import { Table } from "../ui/table.js";
 import { Moves } from "./moves.js";
+import { ShardCounts } from "./pictures.js";
 import { replicaFault, shardState, useStatus, worstFirst } from "./status.js";
 
 /** All shards, their moves, and the settings that cause those. */
@@ -17,7 +18,7 @@ export function Shards() {
         {(status) => (
           <>
             <Moves status={status} />
-            <Card title="All shards" actions={filter}>
+            <Card title="All shards" help={<ShardCounts shards={status.shards} />} actions={filter}>
               <Table
                 rows={worstFirst(
                   status.shards.filter((s) =>

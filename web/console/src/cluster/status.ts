@@ -7,10 +7,12 @@ export interface Status {
   healthy: boolean;
   seen_from: string;
   warnings?: string[];
+  /** The warnings and the unhealthy nodes and shards, grouped by cause and zone. */
+  summary?: string[];
   nodes: Node[];
   edges?: Node[];
   shards: Shard[];
-  meta: { leader?: string };
+  meta: { leader?: string; voters?: string[] };
 }
 
 /** A storage node or an edge node. */
@@ -52,6 +54,9 @@ export interface Shard {
     | null;
   load: { bytes: number; commands: number };
 }
+
+/** Above this many nodes, the overview shows zones, and not every node and link. */
+export const maxDetailedNodes = 12;
 
 /** Polls the status of the cluster. */
 export const useStatus = (): Query<Status> =>

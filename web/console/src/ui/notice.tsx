@@ -1,5 +1,5 @@
 import { createContext, useContext, type ReactNode } from "react";
-import { time } from "../format.js";
+import { names, time } from "../format.js";
 import type { Query } from "../query.js";
 
 /** The colour of a state. Text always says the same. */
@@ -38,9 +38,7 @@ export function Notice({
 export function Missing({ nodes }: { nodes?: string[] }) {
   return (
     nodes && (
-      <Notice tone="warn">
-        Incomplete: no answer from {nodes.join(", ")}.
-      </Notice>
+      <Notice tone="warn">Incomplete: no answer from {names(nodes)}.</Notice>
     )
   );
 }
