@@ -55,7 +55,7 @@ func (m *Manager) Shed(n int, force bool) int {
 
 // Advertise tells all native clients of the edges, so that they know where to go if this one fails.
 func (m *Manager) Advertise(edges []cluster.Node) {
-	nodes := m.serving(edges)
+	nodes := m.failoverList(m.opts.Self, edges)
 	for _, s := range m.registry.native() {
 		s.Advertise(nodes)
 	}
@@ -105,14 +105,38 @@ func (m *Manager) Stopping() { m.stopping.Store(true) }
 // nodesFor lists the nodes that an app's clients at a node can connect to.
 func (m *Manager) nodesFor(at wire.NodeID, app wire.AppID) []*pb.NodeInfo {
 	if edges := m.opts.Edges.List(at, app); len(edges) > 0 {
-		return m.serving(edges)
+		return m.failoverList(at, edges)
 	}
-	return m.serving(m.opts.Table().Nodes())
+	return m.failoverList(at, m.opts.Table().Nodes())
+}
+
+func (m *Manager) failoverList(at wire.NodeID, all []cluster.Node) []*pb.NodeInfo {
+	own, _ := m.opts.Table().NodeOrEdge(at)
+	return m.serving(outsideZone(&own, all))
+}
+
+// outsideZone leaves out the other nodes of a node's zone, if two more zones can take its clients.
+// Clients try the list in random order, and each node that has failed with theirs would cost a timeout.
+func outsideZone(own *cluster.Node, all []cluster.Node) []cluster.Node {
+	zones := map[string]bool{}
+	for i := range all {
+		if all[i].Zone != own.Zone && servesClients(&all[i]) {
+			zones[all[i].Zone] = true
+		}
+	}
+	if own.Zone == "" || len(zones) < 2 {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(n cluster.Node) bool { return n.Zone == own.Zone && n.ID != own.ID })
+}
+
+func servesClients(n *cluster.Node) bool {
+	return n.State == cluster.NodeJoined && n.Addresses.HTTP != ""
 }
 
 func (m *Manager) serving(all []cluster.Node) (nodes []*pb.NodeInfo) {
 	for i := range all {
-		if n := &all[i]; n.State == cluster.NodeJoined && n.Addresses.HTTP != "" {
+		if n := &all[i]; servesClients(n) {
 			nodes = append(nodes, m.nodeInfo(n))
 		}
 	}
