@@ -25,6 +25,8 @@ const (
 	lifeZones = 3
 	// Each user sends once in busyInterval around a failure, and otherwise once in calmInterval.
 	busyInterval, calmInterval = time.Second, 5 * time.Second
+	// pollInterval is that of the command line.
+	pollInterval = 250 * time.Millisecond
 	// maxPause is the longest that a send or a delivery may take, whatever happens.
 	maxPause = 5 * time.Second
 	// maxCheck bounds the status and the doctor while a zone hangs.
@@ -132,7 +134,18 @@ func (o *operator) step(what string, limit time.Duration, do func()) {
 	o.found.took(what, time.Since(began), limit)
 	stop()
 	o.chat.awaitDeliveries()
-	o.found.took("… slowest send or delivery", slowest(o.chat.sends()[first:]), maxPause)
+	o.pauses("… slowest send or delivery", o.chat.sends()[first:])
+}
+
+// pauses reports the slowest message, and logs what was slow about it.
+func (o *operator) pauses(what string, sends []send) {
+	o.t.Helper()
+	longest := slowest(sends)
+	o.found.took(what, longest, maxPause)
+	if i := slices.IndexFunc(sends, func(s send) bool { return slowest([]send{s}) == longest }); longest > time.Second {
+		s := sends[i]
+		o.t.Logf("%s: sent at %s, acknowledged after %v, delivered after %v", what, s.began.UTC().Format("04:05.000"), s.acked.Sub(s.began), s.delivered.Sub(s.began))
+	}
 }
 
 func slowest(sends []send) (longest time.Duration) {
@@ -142,12 +155,16 @@ func slowest(sends []send) (longest time.Duration) {
 	return longest
 }
 
-// ask sends a request once, to the node that stays longest.
+// ask sends a request to the node that stays longest, until that is available.
 func (o *operator) ask(wish cluster.Wish) (p cluster.Progress) {
 	o.t.Helper()
-	if code := o.nodes[len(o.nodes)-1].operate(http.MethodPost, "/v1/cluster/work", wish, &p); code != http.StatusOK && code != http.StatusServiceUnavailable {
-		o.t.Fatalf("%+v: HTTP %d", wish, code)
-	}
+	o.await("the admin API is available", time.Minute, func() bool {
+		code := o.nodes[len(o.nodes)-1].operate(http.MethodPost, "/v1/cluster/work", wish, &p)
+		if code != http.StatusOK && code != http.StatusServiceUnavailable {
+			o.t.Fatalf("%+v: HTTP %d", wish, code)
+		}
+		return code == http.StatusOK
+	})
 	return p
 }
 
@@ -156,7 +173,7 @@ func (o *operator) request(wish cluster.Wish) {
 	o.t.Helper()
 	deadline := time.Now().Add(5 * time.Minute)
 	for p := o.ask(wish); !p.Done; p = o.ask(wish) {
-		if time.Sleep(time.Second); time.Now().After(deadline) {
+		if time.Sleep(pollInterval); time.Now().After(deadline) {
 			o.t.Fatalf("%+v is not done: %+v", wish, p)
 		}
 	}
@@ -197,7 +214,7 @@ func (o *operator) zoneOfMetaLeader() string {
 }
 
 // loseZone fails the zone of the meta leader with a third of the users, and brings it back.
-func (o *operator) loseZone(how string, fail, recover func(...*machine)) {
+func (o *operator) loseZone(how string, fail, restore func(...*machine)) {
 	o.t.Helper()
 	zone := o.zoneOfMetaLeader()
 	first, stop := len(o.chat.sends()), o.chat.run(busyInterval)
@@ -219,11 +236,11 @@ func (o *operator) loseZone(how string, fail, recover func(...*machine)) {
 			elsewhere = append(elsewhere, s)
 		}
 	}
-	o.found.took("The meta leader's zone "+how+": slowest send or delivery", slowest(elsewhere), maxPause)
-	o.found.took("… from or to users who were connected in that zone", slowest(there), maxPause)
+	o.pauses("The meta leader's zone "+how+": slowest send or delivery", elsewhere)
+	o.pauses("… from or to users who were connected in that zone", there)
 	o.checkDiagnosis(zone)
 	o.step("… it returns, until the leaders are even", time.Minute, func() {
-		recover(o.inZone(zone)...)
+		restore(o.inZone(zone)...)
 		o.awaitHealth()
 		o.request(cluster.Wish{Do: cluster.Rebalance})
 	})
