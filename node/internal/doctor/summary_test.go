@@ -50,7 +50,7 @@ func largeCluster(change func(i int, n *adminapi.ProcessStatus, v *Vitals)) *exa
 func TestSummaries(t *testing.T) {
 	hang := func(n *adminapi.ProcessStatus, hangs bool) {
 		if hangs {
-			n.Up, n.Error = false, fmt.Sprintf("visit node %s: context deadline exceeded", n.ID)
+			n.Up, n.Error = false, fmt.Sprintf("node %s has not responded in time", n.ID)
 		}
 	}
 	cut := func(i int, n *adminapi.ProcessStatus, isCut func(a, b int) bool) {

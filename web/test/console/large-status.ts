@@ -60,9 +60,9 @@ export function withZoneDown(large: Status): Status {
     ...large,
     nodes,
     shards,
-    warnings: down.map((n) => `visit node ${n.id}: context deadline exceeded`),
+    warnings: down.map((n) => `node ${n.id} has not responded in time`),
     summary: [
-      'zone "b" is down with all its 33 nodes (n2: visit node n2: context deadline exceeded)',
+      'zone "b" is down with all its 33 nodes (n2: node n2 has not responded in time)',
       '1000 shards (1, 2, 3 and 997 more) still work, without the replicas on all 33 nodes of zone "b"',
     ],
   };
