@@ -25,6 +25,8 @@ const (
 	lifeZones = 3
 	// Each user sends once in busyInterval around a failure, and otherwise once in calmInterval.
 	busyInterval, calmInterval = time.Second, 5 * time.Second
+	// processStart is how long a real process takes to start, which a simulated one does at once.
+	processStart = time.Second
 	// pollInterval is that of the command line.
 	pollInterval = 250 * time.Millisecond
 	// maxPause is the longest that a send or a delivery may take, whatever happens.
@@ -116,6 +118,7 @@ func live(t *testing.T, nodes, users int, report string) {
 	o.step("Restart all nodes in turn", time.Duration(nodes)*6*time.Second, func() {
 		for _, m := range w.nodes {
 			w.stop(m)
+			time.Sleep(processStart)
 			w.start(m)
 			o.awaitHealth()
 		}
