@@ -176,7 +176,7 @@ func failZone(t *testing.T, processes *e2e.Cluster, c *chat, found *findings) {
 	t.Helper()
 	const (
 		maxCommand = 8 * time.Second // a command also has to find a node that responds
-		maxLines   = 30
+		maxCauses  = 3               // the zone, its shards, and maybe those that still elect a leader
 	)
 	signal := func(s syscall.Signal) {
 		for i := 0; i < processNodes; i += lifeZones {
@@ -190,9 +190,9 @@ func failZone(t *testing.T, processes *e2e.Cluster, c *chat, found *findings) {
 			found.took(fmt.Sprintf("A zone is %s: `quorate %s`", how, command), time.Since(began), maxCommand)
 			t.Logf("$ quorate %s\n%s%v", command, out, err)
 			exit, _ := errors.AsType[*exec.ExitError](err)
-			lines := strings.Count(out, "\n")
-			found.add("… its lines, which name the zone", strconv.Itoa(lines), fmt.Sprint("at most ", maxLines),
-				exit != nil && exit.ExitCode() == 1 && lines <= maxLines && strings.Contains(out, `zone "z1" is down`))
+			causes := strings.Count("\n"+out, "\nproblem ") + strings.Count(out, "\nwarning: ")
+			found.add("… problems that it prints, one of which is the zone", strconv.Itoa(causes), fmt.Sprint("at most ", maxCauses),
+				exit != nil && exit.ExitCode() == 1 && causes <= maxCauses && strings.Contains(out, `zone "z1" is down`))
 		}
 	}
 	first, stop := len(c.sends()), c.run(2*time.Second)
