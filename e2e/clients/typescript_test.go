@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 )
 
@@ -15,19 +16,23 @@ var _ = register(language{
 	name: "typescript", title: "TypeScript",
 	missing: func() error { return needFile(esbuild) },
 	command: func(t *testing.T, ca string) *exec.Cmd {
-		return nodeCommand(ca, bundle(t, "drivers/node.ts", "--platform=node", "--target=node20"))
+		return nodeCommand(ca, bundle(t, "drivers/node.ts", forNode...))
 	},
 })
 
-// bundle builds a program of web/test with the client's source, and returns its path.
+// forNode are the flags of a bundle for Node.js with the client's source.
+var forNode = []string{
+	"--platform=node", "--target=node20", "--alias:@quorate/client=../../web/client/src/index.ts",
+	"--alias:@quorate/client/key-value=../../web/client/src/key-value-store.ts",
+}
+
+// bundle builds a program of web/test, and returns its path.
 func bundle(t *testing.T, entry string, flags ...string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "bundle.cjs")
-	flags = append(flags, "../../web/test/"+entry, "--bundle", "--format=cjs", "--outfile="+path,
-		"--alias:@quorate/client=../../web/client/src/index.ts",
-		"--alias:@quorate/client/key-value=../../web/client/src/key-value-store.ts")
+	flags = append(slices.Clip(flags), "../../web/test/"+entry, "--bundle", "--format=cjs", "--outfile="+path)
 	if out, err := exec.Command(esbuild, flags...).CombinedOutput(); err != nil {
-		t.Fatalf("bundle %s: %v\n%s", entry, err, out)
+		t.Errorf("bundle %s: %v\n%s", entry, err, out)
 	}
 	return path
 }

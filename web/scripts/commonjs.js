@@ -16,7 +16,10 @@ const outdir = "dist/cjs";
 const included = process.argv.slice(2);
 
 rmSync(outdir, { recursive: true, force: true });
-const files = readdirSync("dist", { recursive: true });
+// The entry point for mini programs is a bundle of its own.
+const files = readdirSync("dist", { recursive: true }).filter(
+  (file) => !file.startsWith("miniprogram"),
+);
 
 // Each module stays a file, so that all entry points share one copy of it.
 const keepImports = {

@@ -28,7 +28,7 @@ import { newConversationId } from "./ids.js";
 import { Link, type CallOptions } from "./link.js";
 import type { MessageStream } from "./message-stream.js";
 import { MessageWatch } from "./message-watch.js";
-import type { Options, Transport } from "./options.js";
+import type { Fetch, Options, Transport } from "./options.js";
 import {
   abortable,
   backoff,
@@ -75,11 +75,18 @@ export interface ClientEvents {
 /** Signs in, and resolves when a node has agreed. Without a signal it gives up after 30 s. */
 export async function connect(
   options: Options,
+  call?: CallOptions,
+): Promise<Client> {
+  return signedIn(new Client(options), call);
+}
+
+/** Waits for a new client's sign-in, and closes the client if that fails. */
+export async function signedIn(
+  client: Client,
   { signal }: CallOptions = {},
 ): Promise<Client> {
   if (!signal)
-    return withTimeout(30_000, (signal) => connect(options, { signal }));
-  const client = new Client(options);
+    return withTimeout(30_000, (signal) => signedIn(client, { signal }));
   try {
     await client.ready({ signal });
   } catch (error) {
@@ -94,6 +101,9 @@ export async function connect(
  * node is lost. Calls wait meanwhile, and a command is carried out once however often it is sent.
  */
 export class Client extends Emitter<ClientEvents> {
+  /** The option `fetch`. */
+  readonly fetch?: Fetch;
+
   readonly #link: Link;
   readonly #following: Following;
   readonly #messages: MessageWatch;
@@ -117,6 +127,7 @@ export class Client extends Emitter<ClientEvents> {
     super();
     this.#silenceMillis = options.silenceMillis ?? 10_000;
     this.#token = options.token;
+    this.fetch = options.fetch;
     this.#link = new Link(options.maxPending ?? 16_384, (error) =>
       this.emit("refused", error),
     );

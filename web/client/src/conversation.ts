@@ -3,6 +3,7 @@ import { draftOf, text, typingType, type Draft } from "./content.js";
 import type { FileSource } from "./file-source.js";
 import {
   download,
+  downloadTo,
   fileLinks,
   upload,
   type TransferOptions,
@@ -103,6 +104,15 @@ export class Conversation {
   /** Downloads a file. It resumes after a lost connection or node. */
   download(fileId: string, options?: TransferOptions): Promise<Blob> {
     return download(this, fileId, options);
+  }
+
+  /** Like `download`, without a `Blob`: it passes each part to `write`, in order and once, and waits for it. */
+  downloadTo(
+    fileId: string,
+    write: (bytes: Uint8Array<ArrayBuffer>) => unknown,
+    options?: TransferOptions,
+  ): Promise<void> {
+    return downloadTo(this, fileId, write, options);
   }
 
   /** Replaces a message's content. It fails with `conflict` if the message was edited since it was read. */

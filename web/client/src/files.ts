@@ -10,6 +10,7 @@ import { readPart, requireFile, type FileContent } from "./file-source.js";
 import type { Element, FileLinks } from "./gen/quorate_pb.js";
 import { randomHex } from "./ids.js";
 import type { CallOptions } from "./link.js";
+import type { Fetch, FetchResponse } from "./options.js";
 import { backoff, sleep } from "./pause.js";
 
 /** How often in a row a transfer may fail without progress, although the session works. */
@@ -47,7 +48,7 @@ export async function upload(
     size: BigInt(file.size),
     contentType: file.type,
   };
-  for (const retry = new Retry(signal); ;) {
+  for (const retry = new Retry(conversation, signal); ;) {
     const to = await conversation.call("beginUpload", header, { signal });
     let stored = Number(to.received);
     onProgress?.(stored, file.size);
@@ -57,14 +58,8 @@ export async function upload(
       const url = `${conversation.client.httpBase}${to.url}?offset=${stored}`;
       // React Native on Android sends no body without a type.
       const headers = { "Content-Type": "application/octet-stream" };
-      if (
-        !(await retry.fetch(
-          url,
-          { method: "PUT", headers, body },
-          body.byteLength,
-        ))
-      )
-        break;
+      const init = { method: "PUT" as const, headers, body };
+      if (!(await retry.fetch(url, init, body.byteLength, bytesOf))) break;
       stored += body.byteLength;
       onProgress?.(stored, file.size);
     }
@@ -94,11 +89,68 @@ export async function fileLinks(
 export async function download(
   conversation: Conversation,
   fileId: string,
-  { onProgress, signal }: TransferOptions = {},
+  options?: TransferOptions,
 ): Promise<Blob> {
   const parts: Blob[] = [];
+  await downloadParts(
+    conversation,
+    fileId,
+    blobOf,
+    (part, skip) => {
+      if (skip > 0) parts.length = 0;
+      parts.push(part);
+    },
+    options,
+  );
+  // The type is the node's, not the uploader's: an object URL of HTML or SVG would run as the app's page.
+  return new Blob(parts, {
+    type: parts[0]?.type.replace("image/svg+xml", "application/octet-stream"),
+  });
+}
+
+/** See `Conversation.downloadTo`. */
+export function downloadTo(
+  conversation: Conversation,
+  fileId: string,
+  write: (bytes: Uint8Array<ArrayBuffer>) => unknown,
+  options?: TransferOptions,
+): Promise<void> {
+  return downloadParts(
+    conversation,
+    fileId,
+    bytesOf,
+    ({ buffer }, skip) => write(new Uint8Array(buffer, skip)),
+    options,
+  );
+}
+
+/** Reads the body of a response. */
+type Read<Body> = (response: FetchResponse) => Promise<Body>;
+
+async function bytesOf(response: FetchResponse) {
+  const buffer = await response.arrayBuffer();
+  return { buffer, size: buffer.byteLength };
+}
+
+/** Before its SDK 57, Expo's `fetch` makes a `Blob` from bytes, which React Native's refuses. */
+function blobOf(response: FetchResponse): Promise<Blob> {
+  return response.blob().catch((error: unknown) => {
+    throw /blobs from|not implemented/i.test(String(error))
+      ? new QuorateError("invalid", "this fetch has no Blob: use downloadTo")
+      : error;
+  });
+}
+
+/** Passes each part to `take`, with the number of its first bytes that were passed before. */
+async function downloadParts<Body extends { size: number }>(
+  conversation: Conversation,
+  fileId: string,
+  read: Read<Body>,
+  take: (part: Body, skip: number) => unknown,
+  { onProgress, signal }: TransferOptions = {},
+): Promise<void> {
   let received = 0;
-  for (const retry = new Retry(signal); ;) {
+  for (const retry = new Retry(conversation, signal); ;) {
     const { links, skipped } = await fileLinks(conversation, [fileId], {
       signal,
     });
@@ -111,21 +163,14 @@ export async function download(
       const headers = {
         Range: `bytes=${received}-${received + rangeBytes - 1}`,
       };
-      const part = await retry.fetch(file.url, { headers }, rangeBytes);
+      const part = await retry.fetch(file.url, { headers }, rangeBytes, read);
       if (!part) break;
-      if (part.size === size) parts.length = received = 0; // a proxy may ignore the range
-      parts.push(part);
-      received += part.size;
+      const skip = part.size === size ? received : 0; // a proxy may ignore the range
+      await take(part, skip);
+      received += part.size - skip;
       onProgress?.(received, size);
     }
-    // The type is the node's, not the uploader's: an object URL of HTML or SVG would run as the app's page.
-    if (received >= size)
-      return new Blob(parts, {
-        type: parts[0]?.type.replace(
-          "image/svg+xml",
-          "application/octet-stream",
-        ),
-      });
+    if (received >= size) return;
   }
 }
 
@@ -133,14 +178,19 @@ export async function download(
 class Retry {
   #failures = 0;
 
-  constructor(readonly signal?: AbortSignal) {}
+  constructor(
+    readonly conversation: Conversation,
+    readonly signal?: AbortSignal,
+  ) {}
 
   /** Returns the response's body. If a new link or another node may help, it pauses and returns undefined. */
-  async fetch(
+  async fetch<Body extends { size: number }>(
     url: string,
-    init: RequestInit,
+    init: Parameters<Fetch>[1],
     bytes: number,
-  ): Promise<Blob | undefined> {
+    read: Read<Body>,
+  ): Promise<Body | undefined> {
+    const fetch: Fetch = this.conversation.client.fetch ?? globalThis.fetch;
     const request = new AbortController();
     const abort = () => request.abort();
     const timer = setTimeout(abort, stallMillis + bytes / slowestBytesPerMilli);
@@ -150,17 +200,20 @@ class Retry {
     try {
       const response = await fetch(url, { ...init, signal: request.signal });
       if (response.ok) {
-        const body = await response.blob();
+        const body = await read(response);
         if (body.size === 0) throw new Error("the response is empty");
         this.#failures = 0;
         return body;
       }
       error = await refusalOf(response);
     } catch (cause) {
-      error = new QuorateError(
-        "unavailable",
-        `transfer a file: ${String(cause)}`,
-      );
+      error =
+        cause instanceof QuorateError
+          ? cause
+          : new QuorateError(
+              "unavailable",
+              `transfer a file: ${String(cause)}`,
+            );
     } finally {
       clearTimeout(timer);
       this.signal?.removeEventListener("abort", abort);
@@ -174,7 +227,7 @@ class Retry {
 }
 
 /** Converts the refusal of a node, or of a proxy before it. */
-async function refusalOf(response: Response): Promise<QuorateError> {
+async function refusalOf(response: FetchResponse): Promise<QuorateError> {
   const body = (await response.json().catch(() => null)) as {
     code?: string;
     error?: string;

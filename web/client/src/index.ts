@@ -32,7 +32,13 @@ export { LiveRoom } from "./live-room.js";
 export { LocalTimeline } from "./local-timeline.js";
 export { MemoryStore } from "./memory-store.js";
 export type { MessageBatch, MessageStream } from "./message-stream.js";
-export type { Options, Socket, Transport } from "./options.js";
+export type {
+  Fetch,
+  FetchResponse,
+  Options,
+  Socket,
+  Transport,
+} from "./options.js";
 export { Outbox, type Attachment } from "./outbox.js";
 export { ownedStore } from "./owned-store.js";
 export { People } from "./people.js";

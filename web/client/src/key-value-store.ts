@@ -2,9 +2,6 @@ import { asError } from "./errors.js";
 import { decodeRecord, encodeRecord } from "./record-text.js";
 import type { Store, Tables } from "./store.js";
 
-/** Android cannot read a row above 2 MB, and a character takes up to three bytes. */
-const maxCacheLength = 600_000;
-
 /** Strings by key, as in React Native's AsyncStorage. Methods may be synchronous. Writing one key must be atomic. */
 export interface KeyValueStorage {
   getItem(
@@ -29,19 +26,25 @@ export class KeyValueStore implements Store {
   /** Begins every key. As a key of its own, it marks a `clear` in progress. */
   readonly #prefix: string;
   readonly #onDamaged: (error: Error) => void;
+  readonly #maxCacheLength: number;
   #mayBeClearing = true;
 
   /**
    * @param name Give each app and user their own. Other keys of the storage are left alone.
    * @param options `onDamaged` is told of a record that cannot be decoded, which then counts as missing. Default: `console.warn`.
+   * Cached messages and chats are cut to `maxValueBytes`. Default: 1,800,000, since Android cannot read a row above 2 MB.
    */
   constructor(
     private readonly storage: KeyValueStorage,
     name: string,
-    options: { onDamaged?: (error: Error) => void } = {},
+    options: {
+      onDamaged?: (error: Error) => void;
+      maxValueBytes?: number;
+    } = {},
   ) {
     this.#prefix = `quorate/${encodeURIComponent(name)}/`;
     this.#onDamaged = options.onDamaged ?? ((error) => console.warn(error));
+    this.#maxCacheLength = (options.maxValueBytes ?? 1_800_000) / 3; // a character takes up to three bytes
   }
 
   get<T extends keyof Tables>(
@@ -67,7 +70,7 @@ export class KeyValueStore implements Store {
     key: string,
     record: Tables[T],
   ): Promise<void> {
-    const text = encodeToFit(record);
+    const text = encodeToFit(record, this.#maxCacheLength);
     await this.#run(() => this.storage.setItem(this.#key(table, key), text));
   }
 
@@ -133,19 +136,25 @@ export class KeyValueStore implements Store {
 }
 
 /** Encodes a record. Of cached messages or chats that are too large for one value, it keeps the newer ones. */
-function encodeToFit(record: Tables[keyof Tables]): string {
+function encodeToFit(record: Tables[keyof Tables], maxLength: number): string {
   const text = encodeRecord(record);
-  if (text.length <= maxCacheLength) return text;
+  if (text.length <= maxLength) return text;
   if ("messages" in record && record.messages.length > 1)
-    return encodeToFit({
-      ...record,
-      messages: record.messages.slice(record.messages.length >> 1),
-      more: true,
-    });
+    return encodeToFit(
+      {
+        ...record,
+        messages: record.messages.slice(record.messages.length >> 1),
+        more: true,
+      },
+      maxLength,
+    );
   if ("chats" in record && record.chats.length > 1)
-    return encodeToFit({
-      ...record,
-      chats: record.chats.slice(0, record.chats.length >> 1),
-    });
+    return encodeToFit(
+      {
+        ...record,
+        chats: record.chats.slice(0, record.chats.length >> 1),
+      },
+      maxLength,
+    );
   return text;
 }

@@ -16,6 +16,27 @@ export interface Socket {
   ): void;
 }
 
+/** What the client uses of an HTTP response. */
+export interface FetchResponse {
+  readonly ok: boolean;
+  readonly status: number;
+  readonly headers: { get(name: string): string | null };
+  json(): Promise<unknown>;
+  arrayBuffer(): Promise<ArrayBuffer>;
+  blob(): Promise<Blob>;
+}
+
+/** What the client uses of `fetch`. */
+export type Fetch = (
+  url: string,
+  init: {
+    method?: "PUT";
+    headers: Record<string, string>;
+    body?: Uint8Array<ArrayBuffer>;
+    signal?: AbortSignal;
+  },
+) => Promise<FetchResponse>;
+
 /** What carries a session. */
 export type Transport = "webtransport" | "websocket";
 
@@ -41,6 +62,8 @@ export interface Options {
   will?: { conversation: string; body: Uint8Array; contentType?: string };
   /** Default: the platform's. Node 20 has none: give that of the package `ws`. */
   WebSocket?: new (url: string, protocol: string) => Socket;
+  /** Uploads and downloads files. Default: the platform's. */
+  fetch?: Fetch;
   /**
    * Whether to try WebTransport beside WebSocket. The one that opens first is used. By default it is
    * tried at servers with TLS and without a path of their own, unless `WebSocket` is given.

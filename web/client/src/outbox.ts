@@ -45,7 +45,7 @@ export class Outbox extends Live {
   #lastMillis = 0;
   /** What is on its way, and ends that. */
   readonly #sending = new Map<Unsent, AbortController>();
-  /** For each conversation: resolves when its latest message has been passed to the client, or has failed. */
+  /** For each conversation: resolves when its latest message is acknowledged or has failed. Concurrent sends could overtake each other in a failover. */
   readonly #queues = new Map<string, Promise<unknown>>();
   /** Bytes by `clientId`. */
   readonly #uploaded = new Map<string, number>();
@@ -228,20 +228,19 @@ export class Outbox extends Live {
     const sending = new AbortController();
     const { signal } = sending;
     this.#sending.set(item, sending);
-    const started = new Deferred<undefined>();
-    const earlier = this.#enqueue(conversation, started.promise);
+    const done = new Deferred<undefined>();
+    const earlier = this.#enqueue(conversation, done.promise);
     try {
       if (earlier) await abortable(earlier, signal);
       const elements = item.files
         ? [...(await this.#upload(item, signal)), ...(draft.elements ?? [])]
         : draft.elements;
-      const call = this.client.call(
+      const sent = await this.client.call(
         "sendMessage",
         { ...draft, elements, conversation, clientId },
         { signal },
       );
-      started.resolve(undefined);
-      const sent = await call;
+      done.resolve(undefined);
       this.#drop(clientId);
       await this.attempt(deleteUnsent(this.store, item));
       return sent;
@@ -249,7 +248,7 @@ export class Outbox extends Live {
       await this.#fail(item, error);
       return undefined;
     } finally {
-      started.resolve(undefined);
+      done.resolve(undefined);
       this.#sending.delete(item);
       this.#uploaded.delete(clientId);
     }
@@ -258,10 +257,10 @@ export class Outbox extends Live {
   /** Puts a message at the end of its conversation's queue, and returns what it must wait for. */
   #enqueue(
     conversation: string,
-    started: Promise<unknown>,
+    done: Promise<unknown>,
   ): Promise<unknown> | undefined {
     const earlier = this.#queues.get(conversation);
-    const mine = Promise.all([earlier, started]).then(() => {
+    const mine = Promise.all([earlier, done]).then(() => {
       if (this.#queues.get(conversation) === mine)
         this.#queues.delete(conversation);
     });

@@ -49,11 +49,9 @@ export class Stream {
     let rest = this.#half + text;
     this.#half = !end && /[\ud800-\udbff]$/.test(rest) ? rest.slice(-1) : "";
     rest = rest.slice(0, rest.length - this.#half.length);
-    const room = new Uint8Array(Math.min(3 * rest.length, maxAppendBytes));
     do {
-      const { read, written } = new TextEncoder().encodeInto(rest, room);
-      const part = rest.slice(0, read);
-      rest = rest.slice(read);
+      const { part, written } = headOf(rest);
+      rest = rest.slice(part.length);
       await this.conversation.call(
         "appendMessage",
         { id: this.id, at: this.#length, text: part, end: end && !rest },
@@ -62,4 +60,18 @@ export class Stream {
       this.#length += written;
     } while (rest);
   }
+}
+
+/** Returns the characters at the start of a text that fit into one request, and their size in UTF-8. */
+function headOf(text: string): { part: string; written: number } {
+  let length = 0;
+  let written = 0;
+  for (const character of text) {
+    const point = character.codePointAt(0)!;
+    const bytes = point < 0x80 ? 1 : point < 0x800 ? 2 : character.length + 2;
+    if (written + bytes > maxAppendBytes) break;
+    length += character.length;
+    written += bytes;
+  }
+  return { part: text.slice(0, length), written };
 }

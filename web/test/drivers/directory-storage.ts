@@ -4,6 +4,7 @@ import {
   readdirSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
@@ -31,6 +32,11 @@ export class DirectoryStorage {
     return readdirSync(this.directory)
       .filter((name) => name.endsWith(".value"))
       .map((name) => decodeURIComponent(path.basename(name, ".value")));
+  }
+
+  /** In bytes. */
+  sizeOf(key: string): number {
+    return statSync(this.#fileOf(key), { throwIfNoEntry: false })?.size ?? 0;
   }
 
   #fileOf(key: string): string {

@@ -53,7 +53,9 @@ class NativeBlob {
         (part) => ArrayBuffer.isView(part) || part instanceof ArrayBuffer,
       )
     )
-      throw new Error("a Blob cannot be made from bytes");
+      throw new Error(
+        "Creating blobs from 'ArrayBuffer' and 'ArrayBufferView' are not supported",
+      );
     this.host = new Blob(
       parts.map((part) => (part instanceof NativeBlob ? part.host : part)),
     );
@@ -116,7 +118,27 @@ async function nativeFetch(url: string, init: RequestInit = {}) {
     status,
     headers,
     json: () => response.json(),
+    arrayBuffer: () => response.arrayBuffer(),
     blob: async () => new NativeBlob([await response.blob()]),
+  };
+}
+
+/** `expo/fetch` of Expo's SDK 54. It takes a view as the body, and passes the response's bytes to React Native's `Blob`. */
+export async function expoFetch(url: string, init: RequestInit = {}) {
+  if (init.body && !ArrayBuffer.isView(init.body))
+    throw new TypeError("Unsupported BodyInit type");
+  const response = await fetch(url, { ...init, signal: undefined });
+  const { ok, status, headers } = response;
+  return {
+    ok,
+    status,
+    headers,
+    json: () => response.json(),
+    arrayBuffer: () => response.arrayBuffer(),
+    blob: async () =>
+      new NativeBlob([
+        (await response.arrayBuffer()) as never,
+      ]) as unknown as Blob,
   };
 }
 

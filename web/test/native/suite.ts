@@ -5,7 +5,7 @@ import type { Cluster } from "../lib/cluster.js";
 import { storageOver } from "../lib/storage.js";
 import { until } from "../lib/until.js";
 import type * as App from "./app.js";
-import { startApp } from "./runtime.js";
+import { expoFetch, startApp } from "./runtime.js";
 
 /** Declares the tests of the client and the hooks in a runtime like React Native's. The last one kills a node. */
 export function reactNativeTests(cluster: Cluster): void {
@@ -42,6 +42,24 @@ export function reactNativeTests(cluster: Cluster): void {
       store: new app.KeyValueStore(storageOver(disk), user),
     };
   }
+
+  test("files go through Expo's fetch, whose Blob does not work", async () => {
+    let requests = 0;
+    const { app, client } = start("elke", {
+      fetch: (url, init) => (requests++, expoFetch(url, init)),
+    });
+    const { id } = await client.call("createConversation", {});
+    const chat = client.conversation(id);
+    const content = "0123456".repeat(160_000);
+    const element = await chat.upload(app.blobOf(content), { name: "a.txt" });
+    await chat.send({ elements: [element] });
+    const { fileId } = element.what.value as Media;
+    const parts: Uint8Array[] = [];
+    await chat.downloadTo(fileId, (bytes) => parts.push(bytes));
+    expect(Buffer.concat(parts).toString() === content).toBe(true);
+    await expect(chat.download(fileId)).rejects.toThrow("use downloadTo");
+    expect(requests).toBe(5); // two parts each way, and no retry
+  });
 
   test("the app restarts offline with its messages, and sends a file after the next restart", async () => {
     const first = start("rita");
