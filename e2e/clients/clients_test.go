@@ -104,7 +104,7 @@ func TestClients(t *testing.T) {
 			break
 		}
 		s.cluster.Restart(fault.node)
-		s.awaitHealthy(t, fault.node)
+		s.cluster.AwaitHealthy(fault.node, s.tls)
 	}
 	if len(talkers) > 0 {
 		t.Run("checkers", func(t *testing.T) { load.judge(t) })

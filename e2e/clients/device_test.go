@@ -21,7 +21,7 @@ import (
 
 // pushService is the app's webhook for push notifications.
 type pushService struct {
-	notified sync.Map // the push tokens
+	latest sync.Map // by push token: all tokens of the latest request that had it
 }
 
 func startPushService(t *testing.T, cluster *e2e.Cluster) *pushService {
@@ -32,8 +32,12 @@ func startPushService(t *testing.T, cluster *e2e.Cluster) *pushService {
 			Data struct{ Devices []struct{ Token string } }
 		}
 		_ = json.NewDecoder(r.Body).Decode(&push) // a node may be killed while it posts
+		var tokens []string
 		for _, device := range push.Data.Devices {
-			service.notified.Store(device.Token, true)
+			tokens = append(tokens, device.Token)
+		}
+		for _, token := range tokens {
+			service.latest.Store(token, tokens)
 		}
 	}))
 	t.Cleanup(server.Close)
@@ -43,9 +47,11 @@ func startPushService(t *testing.T, cluster *e2e.Cluster) *pushService {
 	return service
 }
 
-func (p *pushService) hasNotified(token string) bool {
-	_, ok := p.notified.Load(token)
-	return ok
+// notifiedWith returns the push tokens of the latest request that had a token.
+func (p *pushService) notifiedWith(token string) []string {
+	found, _ := p.latest.Load(token)
+	tokens, _ := found.([]string)
+	return tokens
 }
 
 // push has two devices in the background register. One removes its push token again.
@@ -55,14 +61,19 @@ func push(t *testing.T, a *actor) step {
 	for _, device := range []*actor{a, tablet} {
 		device.do(t, command{Op: "foreground", On: false})
 	}
-	return inRound(0, func(t *testing.T) {
-		a.do(t, command{Op: "setPush", Text: a.name})
-		tablet.do(t, command{Op: "setPush", Text: tablet.name})
-		tablet.do(t, command{Op: "removePush"})
-		a.say(t, "wake up", "")
-		eventually(t, true, func() bool { return a.suite.pushes.hasNotified(a.name) })
-		equal(t, false, a.suite.pushes.hasNotified(tablet.name)) // it would have been in the same request
-	})
+	return func(t *testing.T, round int) {
+		if round == 0 {
+			tablet.do(t, command{Op: "setPush", Text: tablet.name})
+			a.do(t, command{Op: "setPush", Text: a.name})
+			tablet.do(t, command{Op: "removePush"})
+		}
+		if isLast(round) { // a change of push tokens can take 10 s to apply
+			eventually(t, []string{a.name}, func() []string {
+				a.say(t, "wake up", "")
+				return a.suite.pushes.notifiedWith(a.name)
+			})
+		}
+	}
 }
 
 // background puts an app into the background before each fault. A driver's process is also suspended, as by a phone.

@@ -3,15 +3,8 @@
 package clients
 
 import (
-	"bytes"
 	"crypto/tls"
-	"crypto/x509"
-	"net/http"
-	"os"
-	"path/filepath"
-	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 
 	"github.com/quorate/quorate/client"
@@ -33,53 +26,18 @@ type suite struct {
 func startSuite(t *testing.T) *suite {
 	t.Helper()
 	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort, "--app-setting", "session.expire=on", "--app-setting", `push.notice={"alert":"news"}`)
-	s := &suite{t: t, cluster: cluster, ca: filepath.Join(filepath.Dir(cluster.Nodes[0].Dir), "ca.crt"), pushes: startPushService(t, cluster)}
-	pem, err := os.ReadFile(s.ca)
-	must(t, err)
-	s.tls = &tls.Config{RootCAs: x509.NewCertPool()}
-	equal(t, true, s.tls.RootCAs.AppendCertsFromPEM(pem))
-
-	// "quorate dev" itself serves WebSocket only without TLS.
-	for _, n := range cluster.Nodes {
-		path := filepath.Join(n.Dir, "quorate.toml")
-		config, err := os.ReadFile(path)
-		must(t, err)
-		must(t, os.WriteFile(path, bytes.Replace(config, []byte("plain_clients = true"), []byte("plain_clients = false"), 1), 0o600))
-		must(t, syscall.Kill(n.PID, syscall.SIGKILL))
-	}
-	for i := range cluster.Nodes {
-		cluster.Restart(i)
-	}
-	for i := range cluster.Nodes {
-		s.awaitHealthy(t, i)
-	}
+	s := &suite{t: t, cluster: cluster, ca: cluster.CA(), pushes: startPushService(t, cluster)}
+	s.tls = cluster.UseTLS()
 	return s
 }
 
-func (s *suite) url(node int) string {
-	return strings.Replace(s.cluster.HTTP(node), "http:", "https:", 1)
-}
-
 // liveURL returns a node that is up, for a client that starts during a fault.
-func (s *suite) liveURL() string { return s.url(int(s.down.Load()+1) % len(s.cluster.Nodes)) }
-
-func (s *suite) awaitHealthy(t *testing.T, node int) {
-	t.Helper()
-	web := http.Client{Transport: &http.Transport{TLSClientConfig: s.tls.Clone(), DisableKeepAlives: true}, Timeout: stepTimeout()}
-	eventually(t, true, func() bool {
-		response, err := web.Get(s.url(node) + "/healthz")
-		if err != nil {
-			return false
-		}
-		_ = response.Body.Close()
-		return response.StatusCode == http.StatusOK
-	})
-}
+func (s *suite) liveURL() string { return s.cluster.HTTP(int(s.down.Load()+1) % len(s.cluster.Nodes)) }
 
 // options are those of a Go client that is not under test.
 func (s *suite) options(user wire.UserID) client.Options {
 	return client.Options{
-		Servers: []string{s.url(2), s.url(1)}, TLS: s.tls, App: wire.AppID(s.cluster.App.ID), Key: s.cluster.App.Key, User: user,
+		Servers: []string{s.cluster.HTTP(2), s.cluster.HTTP(1)}, TLS: s.tls, App: wire.AppID(s.cluster.App.ID), Key: s.cluster.App.Key, User: user,
 	}
 }
 
@@ -114,7 +72,7 @@ func (s *suite) newActor(t *testing.T, l language, d driver, peer *client.Client
 	info, err := peer.Create(t.Context(), client.NewConversation{Members: []wire.UserID{wire.UserID(name)}, Join: client.InvitedJoins})
 	must(t, err)
 	a := &actor{suite: s, language: l, driver: d, name: name, peer: peer, talk: peer.Conversation(info.ID), login: login{
-		Server: s.url(0), // it must learn the other nodes
+		Server: s.cluster.HTTP(0), // it must learn the other nodes
 		CA:     s.ca, App: wire.AppID(s.cluster.App.ID), Key: s.cluster.App.Key, User: wire.UserID(name), LifeSeconds: 3600,
 	}}
 	a.do(t, command{Op: "connect"})

@@ -132,10 +132,10 @@ async function bytesOf(response: FetchResponse) {
   return { buffer, size: buffer.byteLength };
 }
 
-/** Before its SDK 57, Expo's `fetch` makes a `Blob` from bytes, which React Native's refuses. */
+/** Up to its SDK 55, Expo's `fetch` makes a `Blob` from bytes, which React Native's refuses. */
 function blobOf(response: FetchResponse): Promise<Blob> {
   return response.blob().catch((error: unknown) => {
-    throw /blobs from|not implemented/i.test(String(error))
+    throw /Creating blobs from/.test(String(error))
       ? new QuorateError("invalid", "this fetch has no Blob: use downloadTo")
       : error;
   });

@@ -1,4 +1,4 @@
-// The examples of docs/guides/client-ts.md after the first, and what lets them run in a row.
+// A tour of the TypeScript client, which docs/guides/client-ts.md links to. A test compares its output with the comments.
 import {
   ChatList,
   EndReason,

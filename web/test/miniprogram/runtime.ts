@@ -77,6 +77,12 @@ export class Runtime {
     return module.exports as Exports;
   }
 
+  /** Ends the program without telling it. */
+  stop(): void {
+    for (const timer of this.#timers.values()) clearTimeout(timer);
+    for (const socket of this.phone.sockets) socket.removeAllListeners().on("error", () => {}).terminate();
+  }
+
   /** A timer is a number. */
   #keep(timer: NodeJS.Timeout): number {
     this.#timers.set(++this.#lastTimer, timer);
