@@ -80,7 +80,11 @@ export class Runtime {
   /** Ends the program without telling it. */
   stop(): void {
     for (const timer of this.#timers.values()) clearTimeout(timer);
-    for (const socket of this.phone.sockets) socket.removeAllListeners().on("error", () => {}).terminate();
+    for (const socket of this.phone.sockets)
+      socket
+        .removeAllListeners()
+        .on("error", () => {})
+        .terminate();
   }
 
   /** A timer is a number. */
