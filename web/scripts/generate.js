@@ -39,7 +39,8 @@ writeFileSync(
         throw new Error(
           "a string of the descriptor has a space, which is the separator",
         );
-      return `fileDesc(/*@__PURE__*/ unpackSchema('${JSON.stringify(tree)}', ${JSON.stringify(strings.join(" "))})`;
+      const text = strings.join(" ").replaceAll(" .quorate.v1.", " .");
+      return `fileDesc(/*@__PURE__*/ unpackSchema('${JSON.stringify(tree)}', ${JSON.stringify(text)})`;
     }),
 );
 

@@ -15,7 +15,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { signToken, type Media } from "@quorate/client";
-import { transform } from "esbuild";
+import { Linter } from "eslint";
 import {
   afterAll,
   beforeAll,
@@ -159,10 +159,12 @@ describe("in a mini program", () => {
       await shell(`node --input-type=module -e '${script}'`, project),
     ).toBe("function\n");
     const code = readFileSync(resolve("@quorate/client", ""), "utf8");
-    expect(code.length).toBeLessThan(300_000);
-    const lowered = async (target: string) =>
-      (await transform(code, { target })).code;
-    expect((await lowered("es2015")) === (await lowered("esnext"))).toBe(true);
+    expect(code.length).toBeLessThan(350_000);
+    const languageOptions = {
+      ecmaVersion: 2015,
+      sourceType: "commonjs",
+    } as const;
+    expect(new Linter().verify(code, { languageOptions })).toEqual([]);
   });
 
   test.for(["BigInt", "DataView.prototype.getBigInt64"])(

@@ -9,7 +9,8 @@ type Tree = (number | "" | Tree)[];
 
 /** Restores the protocol's descriptor, in base64, from the form in which scripts/generate.js embeds it. */
 export function unpackSchema(tree: string, strings: string): string {
-  const left = strings.split(" ").reverse();
+  // The names of types come without their package.
+  const left = strings.replace(/ \./g, " .quorate.v1.").split(" ").reverse();
   const writer = new BinaryWriter();
   const write = (fields: Tree, siblings: { last: number }) => {
     const children = { last: 0 };

@@ -5,7 +5,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { mkdtempSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import type * as Entry from "../../client/src/miniprogram/index.js";
+import type * as Entry from "@quorate/client/miniprogram";
 import { Runtime } from "../miniprogram/runtime.js";
 import type * as Actors from "./actor.js";
 import { serve } from "./serve.js";

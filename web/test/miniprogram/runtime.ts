@@ -18,7 +18,7 @@ export class Runtime {
   constructor(
     options: PhoneOptions,
     private readonly resolve: (name: string, from: string) => string,
-    log = (line: string) => void this.logged.push(line),
+    log: (line: string) => unknown = (line) => this.logged.push(line),
   ) {
     const write = (...values: unknown[]) => log(values.map(String).join(" "));
     const clear = (id: number) => {

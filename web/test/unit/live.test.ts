@@ -6,6 +6,7 @@ import {
   Outbox,
   People,
   Timeline,
+  codeOf,
   textOf,
   type Draft,
   type LogEntrySchema,
@@ -297,7 +298,7 @@ test("a message that has waited a day for a node is not sent again", async () =>
   expect(outbox.unsent).toMatchObject([{ failure: { code: "too_old" } }]);
 });
 
-test("the next outbox sends what is left, in order and before anything new", async () => {
+test("the next outbox sends what is left, one at a time and before anything new", async () => {
   const store = new MemoryStore();
   const offline = new Outbox(fakeClient().client, store);
   void offline.send("tea", "a");
@@ -306,19 +307,33 @@ test("the next outbox sends what is left, in order and before anything new", asy
   const { client, node } = await signedIn();
   const outbox = new Outbox(client, store);
   void outbox.send("tea", "c");
-  const requests = await node.take();
+  let flushed = false;
+  void outbox.flush().then(() => (flushed = true));
   const [a, b] = offline.unsent;
-  expect(requests.map(({ op }) => op.value)).toMatchObject([
-    { clientId: a?.clientId },
-    { clientId: b?.clientId },
-    {},
-  ]);
-  await node.answer(requests[0]!, { case: "sent", value: {} });
-  await node.refuse(requests[1]!, codes.forbidden);
-  await node.answer(requests[2]!, { case: "sent", value: {} });
+  const next = async (fields: object) => {
+    const requests = await node.take();
+    expect(requests.map(({ op }) => op.value)).toMatchObject([fields]);
+    expect(flushed).toBe(false);
+    return requests[0]!;
+  };
+  const sent = { case: "sent", value: {} } as const;
+  await node.answer(await next({ clientId: a?.clientId }), sent);
+  await node.refuse(await next({ clientId: b?.clientId }), codes.forbidden);
+  await node.answer(await next({}), sent);
+  expect(flushed).toBe(true);
   expect(await store.all("unsent")).toMatchObject([
     { clientId: b?.clientId, failure: { code: "forbidden" } },
   ]);
+});
+
+test("flush fails when the client ends", async () => {
+  const { client } = fakeClient();
+  const outbox = new Outbox(client, new MemoryStore());
+  void outbox.send("tea", "a");
+  const failure = outbox.flush().catch(codeOf);
+  await pass();
+  await client.close();
+  expect(await failure).toBe("closed");
 });
 
 test("a message that the cluster may have forgotten is not sent again", async () => {
