@@ -7,7 +7,7 @@ export function encodeUtf8(text: string): Uint8Array<ArrayBuffer> {
   );
 }
 
-/** Decodes UTF-8 like `TextDecoder`, for platforms that have none. Malformed bytes become U+FFFD, or throw if `fatal`. */
+/** Decodes UTF-8 like `TextDecoder`, but keeps a leading U+FEFF. Malformed bytes become U+FFFD, or throw if `fatal`. */
 export function decodeUtf8(bytes: Uint8Array, fatal = false): string {
   const parts: string[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -34,5 +34,5 @@ export function decodeUtf8(bytes: Uint8Array, fatal = false): string {
     }
     parts.push(String.fromCodePoint(point));
   }
-  return parts.join("").replace(/^\ufeff/, "");
+  return parts.join("");
 }

@@ -74,7 +74,7 @@ test("the fallback decodes UTF-8 as TextDecoder does", () => {
     0x41, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbb, 0xbf, 0xc1, 0xc2, 0xe0, 0xed,
     0xef, 0xf0, 0xf4, 0xf5,
   ];
-  const decoder = new TextDecoder();
+  const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   const wrong = [];
   for (let n = 0; n < 16 ** 4; n++) {
     const bytes = Uint8Array.from(
