@@ -28,7 +28,8 @@
     <junit-core classpath="${newest.protobuf}:${toString:maven.test.classpath}" excludes="FirebaseTest.kt"/>
   </target>
 
-  <!-- R8 shrinks the tests together with the client and its libraries, like an app. It reads the client's rules from the jar. -->
+  <!-- R8 shrinks the tests together with the client and its libraries, like an app. It reads the client's rules from the jar.
+       It accepts only letters, digits, spaces and hyphens in the names of tests. -->
   <target name="r8">
     <property name="tools" value="${junit:junit:jar}:${org.hamcrest:hamcrest-core:jar}:${com.google.code.gson:gson:jar}"/>
     <!-- These tests use reflection. -->

@@ -20,7 +20,7 @@ class ChatResumeTest {
         list.state.first { it.current }
     }
 
-    @Test fun `a list resumes with its cursor and peers, and keeps its pages`() = withNode {
+    @Test fun `a list resumes with its cursor and peers and keeps its pages`() = withNode {
         val list = listing()
         push { setChats(change("2", direct(2, "z", "x")).addGone("y").addGone("w")) }
         launch { next().answer { setChats(ChatPage.newBuilder().addAllChats(direct(1, "x", "w", "v")).setNext("v")) } }
@@ -34,7 +34,7 @@ class ChatResumeTest {
         assertEquals(listOf("z", "x", "v") to true, state.chats.map { it.peer } to state.more)
     }
 
-    @Test fun `a new list gets a reset, even if the connection is lost before it`() = withNode {
+    @Test fun `a new list gets a reset even if the connection is lost before it`() = withNode {
         val client = client()
         listing(client)
         ChatList(client)
@@ -44,7 +44,7 @@ class ChatResumeTest {
         assertEquals("", next().watchChats.resume)
     }
 
-    @Test fun `a list does not resume without a cursor, or with more peers than a request holds`() {
+    @Test fun `a list does not resume without a cursor or with more peers than a request holds`() {
         fun many(count: Int, digits: Int) = direct(1, *Array(count) { "$it".padStart(digits, '0') })
         for (last in listOf(change(""), change("2", many(1001, 1)), change("2", many(300, 60)))) {
             val resume = ChatResume()

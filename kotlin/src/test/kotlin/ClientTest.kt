@@ -30,7 +30,7 @@ import kotlin.random.Random
 import quorate.v1.Error as WireError
 
 class ClientTest {
-    @Test fun `a retry has the same idempotency key, and a transient message has no retry`() = withNode {
+    @Test fun `a retry has the same idempotency key and a transient message has no retry`() = withNode {
         val talk = client().conversation("c")
         val failure = async { assertCode(Code.MUTED) { talk.send("once") } }
         val first = next()
@@ -56,7 +56,7 @@ class ClientTest {
         last.join()
     }
 
-    @Test fun `reads ask for what the client has seen, unless they are strong`() = withNode {
+    @Test fun `reads ask for what the client has seen unless they are strong`() = withNode {
         val talk = client().conversation("c")
         val calls = launch {
             talk.send("a")
@@ -68,7 +68,7 @@ class ClientTest {
         calls.join()
     }
 
-    @Test fun `a new session gets the room, the watches and the background state`() = withNode {
+    @Test fun `a new session gets the room the watches and the background state`() = withNode {
         val client = client()
         launch { repeat(4) { next().answer() } }
         client.setForeground(false)
@@ -92,7 +92,7 @@ class ClientTest {
         assertCode(Code.INVALID) { Client(Options(listOf("localhost:7400"), "app") { "" }) }
     }
 
-    @Test fun `a silent address leaves time for the host's next one`() = withNode {
+    @Test fun `a silent address leaves time for the next one of its host`() = withNode {
         val client = Client(Options(listOf("ws://localhost"), "app", attemptMillis = 9000) { awaitCancellation() })
         client.close()
         assertEquals(3000, client.http.connectTimeoutMillis)
@@ -133,12 +133,12 @@ class ClientTest {
         assertCode(Code.CLOSED) { stream.append("next") }
     }
 
-    @Test fun `a silent node is left, and another user's token ends the client`() = withNode {
+    @Test fun `a silent node is left and a token of another user ends the client`() = withNode {
         val client = client(silenceMillis = 40) { if (hellos.isEmpty()) "tom" else "eve" }
         assertCode(Code.UNAUTHENTICATED) { client.devices() }
     }
 
-    @Test fun `a token is refreshed within its session, and the result signs in again`() = withNode {
+    @Test fun `a token is refreshed within its session and the result signs in again`() = withNode {
         expiresMillis = now()
         val client = client { if (hellos.isEmpty()) "tom" else "fresh" }
         val refresh = next().answer { setRefreshed(Refreshed.newBuilder().setSessionToken("session").setExpiresMillis(600_000)) }
@@ -165,7 +165,7 @@ class ClientTest {
         assertEquals(listOf("https://c.invalid/chat", "https://a.invalid/chat"), servers.order(first, null).map(::httpBaseOf))
     }
 
-    @Test fun `a download resumes, also if a proxy ignores the range`() = withNode {
+    @Test fun `a download resumes also if a proxy ignores the range`() = withNode {
         val content = Random(1).nextBytes(700_000)
         val ranges = CopyOnWriteArrayList<String?>()
         files = {
@@ -178,7 +178,7 @@ class ClientTest {
         assertEquals(listOf("bytes=0-", "bytes=262144-"), ranges)
     }
 
-    @Test fun `an upload resumes, and is not finished if the file has grown`() = withNode {
+    @Test fun `an upload resumes and is not finished if the file has grown`() = withNode {
         val parts = CopyOnWriteArrayList<String>()
         files = {
             parts += "${it.path} ${it.body.readUtf8()}"

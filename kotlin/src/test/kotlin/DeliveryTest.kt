@@ -51,7 +51,7 @@ class DeliveryTest {
         assertEquals("你好", timeline.state.first { it.messages[0].text != "" }.messages[0].text)
     }
 
-    @Test fun `a message disappears with its quotes, without word from the cluster`() = withNode {
+    @Test fun `a message disappears with its quotes without word from the cluster`() = withNode {
         val timeline = timeline(message(2).setReply(Reply.newBuilder().setSeq(1).setQuote("secret")), message(1).setDisappearsMillis(now() + 300))
         assertEquals("", timeline.state.first { it.messages.size == 1 }.messages[0].reply.quote)
     }
@@ -66,7 +66,7 @@ class DeliveryTest {
         }
     }
 
-    @Test fun `a timeline drops its oldest messages, and is read again after an erasure`() = withNode {
+    @Test fun `a timeline drops its oldest messages and is read again after an erasure`() = withNode {
         val timeline = timeline(message(1))
         push { addLogs(batch(1, 1100)) }
         val full = timeline.state.first { it.messages.last().seq == 1100L }

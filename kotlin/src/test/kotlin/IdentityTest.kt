@@ -33,12 +33,12 @@ class IdentityTest {
         outbox.flush()
     }
 
-    @Test fun `another app's store is refused offline`() = withNode {
+    @Test fun `the store of another app is refused offline`() = withNode {
         store.put(OWNER_KEY, "other tom".toByteArray())
         for (user in listOf("tom", "")) assertCode(Code.INVALID) { client(store, user = user) { error("offline") }.ready() }
     }
 
-    @Test fun `only the token's own subject is read`() {
+    @Test fun `only the top-level subject of a token is read`() {
         val subjects = mapOf(
             """{"act":{"sub":"eve"},"aud":["sub","}"], "sub" : "tom","x":{"sub":"eve"}}""" to "tom",
             """{"sub":"\u5f20三\/\"\\u0041"}""" to "张三/\"\\u0041",

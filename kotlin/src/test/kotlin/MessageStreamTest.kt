@@ -36,7 +36,7 @@ class MessageStreamTest {
         return opening.await() to number
     }
 
-    @Test fun `a stream resumes from the last received cursor, and a cancelled reader loses nothing`() = withNode {
+    @Test fun `a stream resumes from the last received cursor and a cancelled reader loses nothing`() = withNode {
         val (stream, first) = open()
         launch(start = CoroutineStart.UNDISPATCHED) { stream.next() }.cancelAndJoin()
         event(first, "1", bytes = 1)
@@ -62,7 +62,7 @@ class MessageStreamTest {
         assertEquals("next", stream.next().cursor)
     }
 
-    @Test fun `a client has one stream, which ends with it`() = withNode {
+    @Test fun `a client has one stream which ends with it`() = withNode {
         val client = client()
         val (first, number) = open(client)
         assertCode(Code.EXISTS) { client.messages() }
@@ -76,7 +76,7 @@ class MessageStreamTest {
         assertCode(Code.CLOSED) { second.next() }
     }
 
-    @Test fun `a bad cursor, an older node or a low format level fails the opening`() = withNode {
+    @Test fun `a bad cursor an older node or a low format level fails the opening`() = withNode {
         val client = client()
         fun refusal(code: Code) = WireError.newBuilder().setCode(code.ordinal)
         val cases = listOf(

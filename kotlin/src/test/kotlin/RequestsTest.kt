@@ -10,7 +10,7 @@ class RequestsTest {
         .filter { RequestType::class.java.isAssignableFrom(it.returnType) }
         .map { it.invoke(Requests) as RequestType<*, *> }
 
-    @Test fun `every request of the protocol is in the table, with its own fields`() {
+    @Test fun `every request of the protocol is in the table with its own fields`() {
         assertEquals(OpCase.entries.toSet() - OpCase.OP_NOT_SET, types.map { it.op }.toSet())
         for (type in types) {
             val fields = type.newBuilder().build().javaClass

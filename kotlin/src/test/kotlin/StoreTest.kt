@@ -28,7 +28,7 @@ class StoreTest {
         }
     }
 
-    @Test fun `clear deletes half-written records, and no foreign file`() {
+    @Test fun `clear deletes half-written records and no foreign file`() {
         store.put("key", ByteArray(0))
         folder.newFile("write1.record.tmp")
         folder.newFile("photo.jpg")
@@ -38,7 +38,7 @@ class StoreTest {
         assertThrows(IllegalArgumentException::class.java) { store.get("a/b") }
     }
 
-    @Test fun `an old message in format 1 waits for a retry, and a damaged one is reported`() = withNode {
+    @Test fun `an old message in format 1 waits for a retry and a damaged one is reported`() = withNode {
         File(folder.root, "unsent-01.record").writeBytes("01881657290a0b0a016312026869520269641001".hexToByteArray())
         File(folder.root, "unsent-02.record").writeText("damaged")
         val outbox = client(store).outbox
@@ -51,7 +51,7 @@ class StoreTest {
         assertEquals(ownerKeys, store.keys().sorted())
     }
 
-    @Test fun `a damaged owner record is repaired from its copy, and two end the client`() = withNode {
+    @Test fun `a damaged owner record is repaired from its copy and two end the client`() = withNode {
         val tom = client(store)
         tom.outbox.send("c", "kept")
         next()
@@ -70,14 +70,14 @@ class StoreTest {
         assertEquals(3, store.keys().size)
     }
 
-    @Test fun `a damaged timeline is reported to a later collector, and deleted`() = withNode {
+    @Test fun `a damaged timeline is reported to a later collector and deleted`() = withNode {
         File(folder.root, "timeline-1.record").writeText("damaged")
         val client = client(store)
         while ("timeline-1" in store.keys()) yield()
         assertTrue("timeline-1" in client.events.filterIsInstance<Event.Failed>().first().error.message)
     }
 
-    @Test fun `refused, discarded and changed messages do not hold up the rest`() = withNode {
+    @Test fun `refused discarded and changed messages do not hold up the rest`() = withNode {
         val file = folder.newFile()
         val online = CompletableDeferred<String>()
         val client = client(store) { online.await() }
@@ -94,7 +94,7 @@ class StoreTest {
         assertEquals(listOf(Code.MUTED, Code.INVALID), client(store).outbox.unsent.first { it.isNotEmpty() }.map { it.failure?.code })
     }
 
-    @Test fun `a retry uploads the files again, because uploads expire`() = withNode {
+    @Test fun `a retry uploads the files again because uploads expire`() = withNode {
         val outbox = client(store).outbox
         val queued = outbox.send("c", files = listOf(folder.newFile()))
         val keys = List(2) {

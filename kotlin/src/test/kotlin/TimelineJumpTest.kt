@@ -53,7 +53,7 @@ class TimelineJumpTest {
         state.first { shown -> shown.messages.map { it.seq.toInt() } == seqs.toList() && shown.moreNewer == moreNewer }
     }
 
-    @Test fun `it opens at a message, pages both ways, and then follows the log`() = withTimeline(TimelineTarget.Id("m15")) { timeline ->
+    @Test fun `it opens at a message pages both ways and then follows the log`() = withTimeline(TimelineTarget.Id("m15")) { timeline ->
         timeline.shows(12..17, moreNewer = true)
         stored = 1L..21
         log { message = message(21) }
@@ -67,7 +67,7 @@ class TimelineJumpTest {
         timeline.shows(9..22, moreNewer = false)
     }
 
-    @Test fun `an unknown message is reported, and it opens at the end`() = withTimeline(TimelineTarget.Id("gone")) { timeline ->
+    @Test fun `an unknown message is reported and it opens at the end`() = withTimeline(TimelineTarget.Id("gone")) { timeline ->
         timeline.shows(18..20, moreNewer = false)
         assertEquals(Code.NOT_FOUND, timeline.conversation.client.events.filterIsInstance<Event.Failed>().first().error.code)
         assertCode(Code.NOT_FOUND) { timeline.jumpTo(TimelineTarget.Id("gone")) }
@@ -77,7 +77,7 @@ class TimelineJumpTest {
         timeline.shows(18..20, moreNewer = false)
     }
 
-    @Test fun `it keeps its place after an erasure, and moves on after a clear`() = withTimeline(TimelineTarget.Seq(5)) { timeline ->
+    @Test fun `it keeps its place after an erasure and moves on after a clear`() = withTimeline(TimelineTarget.Seq(5)) { timeline ->
         stored = 4L..20
         log { setRewritten(Rewritten.newBuilder().setUptoSeq(3)) }
         timeline.shows(4..7, moreNewer = true)

@@ -33,7 +33,7 @@ class ViewsTest {
 
     private fun person(user: String) = Person.newBuilder().setUser(user)
 
-    @Test fun `a call stops ringing at its deadline, with lost access, and with the client`() = withNode {
+    @Test fun `a call stops ringing at its deadline with lost access and with the client`() = withNode {
         val client = client()
         val calls = Calls(client)
         next().subscribed()
@@ -49,7 +49,7 @@ class ViewsTest {
 
     private fun CallsState.stateOf(id: String) = byId.getValue(id).getInvitees(0).state
 
-    @Test fun `a user stays watched until the last view lets go, and a refused one can be named again`() = withNode {
+    @Test fun `a user stays watched until the last view lets go and a refused one can be named again`() = withNode {
         val client = client()
         val (first, second) = List(2) { People(client) }
         repeat(2) { assertTrue(next().answer().watchPeople.reportUnwatched) }
@@ -78,7 +78,7 @@ class ViewsTest {
         assertEquals(setOf("ann"), people.state.first { it.size < 2 }.keys)
     }
 
-    @Test fun `a room applies changes, and is read again after an erasure`() = withNode {
+    @Test fun `a room applies changes and is read again after an erasure`() = withNode {
         fun attribute(key: String) = Attribute.newBuilder().setKey(key)
         val client = client()
         val opening = async { LiveRoom.open(client.conversation("c")) }
