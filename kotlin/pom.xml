@@ -92,6 +92,8 @@
                   <file file="../wire/quorate.proto"/>
                   <footer>option java_multiple_files = true;</footer>
                 </concat>
+                <!-- The compiler leaves the classes of renamed tests behind. -->
+                <delete dir="target/test-classes"/>
               </target>
             </configuration>
           </execution>
@@ -209,7 +211,8 @@
   </build>
 
   <profiles>
-    <!-- "make kotlin" repeats the unit tests as apps run the client: after R8, and on the newest protobuf runtime. -->
+    <!-- "make kotlin" repeats the unit tests as apps run the client: after R8 beside Firebase, and on the newest protobuf runtime.
+         R8 and Firebase come from Google's Maven repository, which your settings or mirror must provide. -->
     <profile>
       <id>variants</id>
       <build>
@@ -226,6 +229,12 @@
                 <groupId>com.google.protobuf</groupId>
                 <artifactId>protobuf-javalite</artifactId>
                 <version>4.36.2</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.firebase</groupId>
+                <artifactId>protolite-well-known-types</artifactId>
+                <version>18.0.1</version>
+                <type>aar</type>
               </dependency>
             </dependencies>
             <executions>

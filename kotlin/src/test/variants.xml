@@ -25,7 +25,7 @@
       <restrict><path refid="maven.plugin.classpath"/><name name="*protobuf-javalite-*.jar"/></restrict>
     </pathconvert>
     <fail unless="newest.protobuf" message="the plugin's dependencies lack protobuf-javalite"/>
-    <junit-core classpath="${newest.protobuf}:${toString:maven.test.classpath}" excludes="FirebaseTest.kt"/>
+    <junit-core classpath="${newest.protobuf}:${toString:maven.test.classpath}" excludes=""/>
   </target>
 
   <!-- R8 shrinks the tests together with the client and its libraries, like an app. It reads the client's rules from the jar.
@@ -33,9 +33,13 @@
   <target name="r8">
     <property name="tools" value="${junit:junit:jar}:${org.hamcrest:hamcrest-core:jar}:${com.google.code.gson:gson:jar}"/>
     <!-- These tests use reflection. -->
-    <property name="reflective" value="FirebaseTest*,RequestsTest*,VectorsTest*"/>
+    <property name="reflective" value="RequestsTest*,VectorsTest*"/>
     <delete file="target/r8/tests.jar"/>
     <zip destfile="target/r8/tests.jar"><zipfileset dir="target/test-classes/quorate/client" prefix="quorate/client" excludes="${reflective}"/></zip>
+    <!-- R8 fails, as an Android build does, if a class of Firebase is also in another library. -->
+    <unzip dest="target/r8/firebase">
+      <restrict><path refid="maven.plugin.classpath"/><name name="*protolite-well-known-types-*.aar"/></restrict>
+    </unzip>
     <pathconvert property="libraries" pathsep="${line.separator}">
       <difference>
         <restrict><path refid="maven.test.classpath"/><name name="*.jar"/></restrict>
@@ -53,7 +57,7 @@
       <arg line="--release --classfile --pg-conf src/test/r8.pro --pg-map-output target/r8/mapping.txt --output target/r8/shrunk.jar"/>
       <arg value="--lib"/>
       <arg value="${java.home}"/>
-      <arg line="@target/r8/arguments target/r8/tests.jar"/>
+      <arg line="@target/r8/arguments target/r8/tests.jar target/r8/firebase/classes.jar"/>
       <arg value="${client.jar}"/>
     </java>
     <!-- e2e/clients starts the shrunk scenario driver with this class path. -->
