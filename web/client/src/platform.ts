@@ -1,5 +1,8 @@
 // Supplies what React Native's engine or jsdom may lack. It must run before protobuf loads its descriptors.
-import { configureTextEncoding, getTextEncoding } from "@bufbuild/protobuf/wire";
+import {
+  configureTextEncoding,
+  getTextEncoding,
+} from "@bufbuild/protobuf/wire";
 import { decodeUtf8, encodeUtf8 } from "./utf8.js";
 
 if (typeof TextDecoder === "undefined") {

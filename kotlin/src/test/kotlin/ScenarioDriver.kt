@@ -31,14 +31,14 @@ fun main() {
     val scope = CoroutineScope(Dispatchers.Default)
     System.`in`.reader().forEachLine { line ->
         val command = gson.fromJson(line, Command::class.java)
-        if (command.op == "connect") actors[command.client] = Actor(scope)
-        val actor = actors.getValue(command.client)
+        if (command.op == "connect") actors -= command.client
+        val actor = actors.getOrPut(command.client) { Actor(scope) }
         scope.launch {
             val reply = try {
                 actor.execute(command) + mapOf("node" to actor.client.node, "tokens" to actor.tokens.get())
             } catch (e: QuorateException) {
                 mapOf("error" to e.code.toString(), "text" to e.message)
-            } catch (e: IOException) {
+            } catch (e: Exception) {
                 mapOf("error" to "driver", "text" to e.toString())
             }
             System.out.write((gson.toJson(reply + ("id" to command.id)) + "\n").toByteArray())
