@@ -40,7 +40,7 @@ func main() {
 	flag.Parse()
 	if err := run(*only, *vectors, *seed); err != nil {
 		fmt.Fprintln(os.Stderr, "clientgen:", err)
-		os.Exit(1)
+		os.Exit(1) //nolint:forbidigo // this is main
 	}
 }
 

@@ -168,7 +168,8 @@ func (s *Schema) addField(m *Message, d protoreflect.FieldDescriptor, comments m
 	if f.Kind == MessageKind {
 		f.Message = find(s.Messages, func(m *Message) bool { return m.descriptor == value.Message() })
 		supported = f.Message != nil
-	} else if f.Kind == EnumKind {
+	}
+	if f.Kind == EnumKind {
 		f.Enum = find(s.Enums, func(e *Enum) bool { return "quorate.v1."+e.Name == string(value.Enum().FullName()) })
 		supported = f.Enum != nil
 	}
