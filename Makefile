@@ -23,7 +23,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -206,8 +206,22 @@ kotlin/target/installed: wire/quorate.proto kotlin/pom.xml $(shell find kotlin/s
 kotlin-guide: build kotlin
 	$(GO) test -vet=off -count=1 -tags=e2e -run TestKotlinGuide ./e2e/clients
 
+# The Dart client: format, analysis and unit tests. It needs the Dart SDK, and nothing from pub.dev.
+DART := dart --suppress-analytics
+dart: $(BIN)/vectors.tsv
+	cd client/dart && $(DART) pub get --offline && $(DART) format --output=none --set-exit-if-changed . && \
+	  $(DART) analyze --fatal-infos && $(DART) run --enable-asserts test/all.dart $(abspath $(BIN))/vectors.tsv $(ARGS)
+
+$(BIN)/dart-driver: $(shell find client/dart/lib client/dart/tool)
+	@mkdir -p $(BIN)
+	cd client/dart && $(DART) pub get --offline && $(DART) compile exe -o $(abspath $@) tool/scenario_driver.dart
+
+# The program of the Dart guide, in a new project outside the checkout.
+dart-guide: build $(BIN)/dart-driver
+	$(GO) test -vet=off -count=1 -tags=e2e -run TestDartGuide ./e2e/clients
+
 # One suite of scenarios with the Go, TypeScript and Kotlin clients, while nodes are killed.
-clients: build kotlin web/node_modules/.package-lock.json
+clients: build kotlin web/node_modules/.package-lock.json $(if $(shell command -v dart),$(BIN)/dart-driver)
 	$(GO) test -vet=off -count=1 -tags=e2e -run TestClients ./e2e/clients
 
 # What Compose and Helm render from deploy/, run as plain processes. It needs helm, Docker Compose, ip and user namespaces.
