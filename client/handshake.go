@@ -38,7 +38,7 @@ type handshakes struct {
 
 func newHandshakes(dial Dialer, o Options, overlap bool) *handshakes {
 	return &handshakes{
-		dial: dial, tls: o.TLS, timeout: o.AttemptTimeout, overlap: overlap,
+		dial: dial, tls: withTLSSessions(&o), timeout: o.AttemptTimeout, overlap: overlap,
 		pending: map[Server]context.CancelFunc{}, results: make(chan handshake),
 	}
 }

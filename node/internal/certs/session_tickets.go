@@ -1,0 +1,110 @@
+package certs
+
+import (
+	"crypto"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/binary"
+	"fmt"
+	"sync"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/transport"
+)
+
+const (
+	// ticketDays is the lifetime that crypto/tls gives a ticket.
+	ticketDays = 7
+	// maxTicketKeys bounds the cache of derived keys. It holds every day of 200 ACME names.
+	maxTicketKeys = 2048
+	dayBytes      = 4
+)
+
+// ShareTickets makes conf's TLS 1.3 sessions resumable on every node that presents the same certificate
+// for the name, and after a restart. conf must have its final GetCertificate.
+//
+// A ticket is | day, 4 | encrypted session |, and its key is derived from the day and the certificate's
+// private key. So nothing is distributed, and only a node that can already act as the server can read or
+// forge a ticket. Forward secrecy holds, because a resumed TLS 1.3 session has a new key exchange and
+// early data is refused. A TLS 1.2 ticket contains the session's own secret, so it keeps a random key that
+// never leaves the process.
+func ShareTickets(conf *tls.Config, wall clock.Wall) *tls.Config {
+	t := &tickets{certificate: conf.GetCertificate, wall: wall, keys: map[ticketKeyID]*tls.Config{}}
+	conf.WrapSession, conf.UnwrapSession = t.wrap, t.unwrap
+	return conf
+}
+
+type tickets struct {
+	certificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)
+	wall        clock.Wall
+	local       tls.Config // has the keys for TLS 1.2, which crypto/tls rotates
+
+	mu   sync.Mutex
+	keys map[ticketKeyID]*tls.Config // crypto/tls takes a ticket key only as part of a configuration
+}
+
+type ticketKeyID struct {
+	leaf *x509.Certificate
+	day  uint32
+}
+
+func (t *tickets) today() uint32 { return uint32(t.wall().Unix() / int64(day.Seconds())) } //nolint:gosec // days since 1970
+
+func (t *tickets) wrap(conn tls.ConnectionState, session *tls.SessionState) ([]byte, error) {
+	if conn.Version < tls.VersionTLS13 {
+		return t.local.EncryptTicket(conn, session)
+	}
+	today := t.today()
+	key, err := t.key(conn.ServerName, today)
+	if err != nil {
+		return nil, err
+	}
+	encrypted, err := key.EncryptTicket(conn, session)
+	return append(binary.BigEndian.AppendUint32(nil, today), encrypted...), err
+}
+
+// unwrap returns no session for a ticket that it cannot use, which leads to a full handshake.
+func (t *tickets) unwrap(ticket []byte, conn tls.ConnectionState) (*tls.SessionState, error) {
+	if conn.Version < tls.VersionTLS13 {
+		return t.local.DecryptTicket(ticket, conn)
+	}
+	if len(ticket) < dayBytes {
+		return nil, nil //nolint:nilnil // the contract of UnwrapSession
+	}
+	issued := binary.BigEndian.Uint32(ticket)
+	if age := int64(t.today()) - int64(issued); age < -1 || age > ticketDays { // another node's clock may be ahead
+		return nil, nil //nolint:nilnil // as above
+	}
+	key, err := t.key(conn.ServerName, issued)
+	if err != nil {
+		return nil, err
+	}
+	return key.DecryptTicket(ticket[dayBytes:], conn)
+}
+
+func (t *tickets) key(name string, onDay uint32) (*tls.Config, error) {
+	certificate, err := t.certificate(&tls.ClientHelloInfo{ServerName: name})
+	if err != nil {
+		return nil, err
+	}
+	id := ticketKeyID{certificate.Leaf, onDay}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if key := t.keys[id]; key != nil {
+		return key, nil
+	}
+	signer, _ := certificate.PrivateKey.(crypto.Signer) // Secret refuses nil
+	secret, err := (&transport.KeyPair{Key: signer}).Secret(fmt.Sprint("session tickets of day ", onDay))
+	if err != nil {
+		return nil, err
+	}
+	key := &tls.Config{MinVersion: tls.VersionTLS13}
+	key.SetSessionTicketKeys([][32]byte{secret})
+	if len(t.keys) >= maxTicketKeys {
+		clear(t.keys)
+	}
+	if id.leaf != nil { // without it, two certificates would share a key
+		t.keys[id] = key
+	}
+	return key, nil
+}
