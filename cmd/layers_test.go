@@ -21,6 +21,7 @@ const module = "github.com/quorate/quorate/"
 var layers = map[string]int{
 	"bench":                           22,
 	"bench/internal/chatload":         22,
+	"bench/internal/reconnect":        22,
 	"bench/lean":                      8,
 	"bench/lossy":                     22,
 	"client":                          7,
@@ -85,6 +86,7 @@ var layers = map[string]int{
 	"node/internal/activity":          14,
 	"node/internal/admin":             20,
 	"node/internal/adminapi":          13,
+	"node/internal/admission":         3,
 	"node/internal/appdelete":         16,
 	"node/internal/apps":              10,
 	"node/internal/attachments":       12,

@@ -19,7 +19,10 @@ import (
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/time/rate"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/internal/acme"
+	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/oslimit"
 	"github.com/quorate/quorate/node/internal/proxy"
@@ -34,6 +37,9 @@ type sockets struct {
 	certs  *Certificates
 	public acme.Server
 	logger *slog.Logger
+
+	handshakes *admission.Handshakes
+	resumed    atomic.Uint64 // handshakes that used a session ticket
 
 	tcp     net.Listener
 	proxied net.Listener // nil without proxy.listen
@@ -66,7 +72,7 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 	}
 	s.edge = transport.NewEdge(func(c transport.ClientConn) { (*s.serve.Load())(c) }, opts)
 	s.server = &http.Server{
-		Handler:  proxies.Handler(s.gate),
+		Handler:  s.handshakes.NoteProbes(proxies.Handler(s.gate)),
 		ErrorLog: httpfront.ErrorLog(s.logger),
 	}
 	s.edge.GuardHTTP(s.server)
@@ -80,7 +86,7 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 
 func (s *sockets) serveHTTP(l net.Listener) {
 	if !s.cfg.TLS.PlainClients {
-		l = tls.NewListener(l, s.httpsConfig())
+		l = tls.NewListener(l, s.handshakes.Limit(s.httpsConfig()))
 	}
 	s.served.Go(func() error { return s.server.Serve(l) })
 }
@@ -157,7 +163,7 @@ func (s *sockets) listenQUIC() error {
 		return err
 	}
 	pair := s.certs.ClientFacing()
-	if err := s.edge.ListenQUIC(s.udp, s.tlsConfig(), pair, s.cfg.Node); err != nil {
+	if err := s.edge.ListenQUIC(s.udp, s.handshakes.Limit(s.tlsConfig()), pair, s.cfg.Node); err != nil {
 		return err
 	}
 	receive, send := oslimit.UDPBuffers(s.udp)
@@ -192,7 +198,14 @@ func warnOfBuffers(receive, send int, logger *slog.Logger) {
 
 // tlsConfig presents a name's public certificate, or else the node's own.
 func (s *sockets) tlsConfig() *tls.Config {
-	return s.public.Present(transport.ServerTLS(s.certs.ClientFacing))
+	c := certs.ShareTickets(s.public.Present(transport.ServerTLS(s.certs.ClientFacing)), clock.System)
+	c.VerifyConnection = func(state tls.ConnectionState) error {
+		if state.DidResume {
+			s.resumed.Add(1)
+		}
+		return nil
+	}
+	return c
 }
 
 // httpsConfig is the configuration for HTTPS: the protocols of QUIC are not

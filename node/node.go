@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/internal/activity"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/appdelete"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/audit"
@@ -89,6 +90,7 @@ type Node struct {
 	presence    *presence.Client
 	tracker     *presence.Tracker
 	sessions    *sessions.Manager
+	signIns     *admission.SignIns
 	dispatcher  *operations.Dispatcher
 	limiter     *limits.Limiter
 	files       filestore.Stores

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/node/api"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/internal/admin"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/edges"
@@ -52,13 +53,14 @@ func (n *Node) openEdge(context.Context) error {
 	n.limiter = n.newLimiter()
 	n.links = n.newConnectivity()
 	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Linked)
+	n.signIns = admission.NewSignIns(n.env.Processors)
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
 		Overloaded: n.router.Overloaded, Files: n.newAttachments(),
 	}
-	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, Logger: n.env.Logger})
+	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)
 	n.parts.run("cursors", n.cursors.Run)
 	return nil
@@ -101,7 +103,7 @@ func (n *Node) baseURL(address string) string {
 func (n *Node) newSessions(incarnation string) *sessions.Manager {
 	return sessions.New(sessions.Options{
 		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges, Audit: n.audit, Operators: n.operatorKey,
-		Table: n.tables.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter,
+		Table: n.tables.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter, SignIns: n.signIns,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
 		BaseURL: n.baseURL,
 		Gossip:  n.currentGossip, CollectGarbage: n.env.Collect, Tasks: n.requests, Wall: n.env.Wall, Logger: n.env.Logger,

@@ -83,6 +83,11 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
 	monitor.CollectConnections(v, n.doors.Metrics())
 	monitor.CollectSessions(v, n.sessions.Len(), n.shardClient.Pages(), n.cursors.Len())
+	monitor.CollectAdmission(v, "sign_in", n.signIns.Metrics())
+	if s, onMachine := n.doors.(*sockets); onMachine {
+		monitor.CollectAdmission(v, "handshake", s.handshakes.Metrics())
+		v.Count("tls_resumed_total", "TLS handshakes of clients that resumed an earlier session.", s.resumed.Load())
+	}
 	n.limiter.Collect(v)
 	monitor.CollectTails(v, n.edge)
 	monitor.CollectRequests(v, n.router)

@@ -42,6 +42,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(shardclient.AskQuery, clients, answerAsk),
 		query.Handle(sessions.UserQuery, clients, fromState(sessions.AnswerUser)),
 		query.Handle(sessions.UserDevicesQuery, clients, fromState(sessions.AnswerUser)),
+		query.Handle(sessions.SignInQuery, clients, fromState(sessions.AnswerSignIn)),
 		query.Handle(presence.Query, clients, presence.Answer),
 		query.Handle(presence.DevicesQuery, clients, presence.Answer),
 		query.Handle(attachments.FilesQuery, clients, fromState(attachments.Answer)),

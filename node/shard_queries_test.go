@@ -36,6 +36,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQueryOf(t, shardclient.AskQuery, filled[ask.Request](), filled[shardclient.AskResponse]("Refused"), filled[shardclient.AskResponse]("Answer")),
 		goldenQuery(t, sessions.UserQuery),
 		goldenQuery(t, sessions.UserDevicesQuery),
+		goldenQuery(t, sessions.SignInQuery),
 		goldenQuery(t, presence.Query, "devices"),
 		goldenQuery(t, presence.DevicesQuery),
 		goldenQuery(t, attachments.FilesQuery),

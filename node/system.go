@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/membership"
@@ -33,7 +34,7 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	}
 	memory := memlimit.Available()
 	cache, cacheGrowth := memlimit.BlockCacheBytes(memory, cfg.SharedMachine)
-	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node)}
+	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node), handshakes: admission.NewHandshakes(runtime.GOMAXPROCS(0))}
 	env := Env{
 		Certificates: certificates, Ports: doors.listen, Clients: doors.open, public: &doors.public,
 		Web:    web,

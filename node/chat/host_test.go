@@ -34,7 +34,8 @@ type testHost struct {
 	fanOut       *fanout.Shard
 	watches      Watches
 	losesUpdates atomic.Bool
-	latency      atomic.Int64 // of a client's command and of a query's response, in milliseconds
+	beforeGrant  atomic.Pointer[func([]tail.Grant)] // runs after the hub has read them
+	latency      atomic.Int64                       // of a client's command and of a query's response, in milliseconds
 
 	mu           sync.Mutex
 	st           *statetest.State
@@ -53,6 +54,13 @@ func newTestHost(t *testing.T) *testHost {
 		h.fanOut.Applied(a.Dirty)
 	}})
 	h.fanOut = fanout.NewShard(h.st.State, h.hub)
+	h.hub.UseFeedGrants(func(logs []state.LogKey) ([]tail.Grant, error) {
+		grants, err := h.fanOut.FeedGrants(logs)
+		if hook := h.beforeGrant.Load(); hook != nil {
+			(*hook)(grants)
+		}
+		return grants, err
+	})
 	h.fanOut.Lead(true)
 	h.Go(func(ctx context.Context) { fanout.New("n1", h, slog.New(slog.DiscardHandler)).Run(ctx, h.fanOut) })
 	h.Go(func(ctx context.Context) {

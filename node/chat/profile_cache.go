@@ -31,7 +31,14 @@ type profile struct {
 	face     versionedFace
 	next     wire.Offset // of the feed, as far as the subscription knows; 0: it is not granted yet
 	watchers []*peerWatch
+	waiting  []heldVersion // watchers who have nothing to compare with until the grant
 	sub      *subscription
+}
+
+// heldVersion is the version of a peer that a watcher's client shows.
+type heldVersion struct {
+	watcher *peerWatch
+	version uint32
 }
 
 func (p *profile) isCurrent() bool { return p.face.next != 0 && p.face.next >= p.next }
@@ -92,7 +99,8 @@ func (c *profileCache) watch(key profileKey, w *peerWatch, face versionedFace) e
 	if c.put(key, face); sub == nil {
 		return nil
 	}
-	_, err := w.worker.subscribe(w.worker.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.reach(key, at.Last) })
+	app := Client{Host: w.worker.Host} // the subscription is shared, so it belongs to no user
+	_, err := app.subscribe(w.worker.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.granted(key, at) })
 	if err != nil {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -101,13 +109,46 @@ func (c *profileCache) watch(key profileKey, w *peerWatch, face versionedFace) e
 	return err
 }
 
-// reach records where a user's feed ends, and reports whether the face is of another offset.
-func (c *profileCache) reach(key profileKey, last wire.Offset) (differs bool) {
+// compareAtGrant has a watcher's version compared with the face that the subscription's grant brings.
+// It returns false if the grant has come already.
+func (c *profileCache) compareAtGrant(key profileKey, held heldVersion) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	p := c.byUser[key]
+	if p == nil || p.sub == nil || p.next != 0 {
+		return false
+	}
+	p.waiting = append(p.waiting, held)
+	return true
+}
+
+// granted takes the start of a subscription, and reports whether the face has to be read.
+func (c *profileCache) granted(key profileKey, at tail.Started) (missed bool) {
+	var waiting []heldVersion
+	var face state.Face
+	c.change(key, func(p *profile) (changed bool) {
+		if p.next = at.Last + 1; at.Face != nil && p.next > p.face.next { // an earlier release sends none
+			changed = p.face.next != 0 && p.face.Face != *at.Face
+			p.face = versionedFace{*at.Face, p.next}
+		}
+		waiting, p.waiting = p.waiting, nil
+		face, missed = p.face.Face, p.face.next != p.next
+		return changed
+	})
+	for _, held := range waiting {
+		if !missed && held.version != peerVersion(key.user, face, "") {
+			held.watcher.suspect(key.user)
+		}
+	}
+	return missed
+}
+
+// reach records where a user's feed ends.
+func (c *profileCache) reach(key profileKey, last wire.Offset) {
 	c.change(key, func(p *profile) bool {
-		p.next, differs = last+1, p.face.next != last+1
+		p.next = last + 1
 		return false
 	})
-	return differs
 }
 
 // fed takes a batch of a user's feed. Most entries are about presence, and wake nobody.
@@ -129,6 +170,7 @@ func (c *profileCache) unwatch(key profileKey, w *peerWatch) {
 	var unused *subscription
 	c.mu.Lock()
 	if p := c.byUser[key]; p != nil {
+		p.waiting = slices.DeleteFunc(p.waiting, func(held heldVersion) bool { return held.watcher == w })
 		if p.watchers = slices.DeleteFunc(p.watchers, func(other *peerWatch) bool { return other == w }); len(p.watchers) == 0 {
 			unused = p.sub
 			delete(c.byUser, key)

@@ -81,12 +81,13 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) 
 // typedHost is a [Host] that runs typed queries, as a node does.
 type typedHost interface{ Queries() query.Client }
 
-// listsResume reports whether the cluster is at the format level from which a restore invalidates the cursors of lists.
-func (c Client) listsResume() bool {
+// atLevel reports whether the cluster has reached a format level.
+func (c Client) atLevel(level uint32) bool {
 	host, ok := c.Host.(typedHost)
-	return !ok || host.Queries().Table().Level() >= resumeLevel
+	return !ok || host.Queries().Table().Level() >= level
 }
 
+// resumeLevel is the format level from which a restore invalidates the cursors of lists.
 const resumeLevel = 17
 
 // queryShard sends a query to the shard of a conversation or user. A host without typed queries gets

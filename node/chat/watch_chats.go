@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/fanout"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
@@ -71,11 +72,14 @@ func (w *chatWatch) listed(chats []*pb.Chat) {
 
 func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 	if w.feed == nil {
-		w.feed, err = w.followList(&w.queue)
+		w.mu.Lock()
+		resumes := w.request.GetResume() != ""
+		w.mu.Unlock()
+		w.feed, err = w.followList(&w.queue, resumes && w.atLevel(fanout.GrantedListLevel))
 		return err
 	}
 	w.mu.Lock()
-	open, request := w.queue.open, w.request
+	open, granted, request := w.queue.open, w.queue.list, w.request
 	events, missed := w.queue.take()
 	if w.request = nil; request != nil {
 		w.limit = limitOf(request.GetLimit(), defaultChats)
@@ -89,7 +93,7 @@ func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 	case !open: // the grant starts the next step
 		return nil
 	case missed, request != nil, w.failed:
-		err = w.query(ctx, w.resume)
+		err = w.query(ctx, func(ctx context.Context) error { return w.resume(ctx, granted) })
 	default:
 		err = w.update(ctx, events)
 	}
@@ -215,7 +219,7 @@ func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
 			at.ahead = append(at.ahead, chatPosition{hashChat(id), one.preview.Revision()})
 		}
 	}
-	if out.Totals = totals(w.totals, maps.Values(w.ahead)); w.version.Offset != 0 && w.listsResume() {
+	if out.Totals = totals(w.totals, maps.Values(w.ahead)); w.version.Offset != 0 && w.atLevel(resumeLevel) {
 		out.Cursor = w.encodeCursor(listCursor, at)
 	} else {
 		at = cursor{}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/node/internal/fanout"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -42,7 +43,7 @@ func (w *chatWatch) keep(read []*chat) {
 }
 
 // resume sends what has changed since the client's last event, here or on another node.
-func (w *chatWatch) resume(ctx context.Context) error {
+func (w *chatWatch) resume(ctx context.Context, granted string) error {
 	if w.sent.position != 0 {
 		if err := w.findRenamed(ctx); err != nil {
 			return err
@@ -51,8 +52,7 @@ func (w *chatWatch) resume(ctx context.Context) error {
 	if w.sent.position == 0 || w.needsReset() {
 		return w.reset(ctx)
 	}
-	since := state.ListVersion{Epoch: w.sent.epoch, Offset: wire.Offset(w.sent.position)}
-	rows, err := readRows(ctx, w.Client, &state.ChatListQuery{Since: since, Named: slices.Sorted(maps.Keys(w.stale))})
+	rows, err := w.changedRows(ctx, granted)
 	if err != nil {
 		return err
 	}
@@ -70,6 +70,19 @@ func (w *chatWatch) resume(ctx context.Context) error {
 	}
 	w.startFrom(&rows, slices.Concat(unstored, changed))
 	return w.send(ctx, changed)
+}
+
+// changedRows returns the stored list's changes since the client's last event. If there are none, the
+// list that came with the feed's grant is enough. It may be empty.
+func (w *chatWatch) changedRows(ctx context.Context, granted string) (state.ChatRows, error) {
+	since := state.ListVersion{Epoch: w.sent.epoch, Offset: wire.Offset(w.sent.position)}
+	if granted != "" && len(w.stale) == 0 {
+		if rows, err := fanout.GrantedList.Decode([]byte(granted)); err == nil && rows.Version == since {
+			rows.Resumed = true
+			return rows, nil
+		}
+	}
+	return readRows(ctx, w.Client, &state.ChatListQuery{Since: since, Named: slices.Sorted(maps.Keys(w.stale))})
 }
 
 // missing returns the chats that the cursor's client lacks. The unstored ones have their previews.

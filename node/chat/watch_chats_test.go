@@ -207,6 +207,6 @@ func TestWatchSeesARenameBeforeItsSubscription(t *testing.T) {
 		}
 		d := h.device()
 		d.watchList()
-		d.expect("a read, a comparison and a read without the profile", 4+2+3)
+		d.expect("a read, the remark and a read without the profile", 4+1+3)
 	})
 }

@@ -135,8 +135,29 @@ func (p *peerWatch) renamed(ctx context.Context) (chats []wire.ConversationID, e
 	return chats, err
 }
 
+// followNew subscribes to the peers that the watch does not follow yet, and returns those to compare now.
+// The others need no query, because the grant of a subscription brings the profile.
+func (p *peerWatch) followNew(versions map[wire.UserID]uint32) (compareNow []wire.UserID, _ error) {
+	for _, user := range slices.Sorted(maps.Keys(versions)) {
+		if _, had := p.shown[user]; !had && len(p.shown) < wire.MaxWatched {
+			if err := p.cache.watch(p.key(user), p, versionedFace{}); err != nil {
+				p.cache.unwatch(p.key(user), p)
+				return nil, err
+			}
+			if p.shown[user] = versions[user]; p.cache.compareAtGrant(p.key(user), heldVersion{p, versions[user]}) {
+				continue
+			}
+		}
+		compareNow = append(compareNow, user)
+	}
+	return compareNow, nil
+}
+
 func (p *peerWatch) compare(ctx context.Context, versions map[wire.UserID]uint32) (chats []wire.ConversationID, _ error) {
-	users := slices.Sorted(maps.Keys(versions))
+	users, err := p.followNew(versions)
+	if err != nil {
+		return nil, err
+	}
 	faces, err := p.faces(ctx, users)
 	if err != nil {
 		return nil, err

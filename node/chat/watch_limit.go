@@ -18,21 +18,30 @@ const (
 // and what changes meanwhile is read once.
 type stepLimit struct {
 	// Steps that follow a failure have their own permits, so that a shard without a leader does not
-	// keep the others waiting.
-	first, retry chan struct{}
+	// keep the others waiting. So do those of new watches, which come in thousands when a node has died.
+	first, retry, start chan struct{}
 }
 
 func newStepLimit() *stepLimit {
 	n := stepsPerProcessor * max(2, runtime.GOMAXPROCS(0))
-	return &stepLimit{first: make(chan struct{}, n), retry: make(chan struct{}, n)}
+	return &stepLimit{first: make(chan struct{}, n), retry: make(chan struct{}, n), start: make(chan struct{}, n)}
+}
+
+// permitsOf returns the permits for a watch's next step.
+func (l *stepLimit) permitsOf(w *worker) chan struct{} {
+	switch {
+	case w.failed:
+		return l.retry
+	case !w.pushed:
+		return l.start
+	default:
+		return l.first
+	}
 }
 
 // acquire waits for a permit, or until ctx is done.
-func (l *stepLimit) acquire(ctx context.Context, retry bool) (release func()) {
-	permits := l.first
-	if retry {
-		permits = l.retry
-	}
+func (l *stepLimit) acquire(ctx context.Context, w *worker) (release func()) {
+	permits := l.permitsOf(w)
 	select {
 	case permits <- struct{}{}:
 	case <-ctx.Done():

@@ -13,15 +13,16 @@ func TestStepLimit(t *testing.T) {
 		l, began := newStepLimit(), time.Now()
 		var release func()
 		for range cap(l.first) {
-			release = l.acquire(t.Context(), false)
+			release = l.acquire(t.Context(), &worker{pushed: true})
 		}
-		l.acquire(t.Context(), true)
+		l.acquire(t.Context(), &worker{failed: true})
+		l.acquire(t.Context(), &worker{})
 		release()
-		release = l.acquire(t.Context(), false)
+		release = l.acquire(t.Context(), &worker{pushed: true})
 		if waited := time.Since(began); waited != 0 {
-			t.Errorf("a retry, or a step with a free permit, waited %v", waited)
+			t.Errorf("a retry, a new watch, or a step with a free permit, waited %v", waited)
 		}
-		l.acquire(t.Context(), false)
+		l.acquire(t.Context(), &worker{pushed: true})
 		if waited := time.Since(began); waited != maxHold {
 			t.Errorf("a step behind stuck ones waited %v", waited)
 		}
@@ -34,9 +35,9 @@ func TestStepLimit(t *testing.T) {
 
 func TestEndedWatchDoesNotQuery(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &worker{steps: newStepLimit(), running: true}
+		w := &worker{steps: newStepLimit(), running: true, pushed: true}
 		for range cap(w.steps.first) {
-			w.steps.acquire(t.Context(), false)
+			w.steps.acquire(t.Context(), w)
 		}
 		time.AfterFunc(maxHold/2, w.end)
 		err := w.query(t.Context(), func(context.Context) error { return nil })

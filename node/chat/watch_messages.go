@@ -81,7 +81,7 @@ func newMessageStream(c Client, to Pusher, steps *stepLimit, r *pb.WatchMessages
 
 func (s *messageStream) takeStep(ctx context.Context) (err error) {
 	if s.feed == nil {
-		s.feed, err = s.followList(&s.queue)
+		s.feed, err = s.followList(&s.queue, false)
 		return err
 	}
 	s.mu.Lock()

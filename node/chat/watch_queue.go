@@ -21,9 +21,13 @@ type eventQueue struct {
 	bytes  int
 	missed bool // some were lost or dropped
 	open   bool // the subscription to the feed is granted
+
+	used bool   // an event has come at some time
+	list string // what the grant has brought, while nothing else has come; see [tail.Started]
 }
 
 func (q *eventQueue) add(e event, size int) {
+	q.used, q.list = true, ""
 	if q.bytes += eventOverhead + size; q.bytes > maxQueueBytes {
 		q.events, q.missed = nil, true
 	} else {
@@ -33,18 +37,20 @@ func (q *eventQueue) add(e event, size int) {
 
 func (q *eventQueue) take() (events []event, missed bool) {
 	events, missed = q.events, q.missed
-	*q = eventQueue{open: q.open}
+	*q = eventQueue{open: q.open, used: q.used}
 	return events, missed
 }
 
 // followList fills a queue from the feed of the user's chat list.
-func (w *worker) followList(q *eventQueue) (*subscription, error) {
-	return w.subscribe(w.feed(w.User, state.FeedChats), &subscription{
+func (w *worker) followList(q *eventQueue, withList bool) (*subscription, error) {
+	r := w.feed(w.User, state.FeedChats)
+	r.WithList = withList
+	return w.subscribe(r, &subscription{
 		onUpdate: func(u *tail.ChatUpdate) { w.notify(func() { q.add(event{update: u}, u.Size) }) },
 		onBatch: func(b *tail.Batch) {
 			w.notify(func() {
 				if b == nil {
-					q.open, q.missed = true, true
+					q.open, q.missed, q.list = true, true, ""
 					return
 				}
 				for _, e := range b.Entries {
@@ -52,5 +58,12 @@ func (w *worker) followList(q *eventQueue) (*subscription, error) {
 				}
 			})
 		},
-	}, always)
+	}, func(at tail.Started) bool {
+		w.notify(func() {
+			if q.open, q.missed = true, true; !q.used { // an update can overtake the grant
+				q.list = at.List
+			}
+		})
+		return false
+	})
 }

@@ -35,6 +35,7 @@ type worker struct {
 
 	// The steps' own.
 	failed   bool      // the previous one has
+	pushed   bool      // one has sent an event
 	counted  bool      // this one counts against the rate limit
 	paidAt   time.Time // when those so far would end, at one for each interval
 	release  func()    // this step's permit; nil: it has made no query
@@ -102,7 +103,7 @@ func (w *worker) nextPause() time.Duration {
 // query runs the part of a step that reads from shards, within the node's limit and the step's timeout.
 func (w *worker) query(ctx context.Context, read func(context.Context) error) error {
 	if w.release == nil {
-		w.release = w.steps.acquire(ctx, w.failed)
+		w.release = w.steps.acquire(ctx, w)
 		w.counted, w.deadline = true, time.Now().Add(stepTimeout)
 	}
 	if w.hasEnded() { // under overload, its client may have left while it waited
@@ -129,5 +130,6 @@ func (w *worker) push(e *pb.Events) error {
 	case !w.to.Push(frame, false):
 		return errFull
 	}
+	w.pushed = true
 	return nil
 }

@@ -39,6 +39,8 @@ type Grant struct {
 	Identity auth.Identity
 	Welcome  *pb.Welcome    // the session fills in its limits
 	Audit    *audit.Session // nil for an ordinary user
+	// NextEntry is the offset in the user's log of the first change that the sign-in has not seen; 0: unknown.
+	NextEntry wire.Offset
 }
 
 // Backend is what sessions need of their node. Nothing in it may block but
@@ -71,7 +73,8 @@ type Session struct {
 	Holds    Holds                // of commands behind one that a rate limit has refused
 	Shed     Holds                // of commands behind one that was refused for overload
 
-	Audit *audit.Session // nil: its requests are not recorded
+	Audit     *audit.Session // nil: its requests are not recorded
+	NextEntry wire.Offset    // see [Grant]
 
 	Background atomic.Bool // the user is not looking at the app
 

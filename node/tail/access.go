@@ -17,6 +17,10 @@ type Grant struct {
 	Read    wire.Seq    // the last message that the user has read
 	Notices bool        // members are told who comes and goes
 	Present bool        // who follows is counted
+
+	// Only [FeedGrants] set these. See [Started].
+	Face *state.Face
+	List string
 }
 
 // Access asks the state of a hub's replica whether a user may follow a log.

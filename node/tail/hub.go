@@ -38,9 +38,10 @@ var ErrNotLeading = errors.New("tail: the replica does not lead")
 
 // Hub sends what is appended to a shard's logs to the edges that want it.
 type Hub struct {
-	access Access
-	seed   maphash.Seed  // of users' marks
-	moves  chan struct{} // some have come or gone
+	access     Access
+	feedGrants FeedGrants    // may be nil
+	seed       maphash.Seed  // of users' marks
+	moves      chan struct{} // some have come or gone
 
 	mu struct {
 		sync.Mutex
@@ -236,7 +237,7 @@ func (h *Hub) wishes(f *feed, stream Stream) error {
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(readWishes(message, w), w.failed); err != nil {
+		if err := errors.Join(readWishes(message, w), w.failed, w.answerFeeds()); err != nil {
 			return err
 		}
 	}
@@ -246,10 +247,16 @@ func (h *Hub) wishes(f *feed, stream Stream) error {
 type wishing struct {
 	hub    *Hub
 	feed   *feed
-	failed error // what the state could not answer
+	failed error      // what the state could not answer
+	feeds  []register // of this message, for answerFeeds
 }
 
 func (w *wishing) register(g register) {
+	if g.wantsData() && w.hub.feedGrants != nil {
+		w.hub.note(w.feed, &g)
+		w.feeds = append(w.feeds, g)
+		return
+	}
 	if err := w.hub.register(w.feed, g); err != nil {
 		w.failed = err
 	}
@@ -280,10 +287,7 @@ func (h *Hub) register(f *feed, g register) error {
 		mutant.Pause()
 		h.note(f, &g)
 	}
-	record := answer{
-		id: g.id, refusal: grant.Refusal, last: grant.Last, floor: grant.Floor, from: grant.From, read: grant.Read,
-		notices: grant.Notices, present: grant.Present,
-	}.append(nil)
+	record := answerOf(g.id, &grant).append(nil)
 	h.mu.Lock()
 	f.add(record)
 	h.mu.Unlock()

@@ -32,6 +32,7 @@ type shardTail struct {
 	nextID    uint64
 	wishes    [][]byte
 	deferred  deferredRegistrations
+	batching  wishBatching
 	online    bool
 	met       bool // there was a stream
 	abandoned bool // its shard has ended
@@ -76,7 +77,7 @@ func (t *shardTail) subscribe(r Request) (*Subscription, error) {
 		sub = new(Subscription)
 	}
 	sub.set, sub.follow = r.Set, f
-	sub.waiting = &wait{after: r.After, fromEnd: r.FromEnd, done: r.Done}
+	sub.waiting = &wait{after: r.After, fromEnd: r.FromEnd, list: r.WithList, done: r.Done}
 	if err := r.Set.add(sub, r.User, r.Sink); err != nil {
 		return nil, err
 	}
@@ -104,7 +105,11 @@ func (t *shardTail) removeLocked(sub *Subscription) {
 	f.remove(sub)
 	if len(f.subs) == 0 && t.logs[f.log] == f {
 		delete(t.logs, f.log)
-		t.wishLocked(appendDrop(nil, f.log))
+		if drop := appendDrop(nil, f.log); f.log.Pulse != 0 {
+			t.wishSoonLocked(drop)
+		} else {
+			t.wishLocked(drop)
+		}
 	}
 }
 
@@ -126,7 +131,12 @@ func (t *shardTail) awaitLocked(sub *Subscription) {
 }
 
 func (t *shardTail) sendRegistrationLocked(sub *Subscription) {
-	t.wishLocked(register{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user}.append(nil))
+	g := register{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user, withList: sub.waiting.list}
+	if g.wantsFace() && sub.status == starting {
+		t.wishSoonLocked(g.append(nil))
+	} else {
+		t.wishLocked(g.append(nil))
+	}
 }
 
 // wishLocked queues a wish. Without a stream there is no need to: everything is
@@ -136,6 +146,10 @@ func (t *shardTail) wishLocked(wish []byte) {
 		return
 	}
 	t.wishes = append(t.wishes, wish)
+	t.wakeSender()
+}
+
+func (t *shardTail) wakeSender() {
 	select {
 	case t.wake <- struct{}{}:
 	default:
@@ -170,7 +184,7 @@ func (t *shardTail) connected() (again bool) {
 // registerAllLocked asks the hub anew about every subscription. What else it was
 // to be told, it is told first.
 func (t *shardTail) registerAllLocked() {
-	t.wishes = slices.DeleteFunc(t.wishes, func(wish []byte) bool { return wish[0] == recordRegister })
+	t.wishes = slices.DeleteFunc(t.wishes, func(wish []byte) bool { return wish[0] == recordRegister || wish[0] == recordRegisterList })
 	t.deferred = deferredRegistrations{}
 	for _, f := range t.logs {
 		for _, sub := range f.subs {
@@ -336,7 +350,7 @@ func (t *shardTail) startLocked(sub *Subscription, w *wait, a answer) {
 	}
 	sub.status, sub.sent = active, max(after, a.from)
 	sub.seen, sub.read = sub.sent, max(a.read, w.read)
-	w.done(Started{Last: a.last, After: sub.sent, Read: sub.read}, nil)
+	w.done(Started{Last: a.last, After: sub.sent, Read: sub.read, Face: a.face, List: a.list}, nil)
 	t.lateLocked(sub)
 }
 

@@ -105,6 +105,7 @@ type wait struct {
 	id      uint64
 	after   wire.Offset // where to begin
 	fromEnd bool        // or at the log's end
+	list    bool        // see Request.WithList
 	removed wire.Offset // a push has removed the user at this offset
 	read    wire.Seq    // how far a push said that the user has read
 	doubted bool        // the log ended before it, and the hub is asked again
@@ -117,6 +118,10 @@ type Started struct {
 	Last  wire.Offset // the log's last offset
 	After wire.Offset // what follows this is told
 	Read  wire.Seq    // the last message that the user has read; whenever he reads on is told
+
+	// The data of a change feed, as of Last. A hub may leave them out, and one of an earlier release does.
+	Face *state.Face // of a profile feed that is followed without a user
+	List string      // encoded, see [Request.WithList]
 }
 
 // Log returns the log that is followed.

@@ -21,11 +21,14 @@ const openVersion = 4
 //	drop     | 2 | log |                 do not tell me any more
 //	arrive   | 3 | log | user |          a session of the user follows the log here now
 //	leave    | 4 | log | user |          no session of the user follows it any more
+//	list     | 5 | id | log | user |     as register, and send the chat list's head; since format level 19
 const (
 	recordRegister byte = 1
 	recordDrop     byte = 2
 	recordArrive   byte = 3
 	recordLeave    byte = 4
+
+	recordRegisterList byte = 5
 )
 
 // Records from a hub to an edge. A message is
@@ -36,7 +39,7 @@ const (
 // interests up to the raft index is sent with it.
 //
 //	push      | 1 | log | after | count | (origin | length, entry) ... |   all entries in (after, after + count]
-//	answer    | 2 | id | refusal, 1 | last | floor | from | read | flags, 1 |
+//	answer    | 2 | id | refusal, 1 | last | floor | from | read | flags, 1 |   then by its flags | name | avatar | or | list |
 //	cursor    | 3 | log | user | read | read stamp | delivered | delivered stamp | receipts, 1 | origin | count | asked ... |
 //	transient | 4 | log | origin | length, message |
 //	will      | 5 | log | number | length, message |
@@ -142,10 +145,16 @@ type register struct {
 	id   uint64
 	log  state.LogKey
 	user wire.UserID
+
+	withList bool
 }
 
 func (g register) append(b []byte) []byte {
-	b = bin.AppendUvarint(append(b, recordRegister), g.id)
+	kind := recordRegister
+	if g.withList {
+		kind = recordRegisterList
+	}
+	b = bin.AppendUvarint(append(b, kind), g.id)
 	return bin.AppendString(appendLog(b, g.log), g.user)
 }
 
@@ -181,8 +190,8 @@ func readWishes(b []byte, to wisher) error {
 	r := bin.NewReader(b)
 	for r.Len() > 0 {
 		switch kind := r.Byte(); kind {
-		case recordRegister:
-			g := register{id: r.Uvarint(), log: readLog(r), user: wire.UserID(readOptionalID(r))}
+		case recordRegister, recordRegisterList:
+			g := register{id: r.Uvarint(), log: readLog(r), user: wire.UserID(readOptionalID(r)), withList: kind == recordRegisterList}
 			if r.Err() == nil {
 				to.register(g)
 			}
@@ -212,11 +221,21 @@ type answer struct {
 	read    wire.Seq    // the last message that he has read
 	notices bool        // members are told who comes and goes
 	present bool        // the hub counts who follows
+	face    *state.Face // see [Started]
+	list    string
+}
+
+func answerOf(id uint64, g *Grant) answer {
+	return answer{
+		id: id, refusal: g.Refusal, last: g.Last, floor: g.Floor, from: g.From, read: g.Read, notices: g.Notices, present: g.Present, face: g.Face, list: g.List,
+	}
 }
 
 const (
 	answerNotices byte = 1 << iota
 	answerPresent
+	answerFace
+	answerList
 	answerFlagsEnd
 )
 
@@ -234,7 +253,14 @@ func (a answer) append(b []byte) []byte {
 	b = bin.AppendUvarint(b, uint64(a.floor))
 	b = bin.AppendUvarint(b, uint64(a.from))
 	b = bin.AppendUvarint(b, uint64(a.read))
-	return append(b, flags)
+	switch {
+	case a.face != nil:
+		return bin.AppendString(bin.AppendString(append(b, flags|answerFace), a.face.Name), a.face.Avatar)
+	case a.list != "":
+		return bin.AppendString(append(b, flags|answerList), a.list)
+	default:
+		return append(b, flags)
+	}
 }
 
 func readAnswer(r *bin.Reader) answer {
@@ -247,6 +273,11 @@ func readAnswer(r *bin.Reader) answer {
 		r.Fail(fmt.Errorf("%w: flags %x of an answer", errBadMessage, flags))
 	}
 	a.notices, a.present = flags&answerNotices != 0, flags&answerPresent != 0
+	if flags&answerFace != 0 {
+		a.face = &state.Face{Name: r.String(), Avatar: r.String()}
+	} else if flags&answerList != 0 {
+		a.list = r.String()
+	}
 	return a
 }
 

@@ -74,6 +74,18 @@ func hubMessage() []byte {
 	return appendWill(b, logOf(tea), 70000, EncodeTransient(nil, typing))
 }
 
+func TestAnswersWithData(t *testing.T) {
+	want := []answer{{id: 1, face: &state.Face{Name: "Ann", Avatar: "a.png"}}, {id: 2, list: "rows"}, {id: 3}}
+	b := head{number: 1}.append(nil)
+	for _, a := range want {
+		b = a.append(b)
+	}
+	_, got, err := readMessage(b)
+	if d := cmp.Diff(want, got.Answers, cmp.AllowUnexported(answer{})); d != "" || err != nil {
+		t.Error(d, err)
+	}
+}
+
 func TestMessageRoundTrip(t *testing.T) {
 	h, got, err := readMessage(hubMessage())
 	if err != nil {

@@ -61,6 +61,27 @@ func feedPosition(r kernel.Reader, k LogKey) Position {
 	return Position{Last: last, Floor: last}
 }
 
+// ProfileFeed is where a user's [FeedProfile] ends, and their name and avatar at that point.
+type ProfileFeed struct {
+	Last wire.Offset
+	Face Face
+}
+
+// ProfileFeeds returns the ends of some profile feeds.
+func (s People) ProfileFeeds(logs []LogKey) ([]ProfileFeed, error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	all := make([]ProfileFeed, len(logs))
+	for i, k := range logs {
+		sc := k.scope()
+		card := loadCard(v, sc)
+		all[i] = ProfileFeed{beginOf(v, sc.Slot) + wire.Offset(card.Pulse), card.Face}
+	}
+	return all, v.Close()
+}
+
 // notifyProfileErased tells the watchers of a user's card that it is about to be deleted. It writes nothing.
 func notifyProfileErased(t *txn, s kernel.Scope) {
 	if card := loadCard(t, s); card.Pulse != 0 {

@@ -15,6 +15,7 @@ import (
 // Shard is the fan-out's part of one replica.
 type Shard struct {
 	chats   state.Chats
+	people  state.People
 	hub     *tail.Hub
 	elected chan struct{}       // capacity 1
 	storing *semaphore.Weighted // each job holds a permit while it stores members' rows
@@ -35,7 +36,7 @@ type term struct {
 
 // NewShard returns the part of a replica that does not lead yet.
 func NewShard(st *state.State, hub *tail.Hub) *Shard {
-	return &Shard{chats: st.Chats, hub: hub, elected: make(chan struct{}, 1), storing: semaphore.NewWeighted(storeJobs)}
+	return &Shard{chats: st.Chats, people: st.People, hub: hub, elected: make(chan struct{}, 1), storing: semaphore.NewWeighted(storeJobs)}
 }
 
 // Lead reports a change of leadership.

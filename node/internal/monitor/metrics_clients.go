@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
@@ -13,6 +14,14 @@ func CollectConnections(v *metrics.Values, m transport.EdgeMetrics) {
 	v.Gauge("connections_pending", "Connections and handshakes that have not signed in.", float64(m.Pending))
 	v.Count("connections_accepted_total", "Accepted client connections.", uint64(max(m.Accepted, 0)))
 	v.Count("connections_refused_total", "Client connections refused because of a limit.", uint64(max(m.Refused, 0)))
+}
+
+// CollectAdmission writes one queue of new clients.
+func CollectAdmission(v *metrics.Values, queue string, m admission.Metrics) {
+	label := metrics.Label{Name: "queue", Value: queue}
+	v.Gauge("admission_waiting", "TLS handshakes or sign-ins that are waiting for their turn.", float64(m.Waiting), label)
+	v.Count("admission_refused_total", "TLS handshakes or sign-ins that did not get their turn in time.", m.Refused, label)
+	v.Durations("admission_wait_seconds", "How long admitted TLS handshakes or sign-ins waited for their turn.", m.Waits, label)
 }
 
 // CollectSessions writes the number of sessions, and of their pending pages and cursors.

@@ -59,6 +59,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 		return fmt.Errorf("open the state of shard %d: %w", r.ID, err)
 	}
 	r.FanOut = fanout.NewShard(r.State, r.Hub)
+	r.Hub.UseFeedGrants(r.feedGrants)
 	r.Columns, r.Objects = columns.New(r.State, s.indexes), columns.NewObjects(r.State, s.indexes)
 	r.Events, r.Hooks = s.opts.NewSinks(r.State, r.logger)
 	snapshots, err := stores.Snapshots(uint32(r.ID), keyRange(r.Slots), metaReader(r.Slots))

@@ -178,6 +178,15 @@ func (r *Replica) access(log state.LogKey, user wire.UserID) (tail.Grant, error)
 	return grant, err
 }
 
+// feedGrants is access for change feeds whose grants bring their data.
+func (r *Replica) feedGrants(logs []state.LogKey) ([]tail.Grant, error) {
+	grants, err := r.FanOut.FeedGrants(logs)
+	if r.Sealed() || r.Ended() {
+		return nil, ErrReshaped
+	}
+	return grants, err
+}
+
 // stopRaft ends the replica's part in its Raft group. It may be called twice. The transport
 // closes first, which ends every wait for another node's answer.
 func (r *Replica) stopRaft() error {

@@ -63,7 +63,12 @@ func (m *Manager) followUserLog(s *session.Session) {
 	s.OnEnd(sink.set.Close)
 	_, err := m.opts.Shards.Follow(tail.Request{
 		Log: state.LogKey{App: s.Identity.App, User: s.Identity.User}, User: s.Identity.User, FromEnd: true, Sink: sink, Set: &sink.set, Into: &sink.sub,
-		Done: func(tail.Started, error) { m.refreshSoon(s) }, // nothing is delivered of what happened since the sign-in
+		Done: func(at tail.Started, err error) {
+			// Nothing is delivered of what happened since the sign-in. A tag can expire without an entry.
+			if err != nil || at.Last+1 != s.NextEntry || s.Tag != "" {
+				m.refreshSoon(s)
+			}
+		},
 	})
 	if err != nil {
 		s.Close(transport.CloseOverloaded, &wire.Error{Code: wire.CodeUnavailable, Op: signInOp, Text: "sign in again", Err: err})

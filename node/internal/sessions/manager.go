@@ -23,6 +23,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/presence"
@@ -37,6 +38,7 @@ type Options struct {
 	Audit     *audit.Recorder
 	Operators audit.Authenticator
 
+	SignIns *admission.SignIns
 	Limits  door.LimitHost
 	Self    wire.NodeID
 	Cluster string

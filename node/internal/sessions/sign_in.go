@@ -37,10 +37,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	name := nativeName(hello.GetInstance(), id.Device)
 	var user userState
 	if id.User != "" { // the app itself has no such state, and leaves nothing behind
-		if user, err = m.admit(ctx, &id, hello.GetLogin()); err == nil {
-			err = m.claim(ctx, &id, &user.devices, hello, name)
-		}
-		if err != nil {
+		if user, err = m.signInUser(ctx, &id, hello, name); err != nil {
 			return session.Grant{}, err
 		}
 	}
@@ -52,11 +49,25 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if scope := edgescope.Of(ctx); scope != nil {
 		at = scope.Edge
 	}
-	return session.Grant{Identity: id, Face: user.face, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
+	return session.Grant{Identity: id, Face: user.face, NextEntry: user.nextEntry, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
 		Session: name, Node: string(at), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(at, id.App),
 		ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
 		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id),
 	}}, nil
+}
+
+// signInUser does the part of a sign-in that needs the user's shard, when it has its turn.
+func (m *Manager) signInUser(ctx context.Context, id *auth.Identity, hello *pb.Hello, name string) (userState, error) {
+	done, err := m.opts.SignIns.Admit(ctx, id.App)
+	if err != nil {
+		return userState{}, protocol.WithOp(signInOp, err)
+	}
+	defer done()
+	user, err := m.admit(ctx, id, hello.GetLogin())
+	if err != nil {
+		return user, err
+	}
+	return user, m.claim(ctx, id, &user.devices, hello, name)
 }
 
 // authenticate verifies the token or key. An unknown app gets the same error as a wrong key.

@@ -23,6 +23,8 @@ type userState struct {
 	face       *session.Face
 
 	devices state.Devices // a [UserDevicesQuery] has | length, the above | devices |
+
+	nextEntry wire.Offset // of the user's log; 0: unknown. A [SignInQuery] has it before all the above
 }
 
 const userStateVersion = 2
@@ -52,10 +54,18 @@ func decodeUserState(b []byte) (userState, error) {
 	return a, nil
 }
 
-// UserDevicesQuery reads what a sign-in needs of a user. UserQuery is its predecessor, without the devices.
+// signInLevel is the format level from which nodes know [query.SignIn].
+const signInLevel = 19
+
+// SignInQuery reads what a sign-in needs of a user. Its predecessors are UserDevicesQuery, without the end
+// of the user's log, and UserQuery, also without the devices.
 //
 //nolint:gochecknoglobals // kinds of queries
 var (
+	SignInQuery = &query.Kind[string, userState]{Name: "sign_in", Formats: []query.Format[string, userState]{
+		{Number: query.UserDevices, Borrowed: true, Request: tagCodec(), Response: query.Custom(encodeUserDevices, decodeUserDevices)},
+		{Number: query.SignIn, Level: signInLevel, Request: tagCodec(), Response: query.Custom(encodeSignIn, decodeSignIn)},
+	}}
 	UserDevicesQuery = query.NewKind("user_devices", query.UserDevices, tagCodec(), query.Custom(encodeUserDevices, decodeUserDevices))
 	UserQuery        = query.NewKind("user", query.User, tagCodec(), query.Custom(userState.encode, decodeUserState))
 )
@@ -66,7 +76,7 @@ func tagCodec() query.Codec[string] {
 
 func (m *Manager) queryUser(ctx context.Context, app wire.AppID, user wire.UserID, tag string) (userState, error) {
 	shards, to := m.opts.Shards.Queries(), query.To(app, user, user)
-	a, err := query.One(ctx, shards, UserDevicesQuery, to, tag)
+	a, err := query.One(ctx, shards, SignInQuery, to, tag)
 	if wire.CodeOf(err) != wire.CodeInvalid {
 		return a, err
 	}
@@ -89,6 +99,20 @@ func decodeUserDevices(b []byte) (userState, error) {
 	return a, nil
 }
 
+func encodeSignIn(a userState) []byte {
+	return bin.AppendString(bin.AppendUvarint(nil, uint64(a.nextEntry)), encodeUserDevices(a))
+}
+
+func decodeSignIn(b []byte) (userState, error) {
+	r := bin.NewReader(b)
+	next := wire.Offset(r.Uvarint())
+	a, err := decodeUserDevices(r.Bytes())
+	if a.nextEntry = next; err != nil || r.Close() != nil {
+		return userState{}, errMalformedUserState
+	}
+	return a, nil
+}
+
 // Banned reports whether the app has banned a user.
 func (m *Manager) Banned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error) {
 	u, err := m.queryUser(ctx, app, user, "")
@@ -104,6 +128,24 @@ func (m *Manager) Face(ctx context.Context, app wire.AppID, user wire.UserID) (*
 	return &u.face.Face, nil
 }
 
+// AnswerSignIn is the handler of [SignInQuery].
+func AnswerSignIn(st *state.State, h query.Header, tag string) (userState, error) {
+	if tag != "" {
+		return AnswerUser(st, h, tag)
+	}
+	user, err := st.SignInState(h.App, h.User)
+	return userState{
+		validAfter: user.Devices.ValidAfter, banned: user.Devices.Banned, face: faceOf(&user.Card), devices: user.Devices, nextEntry: user.Last + 1,
+	}, err
+}
+
+func faceOf(profile *state.Card) *session.Face {
+	if profile.Updated == 0 {
+		return nil
+	}
+	return &session.Face{Face: profile.Face, Updated: profile.Updated}
+}
+
 // AnswerUser is the handler of [UserQuery] and [UserDevicesQuery].
 func AnswerUser(st *state.State, h query.Header, tag string) (userState, error) {
 	held, err := st.Sessions(h.App, h.User)
@@ -115,9 +157,7 @@ func AnswerUser(st *state.State, h query.Header, tag string) (userState, error) 
 	if err != nil {
 		return userState{}, err
 	}
-	if profile.Updated != 0 {
-		a.face = &session.Face{Face: profile.Face, Updated: profile.Updated}
-	}
+	a.face = faceOf(&profile)
 	for _, t := range held.Tags {
 		if t.Tag == tag {
 			a.session = t.Session

@@ -3,12 +3,16 @@ package leanmessage
 import (
 	"log/slog"
 	"time"
+
+	"github.com/quorate/quorate/node/internal/admission"
 )
 
 // Options tune a Door. The zero value is ready to use.
 type Options struct {
 	// Logins records the devices of sessions. Default: none are recorded.
 	Logins Logins
+	// SignIns bounds the sessions that are being opened. Default: there is no bound.
+	SignIns *admission.SignIns
 	// LoginTimeout is how long a socket may be without a session and without a
 	// login before it is closed. Default 60s.
 	LoginTimeout time.Duration

@@ -50,14 +50,17 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 		if err == nil {
 			err = s.openSession(ctx, in)
 		}
-		switch {
+		switch busy, _ := errors.AsType[*wire.Error](err); {
 		case err == nil:
 		case errors.Is(err, errNoApp):
 			s.fatal(in, CodeAppNotAvailable)
 		case errors.Is(err, errOrigin):
 			s.fatal(in, CodeInvalidOrigin)
 		case errors.Is(err, errRestless):
-			s.closeLater("the user comes back too often")
+			s.closeLater("the user comes back too often", restlessPause+time.Duration(mathrand.Int64N(int64(2*restlessPause))))
+		case isOut(err) && busy != nil && busy.RetryAfter > 0 && in.GetSessionMessage().GetR():
+			// The protocol has no retry-after, so the socket is held instead.
+			s.closeLater(busy.Text, min(busy.RetryAfter, restlessPause+time.Duration(mathrand.Int64N(int64(restlessPause/2)))))
 		case isOut(err) && in.GetSessionMessage().GetR():
 			// Who comes back waits and tries again when his socket is closed, and
 			// takes an error for the end of the session.
@@ -68,14 +71,13 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 	})
 }
 
-// closeLater closes the socket after some seconds in which the open has no answer:
+// closeLater closes the socket after a pause in which the open has no answer:
 // many clients come back at once when a socket that they could open is closed.
-func (s *socket) closeLater(reason string) {
+func (s *socket) closeLater(reason string, pause time.Duration) {
 	if s.signedOff {
 		return
 	}
 	s.signedOff = true
-	pause := restlessPause + time.Duration(mathrand.Int64N(int64(2*restlessPause)))
 	s.door.host.Go(func(context.Context) {
 		_ = clock.Sleep(s.life, pause) // the socket may end before
 		s.close(CodeInternalError, reason)
@@ -118,6 +120,11 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	if err != nil {
 		return err
 	}
+	done, err := s.door.opts.SignIns.Admit(ctx, s.tenant.Load().ID)
+	if err != nil {
+		return err
+	}
+	defer done()
 	kind := s.door.commands[opOpen].rate
 	if who.reconnect {
 		kind = rateReturn

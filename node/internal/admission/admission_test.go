@@ -1,0 +1,156 @@
+package admission
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// flood starts n handshakes at once, from so many addresses.
+func flood(t *testing.T, h *Handshakes, n, addresses int) (wait func() (admitted int)) {
+	t.Helper()
+	var all sync.WaitGroup
+	var count atomic.Int64
+	for i := range n {
+		all.Go(func() {
+			if h.admit(t.Context(), fmt.Sprintf("10.0.%d.%d:1", i%addresses/256, i%addresses%256)) == nil {
+				count.Add(1)
+			}
+		})
+	}
+	synctest.Wait()
+	return func() int {
+		all.Wait()
+		time.Sleep(time.Second) // until the permits are back
+		return int(count.Load())
+	}
+}
+
+func TestHandshakeRateFollowsLag(t *testing.T) {
+	for _, c := range []struct {
+		lag      time.Duration
+		min, max int // of those admitted within the longest wait
+	}{{0, 1490, 1510}, {normalLag, 1190, 1210}, {10 * time.Millisecond, 230, 250}, {30 * time.Millisecond, 110, 130}} {
+		synctest.Test(t, func(t *testing.T) {
+			h := NewHandshakes(2)
+			h.yield = func() { time.Sleep(c.lag) }
+			admitted := flood(t, h, 2000, 500)()
+			if m := h.Metrics(); admitted < c.min || admitted > c.max || int(m.Refused) != 2000-admitted || m.Waiting != 0 {
+				t.Errorf("with a lag of %v: %d admitted, %d refused, %d waiting", c.lag, admitted, m.Refused, m.Waiting)
+			}
+			if q := h.queue; q.free != 2*handshakesPerProcessor || len(q.byKey) != 0 {
+				t.Errorf("%d permits are free, and %d keys are left", q.free, len(q.byKey))
+			}
+		})
+	}
+}
+
+func TestQuietNodeDelaysNobody(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h, s := NewHandshakes(2), NewSignIns(2)
+		for range 500 {
+			began := time.Now()
+			done, err := s.Admit(t.Context(), "app")
+			if err = errors.Join(err, h.admit(t.Context(), "10.0.0.1:1")); err != nil || time.Since(began) != 0 {
+				t.Fatalf("waited %v: %v", time.Since(began), err)
+			}
+			time.AfterFunc(20*time.Millisecond, done)
+			time.Sleep(2 * time.Millisecond)
+		}
+	})
+}
+
+func TestAddressesTakeTurns(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h, began := NewHandshakes(2), time.Now()
+		defer flood(t, h, maxWaitingPerKey+100, 1)()
+		if m := h.Metrics(); m.Waiting != maxWaitingPerKey || m.Refused == 0 {
+			t.Errorf("%d of one address wait, and %d were refused", m.Waiting, m.Refused)
+		}
+		if err := h.admit(t.Context(), "[2001:db8::1]:1"); err != nil || time.Since(began) > handshakeHold {
+			t.Errorf("another address waited %v: %v", time.Since(began), err)
+		}
+	})
+}
+
+func TestHealthProbesSkipTheQueue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h, began := NewHandshakes(2), time.Now()
+		probe := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/readyz", http.NoBody)
+		h.NoteProbes(http.NotFoundHandler()).ServeHTTP(httptest.NewRecorder(), probe)
+		defer flood(t, h, 500, 500)()
+		for i := range probesPerSecond + 1 {
+			if err := h.admit(t.Context(), probe.RemoteAddr); err != nil || time.Since(began) > 0 != (i == probesPerSecond) {
+				t.Errorf("probe %d waited %v: %v", i, time.Since(began), err)
+			}
+		}
+	})
+}
+
+// A storm of sign-ins that take 50 ms each, whose clients do what a refusal says.
+func TestSignInStorm(t *testing.T) {
+	const clients, permits, takes = 4000, 2 * signInsPerProcessor, 50 * time.Millisecond
+	synctest.Test(t, func(t *testing.T) {
+		s, began := NewSignIns(2), time.Now()
+		var all sync.WaitGroup
+		var running atomic.Int64
+		for range clients {
+			all.Go(func() {
+				done, err := s.Admit(t.Context(), "app")
+				for ; err != nil; done, err = s.Admit(t.Context(), "app") {
+					refusal, _ := errors.AsType[*wire.Error](err)
+					if !refusal.Code.Retryable() || refusal.RetryAfter < minSpread/2 {
+						t.Errorf("refused with %v, to retry after %v", err, refusal.RetryAfter)
+					}
+					time.Sleep(refusal.RetryAfter)
+				}
+				if n := running.Add(1); n > permits {
+					t.Errorf("%d sign-ins run at once", n)
+				}
+				time.Sleep(takes)
+				running.Add(-1)
+				done()
+			})
+		}
+		synctest.Wait()
+		done, err := s.Admit(t.Context(), "another app")
+		if err != nil || time.Since(began) > takes {
+			t.Fatalf("another app waited %v: %v", time.Since(began), err)
+		}
+		done()
+		all.Wait()
+		ideal := clients * takes / permits
+		if took, refused := time.Since(began), s.Metrics().Refused; took > 2*ideal || refused == 0 || refused > clients {
+			t.Errorf("all were in after %v, where %v is possible, and %d were refused", took, ideal, refused)
+		}
+	})
+}
+
+func TestStuckSignInsReturnTheirPermits(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, began := NewSignIns(2), time.Now()
+		var all []func()
+		for range s.permits + 1 {
+			done, err := s.Admit(t.Context(), "app")
+			if err != nil {
+				t.Fatal(err)
+			}
+			all = append(all, done)
+		}
+		synctest.Wait()
+		for _, done := range all {
+			done()
+		}
+		if time.Since(began) != maxSignInHold || s.queue.free != s.permits {
+			t.Errorf("waited %v, and %d of %d permits are free", time.Since(began), s.queue.free, s.permits)
+		}
+	})
+}

@@ -1,0 +1,88 @@
+package admission
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net/netip"
+	"runtime"
+	"time"
+)
+
+const (
+	// Each handshake holds a permit for handshakeHold, whatever its client does. That allows 500 a second
+	// for each processor, which take about half of it together with their sign-ins.
+	handshakesPerProcessor = 4
+	handshakeHold          = 8 * time.Millisecond
+	// A permit's timer is as late as any other work on the node. Beyond normalLag, which covers the
+	// timer's precision, the permit is held lagFactor times that much longer. The cap leaves a node
+	// that stays busy about 50 handshakes a second for each processor.
+	normalLag  = 2 * time.Millisecond
+	lagFactor  = 4
+	maxPenalty = 64 * time.Millisecond
+	// maxHandshakeWait is less than the 2 s after which the Go client tries another node.
+	maxHandshakeWait = 1500 * time.Millisecond
+)
+
+var errTooManyHandshakes = errors.New("too many TLS handshakes are waiting")
+
+// Handshakes paces the TLS handshakes of a node's client ports, on TCP and QUIC.
+type Handshakes struct {
+	queue   *queue
+	probers probers
+	yield   func() // lets all runnable goroutines go first
+}
+
+// NewHandshakes returns the limit for a node with so many processors.
+func NewHandshakes(processors int) *Handshakes {
+	return &Handshakes{queue: newQueue(handshakesPerProcessor*max(2, processors), maxHandshakeWait), yield: runtime.Gosched}
+}
+
+// Limit makes conf wait for a permit between a ClientHello and the key exchange. A handshake that gets
+// none fails with an alert, after which clients back off.
+func (h *Handshakes) Limit(conf *tls.Config) *tls.Config {
+	next := conf.GetConfigForClient
+	conf.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+		var remote string
+		if hello.Conn != nil {
+			remote = hello.Conn.RemoteAddr().String()
+		}
+		if err := h.admit(hello.Context(), remote); err != nil || next == nil {
+			return nil, err
+		}
+		return next(hello)
+	}
+	return conf
+}
+
+func (h *Handshakes) admit(ctx context.Context, remote string) error {
+	network := networkOf(remote)
+	if h.probers.allow(network) {
+		return nil
+	}
+	if !h.queue.acquire(ctx, network) {
+		return errTooManyHandshakes
+	}
+	due := time.Now().Add(handshakeHold)
+	time.AfterFunc(handshakeHold, func() {
+		h.yield()
+		if lag := time.Since(due) - normalLag; lag > 0 {
+			time.AfterFunc(min(lagFactor*lag, maxPenalty), h.queue.release)
+			return
+		}
+		h.queue.release()
+	})
+	return nil
+}
+
+// Metrics returns the current counts.
+func (h *Handshakes) Metrics() Metrics { return h.queue.metrics() }
+
+// networkOf returns the IPv4 address or the IPv6 /64 of a host and port.
+func networkOf(remote string) string {
+	const ipv6Bits = 64
+	at, _ := netip.ParseAddrPort(remote) // all that are invalid count as one
+	address := at.Addr().Unmap().WithZone("")
+	network, _ := address.Prefix(min(address.BitLen(), ipv6Bits))
+	return network.String()
+}

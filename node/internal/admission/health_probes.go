@@ -1,0 +1,60 @@
+package admission
+
+import (
+	"maps"
+	"net/http"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+)
+
+const (
+	// Anybody can send a probe, so the exemption is small: so many addresses, with so many handshakes a second each.
+	maxProbers, probesPerSecond = 32, 3
+	// proberLife is how long an address is remembered after its last probe.
+	proberLife = 2 * time.Minute
+)
+
+// probers are the addresses that have recently checked the node's health. Their handshakes skip the
+// queue: a load balancer that took a busy node for dead would send the storm on to the next one.
+type probers struct {
+	mu        sync.Mutex
+	byNetwork map[string]*prober
+}
+
+type prober struct {
+	seen  time.Time
+	limit *rate.Limiter
+}
+
+// NoteProbes wraps the handler of the client port, to learn who checks the node's health.
+func (h *Handshakes) NoteProbes(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if path := r.URL.Path; path == "/readyz" || path == "/livez" || path == "/healthz" {
+			h.probers.note(networkOf(r.RemoteAddr))
+		}
+		next.ServeHTTP(rw, r)
+	})
+}
+
+func (p *probers) note(network string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.byNetwork == nil {
+		p.byNetwork = map[string]*prober{}
+	}
+	maps.DeleteFunc(p.byNetwork, func(_ string, one *prober) bool { return time.Since(one.seen) > proberLife })
+	if one := p.byNetwork[network]; one != nil {
+		one.seen = time.Now()
+	} else if len(p.byNetwork) < maxProbers {
+		p.byNetwork[network] = &prober{time.Now(), rate.NewLimiter(probesPerSecond, probesPerSecond)}
+	}
+}
+
+func (p *probers) allow(network string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	one := p.byNetwork[network]
+	return one != nil && time.Since(one.seen) <= proberLife && one.limit.Allow()
+}

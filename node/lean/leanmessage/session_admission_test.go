@@ -1,0 +1,38 @@
+package leanmessage
+
+import (
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/virtual"
+)
+
+func TestSignInStorm(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		signIns := admission.NewSignIns(2)
+		w := newWorld(t, Options{SignIns: signIns})
+		var storm sync.WaitGroup
+		for i := range 1000 { // far more than the node admits, and none ends by itself
+			storm.Go(func() {
+				time.Sleep(time.Duration(i) * time.Microsecond)
+				_, _ = signIns.Admit(t.Context(), testApp)
+			})
+		}
+		time.Sleep(time.Millisecond)
+		returning, first := w.dial(), w.dial()
+		returning.send(opening1("tom", comesBack))
+		first.send(opening1("ann"))
+		time.Sleep(1400 * time.Millisecond)
+		if e := first.next().GetErrorMessage(); e.GetCode() != CodeInternalError || !strings.Contains(e.GetDetail(), "try again") {
+			t.Errorf("a first open is refused with %v", e)
+		}
+		returning.wantSilence() // an SDK would take an error for the end of its session
+		time.Sleep(2 * restlessPause)
+		returning.wantClosed(CodeInternalError)
+		storm.Wait()
+		w.dial().open("tom", comesBack)
+	})
+}

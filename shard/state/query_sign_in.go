@@ -1,0 +1,21 @@
+package state
+
+import "github.com/quorate/quorate/wire"
+
+// SignInState is what a sign-in without a tag needs of a user, at one moment.
+type SignInState struct {
+	Devices Devices
+	Card    Card
+	Last    wire.Offset // of the user's log
+}
+
+// SignInState reads only single rows, unlike [Queries.Sessions].
+func (s *Queries) SignInState(app wire.AppID, user wire.UserID) (SignInState, error) {
+	v, err := s.View()
+	if err != nil {
+		return SignInState{}, err
+	}
+	sc := userScope(app, user)
+	head := loadUserHead(v, sc)
+	return SignInState{Devices: loadDevices(v, sc, &head), Card: loadCard(v, sc), Last: head.position().Last}, v.Close()
+}
