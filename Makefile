@@ -122,6 +122,16 @@ live-room: build
 stream-load: build
 	QUORATE_COSTS=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestStreamLoad ./e2e
 
+# The cost of a returning session compared with b89b61ff, and a storm after an edge is killed. It needs the git history.
+.PHONY: scale-reconnect
+scale-reconnect: build $(BIN)/quorate-b89b61ff
+	@mkdir -p $(BIN)/scale
+	$(GO) build -o $(BIN)/reconnect ./bench/internal/reconnect
+	$(BIN)/reconnect -binary $(BIN)/quorate -baseline $(BIN)/quorate-b89b61ff -out $(BIN)/scale/reconnect.md $(ARGS)
+
+$(BIN)/quorate-b89b61ff:
+	src=$$(mktemp -d) && trap 'rm -rf $$src' EXIT && git archive b89b61ff | tar -x -C $$src && $(GO) build -C $$src -o $(abspath $@) ./cmd/quorate
+
 # The server CPU time of a chat message over QUIC and over WebSocket with TLS.
 .PHONY: scale-quic
 scale-quic: build

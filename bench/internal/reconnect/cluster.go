@@ -1,0 +1,166 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"syscall"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	storageNodes, edgeNodes = 3, 2
+	firstPort               = "17400"
+	metricsOffset           = 3 // from a node's client port
+	// giveUpAfter bounds every wait.
+	giveUpAfter = 2 * time.Minute
+)
+
+// access is what a client needs to sign in.
+type access struct {
+	App struct {
+		ID        wire.AppID `json:"id"`
+		Key       string     `json:"key"`
+		MasterKey string     `json:"master_key"`
+	} `json:"app"`
+	CA      []byte `json:"ca"`
+	Tickets bool   `json:"tickets"` // false: clients keep no TLS sessions, like the Go client of release 0.3.0
+}
+
+func (a *access) tls() *tls.Config {
+	pool, _ := transport.ParseCAPool(a.CA) // without it, no server is trusted
+	config := transport.ClientTLS(pool)
+	config.SessionTicketsDisabled = !a.Tickets
+	return config
+}
+
+func (a *access) options(user wire.UserID, servers ...string) client.Options {
+	return client.Options{Servers: servers, App: a.App.ID, Key: a.App.Key, User: user, TLS: a.tls()}
+}
+
+// cluster is three storage nodes and two edges on loopback. All serve TLS with one certificate.
+type cluster struct {
+	access
+
+	Nodes []*process `json:"nodes"`
+
+	binary, dir string
+}
+
+type process struct {
+	Name    wire.NodeID `json:"name"`
+	Address string      `json:"quic"`
+	Dir     string      `json:"dir"`
+
+	cmd *exec.Cmd
+}
+
+func (p *process) url(scheme string) string { return scheme + "://" + p.Address }
+
+func (p *process) metricsURL() string {
+	host, port, _ := net.SplitHostPort(p.Address)
+	number, _ := strconv.Atoi(port)
+	return "http://" + net.JoinHostPort(host, strconv.Itoa(number+metricsOffset))
+}
+
+func (p *process) kill() {
+	if p.cmd != nil {
+		_ = p.cmd.Process.Kill()
+		_ = p.cmd.Wait() // it reports the signal
+		p.cmd = nil
+	}
+}
+
+func (c *cluster) storage() []*process { return c.Nodes[:storageNodes] }
+func (c *cluster) edges() []*process   { return c.Nodes[storageNodes:] }
+
+// startCluster returns a cluster that must be stopped, also with an error.
+func startCluster(ctx context.Context, binary string, shards int, tickets bool) (_ *cluster, err error) {
+	c := &cluster{binary: binary}
+	if c.dir, err = os.MkdirTemp("", "quorate-reconnect"); err != nil {
+		return c, err
+	}
+	if err := c.create(ctx, shards); err != nil {
+		return c, fmt.Errorf("create a cluster with quorate dev: %w", err)
+	}
+	c.Tickets = tickets
+	if c.CA, err = os.ReadFile(filepath.Join(c.dir, "ca.crt")); err != nil {
+		return c, err
+	}
+	return c, c.serve(ctx)
+}
+
+// create has "quorate dev" set the cluster up. It is stopped again, because it serves no HTTPS.
+func (c *cluster) create(ctx context.Context, shards int) error {
+	dev := exec.CommandContext(ctx, c.binary, "dev", "--json", "--dir", c.dir, "--port", firstPort, //nolint:gosec // the caller's program
+		"--nodes", strconv.Itoa(storageNodes), "--edges", strconv.Itoa(edgeNodes), "--shards", strconv.Itoa(shards))
+	dev.Env, dev.Stderr = append(os.Environ(), "QUORATE_PROFILE="+filepath.Join(c.dir, "profile.json")), os.Stderr
+	out, err := dev.StdoutPipe()
+	if err == nil {
+		err = dev.Start()
+	}
+	if err != nil {
+		return err
+	}
+	line, err := bufio.NewReader(out).ReadBytes('\n')
+	if err == nil {
+		err = json.Unmarshal(line, c)
+	}
+	return errors.Join(err, dev.Process.Signal(syscall.SIGTERM), dev.Wait())
+}
+
+// serve starts the nodes that do not run, and waits until all are ready.
+func (c *cluster) serve(ctx context.Context) error {
+	for _, p := range c.Nodes {
+		if p.cmd != nil {
+			continue
+		}
+		log, err := os.Create(filepath.Join(p.Dir, "quorate.log"))
+		if err != nil {
+			return err
+		}
+		cmd := exec.CommandContext(ctx, c.binary, "serve", "--config", filepath.Join(p.Dir, "quorate.toml")) //nolint:gosec // as above
+		cmd.Env = append(os.Environ(), "QUORATE_TLS_PLAIN_CLIENTS=false", "QUORATE_TLS_CLIENT="+filepath.Join(c.Nodes[0].Dir, "client.pem"),
+			"QUORATE_LISTEN_PER_ADDRESS=100000") // all clients share an address
+		cmd.Stderr = log
+		if err := errors.Join(cmd.Start(), log.Close()); err != nil {
+			return err
+		}
+		p.cmd = cmd
+	}
+	web := &http.Client{Transport: &http.Transport{TLSClientConfig: c.tls(), DisableKeepAlives: true}}
+	for _, p := range c.Nodes {
+		for began := time.Now(); ; {
+			_, err := get(ctx, web, p.url("https")+"/readyz")
+			if err == nil {
+				break
+			}
+			if time.Since(began) > giveUpAfter/2 || clock.Sleep(ctx, 100*time.Millisecond) != nil {
+				log, _ := os.ReadFile(filepath.Join(p.Dir, "quorate.log"))
+				return fmt.Errorf("%s is not ready: %w\n%s", p.Name, err, log)
+			}
+		}
+	}
+	return nil
+}
+
+func (c *cluster) stop() {
+	for _, p := range c.Nodes {
+		p.kill()
+	}
+	_ = os.RemoveAll(c.dir) // it is among the temporary files
+}
