@@ -2,6 +2,7 @@ package scale
 
 import (
 	"maps"
+	"math"
 	"sync"
 	"sync/atomic"
 
@@ -33,7 +34,10 @@ func (a amount) plus(b amount) amount {
 	return amount{a.messages + b.messages, a.packets + b.packets, a.bytes + b.bytes}
 }
 
-func (a amount) negative() amount { return amount{-a.messages, -a.packets, -a.bytes} }
+func (a amount) times(factor float64) amount {
+	scale := func(n int64) int64 { return int64(math.Round(float64(n) * factor)) }
+	return amount{scale(a.messages), scale(a.packets), scale(a.bytes)}
+}
 
 // traffic has the amount of each kind.
 type traffic map[string]amount
@@ -54,13 +58,15 @@ func (t traffic) plus(other traffic) traffic {
 	return sum
 }
 
-func (t traffic) minus(other traffic) traffic {
-	negative := traffic{}
-	for kind, a := range other {
-		negative[kind] = a.negative()
+func (t traffic) times(factor float64) traffic {
+	scaled := traffic{}
+	for kind, a := range t {
+		scaled[kind] = a.times(factor)
 	}
-	return t.plus(negative)
+	return scaled
 }
+
+func (t traffic) minus(other traffic) traffic { return t.plus(other.times(-1)) }
 
 // nodeCounts is what one node has sent to its peers, received from them, and synced.
 type nodeCounts struct {
@@ -86,6 +92,14 @@ func (c counts) minus(before counts) counts {
 		difference[id] = nodeCounts{now.sent.minus(was.sent), now.received.minus(was.received), now.syncs - was.syncs}
 	}
 	return difference
+}
+
+func (c counts) times(factor float64) counts {
+	scaled := counts{}
+	for id, n := range c {
+		scaled[id] = nodeCounts{n.sent.times(factor), n.received.times(factor), int64(math.Round(float64(n.syncs) * factor))}
+	}
+	return scaled
 }
 
 func (c counts) total() (sum nodeCounts) {
