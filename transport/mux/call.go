@@ -80,6 +80,9 @@ func (p *peer) call(method uint8, body []byte, done func([]byte, error)) (uint64
 	p.mu.nextID++
 	id := p.mu.nextID
 	p.mu.calls[id] = done
+	if l := p.mu.link; l != nil {
+		l.expectResponseLocked()
+	}
 	var h head
 	p.mu.q.put(classCall, append(appendID(h[:0], kindCall, id), method), body)
 	hint(p.wake)

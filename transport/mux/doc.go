@@ -32,7 +32,8 @@
 //     frames are lost, calls are refused with [ErrOverloaded], and streams wait.
 //   - A slow or dead peer costs the others nothing: no goroutine waits for it but
 //     its own and those that send on its streams.
-//   - A peer that says nothing for Options.DeadAfter is taken for dead.
+//   - A peer that says nothing for Options.DeadAfter is taken for dead. In a large cluster idle links
+//     are pinged less often, and are probed when any node suspects their peer.
 //   - A call or stream to the node itself uses no socket.
 //   - No lock is held while something is written, and none while a handler runs.
 package mux

@@ -23,6 +23,8 @@ type link struct {
 	heard   atomic.Bool  // a message has come
 	serving atomic.Int64 // calls of the other side that are being answered
 
+	liveness liveness
+
 	pieces [classes][]byte // of messages that have not come whole; of the goroutine that reads
 }
 
@@ -58,7 +60,7 @@ func (l *link) write() {
 	for now := time.Now(); ; now = time.Now() {
 		var due time.Time
 		var ok bool
-		batch, due, ok = p.next(l, batch[:0], now, last.Add(opts.Ping))
+		batch, due, ok = p.next(l, batch[:0], now, last)
 		if !ok {
 			return
 		}
@@ -86,17 +88,19 @@ func (l *link) write() {
 
 // next returns what is to be written now, or until when to wait. It is not ok
 // when l is not the link any more.
-func (p *peer) next(l *link, batch [][]byte, now, ping time.Time) (_ [][]byte, due time.Time, ok bool) {
+func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, due time.Time, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.mu.link != l {
 		return nil, time.Time{}, false
 	}
+	ping := l.nextPingLocked(last)
 	if !now.Before(ping) {
 		p.mu.q.put(classControl, []byte{byte(kindPing)}, nil)
 	}
 	batch, due = p.mu.q.take(now, batch)
 	if len(batch) > 0 {
+		l.liveness.owed = time.Time{}
 		p.roomLocked()
 	} else if due.IsZero() || ping.Before(due) {
 		due = ping
@@ -120,15 +124,8 @@ func (p *peer) wrote(batch [][]byte) {
 
 // read takes what the other side sends, until the link is dead.
 func (l *link) read() {
-	dead := l.p.m.opts.DeadAfter
-	var deadline time.Time
 	for {
-		// Moving a deadline costs more than reading the clock.
-		now := time.Now()
-		if deadline.Sub(now) < dead-dead/8 {
-			deadline = now.Add(dead)
-			_ = l.conn.SetReadDeadline(deadline)
-		}
+		l.noteHeard(time.Now())
 		batch, err := l.conn.ReadFrame()
 		for err == nil && len(batch) > 0 {
 			var m []byte
@@ -157,6 +154,7 @@ func (l *link) handle(raw []byte) error {
 	if len(raw) < 2 || class(raw[1]>>1) >= classes {
 		return fmt.Errorf("%w: piece", errMessage)
 	}
+	l.noteCall()
 	whole := &l.pieces[raw[1]>>1]
 	if len(*whole)+len(raw) > MaxMessageBytes+maxHead {
 		return fmt.Errorf("%w: message of more than %d bytes", errMessage, MaxMessageBytes)
@@ -186,7 +184,9 @@ func (l *link) do(raw []byte) error {
 			deliver(p.id, d.body)
 		}
 	case kindCall:
-		l.serve(d)
+		if l.serve(d); l.serving.Load() > 0 {
+			l.noteCall()
+		}
 	case kindAnswer:
 		if done := p.answered(d.id); done != nil {
 			done(bytes.Clone(d.body), nil)
@@ -203,6 +203,10 @@ func (l *link) do(raw []byte) error {
 		p.credited(d)
 	case kindEnd:
 		p.ended(d)
+	case kindInterval:
+		l.promise(d.id)
+	case kindProbe:
+		return l.serveProbe(d.body)
 	case kindPing, kindHello, kindPiece, kindVisit, kindLast:
 	}
 	return nil

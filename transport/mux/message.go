@@ -17,19 +17,21 @@ const version = 1
 type kind uint8
 
 const (
-	kindHello   kind = 1 + iota // | version, 1 | cluster | node | lowest level | highest level |
-	kindPing                    // nothing: the sender lives
-	kindRaft                    // | shard | frame |
-	kindCall                    // | id | method, 1 | body |
-	kindAnswer                  // | id | body |
-	kindFailure                 // | id | code, 1 | op | text | leader |
-	kindOpen                    // | stream | method, 1 | window | body |
-	kindData                    // | stream | by opener, 1 | message |
-	kindCredit                  // | stream | by opener, 1 | bytes |
-	kindEnd                     // | stream | by opener, 1 |
-	kindPiece                   // | class and, in the lowest bit, whether it is the last, 1 | part of a message |
-	kindVisit                   // as a hello, of who comes for one call
-	kindLast                    // below it are all kinds
+	kindHello    kind = 1 + iota // | version, 1 | cluster | node | lowest level | highest level |
+	kindPing                     // nothing: the sender lives
+	kindRaft                     // | shard | frame |
+	kindCall                     // | id | method, 1 | body |
+	kindAnswer                   // | id | body |
+	kindFailure                  // | id | code, 1 | op | text | leader |
+	kindOpen                     // | stream | method, 1 | window | body |
+	kindData                     // | stream | by opener, 1 | message |
+	kindCredit                   // | stream | by opener, 1 | bytes |
+	kindEnd                      // | stream | by opener, 1 |
+	kindPiece                    // | class and, in the lowest bit, whether it is the last, 1 | part of a message |
+	kindVisit                    // as a hello, of who comes for one call
+	kindInterval                 // | milliseconds | after which the receiver is to ping; from IdleLevel
+	kindProbe                    // | node | node | …: the receiver is to answer at once, and to probe these; from IdleLevel
+	kindLast                     // below it are all kinds
 )
 
 // errMessage is the cause when a message is not one of ours.
@@ -101,7 +103,7 @@ func nextMessage(batch []byte) (message, rest []byte, err error) {
 // message is a decoded message; which fields it has depends on the kind.
 type message struct {
 	kind     kind
-	id       uint64 // of a call or stream; the shard of a raft frame; the credit's stream
+	id       uint64 // of a call or stream; the shard of a raft frame; the credit's stream; an interval
 	method   uint8
 	byOpener bool
 	bytes    uint64 // of a credit or window
@@ -116,6 +118,10 @@ func decodeMessage(m []byte) (message, error) {
 	d, r := message{kind: kind(m[0])}, bin.NewReader(m[1:])
 	switch d.kind {
 	case kindPing:
+	case kindInterval:
+		d.id = r.Uvarint()
+	case kindProbe:
+		d.body = r.Rest()
 	case kindRaft, kindAnswer, kindFailure:
 		d.id = r.Uvarint()
 		d.body = r.Rest()

@@ -45,6 +45,8 @@ func goldenMessages() []struct {
 		{"piece", one([]byte{byte(kindPiece), byte(classCall)<<1 | 1}, "rest")},
 		{"end", one(appendStream(nil, kindEnd, 300, true), "")},
 		{"visit", hello{cluster: "c1", node: "n1", minLevel: 1, maxLevel: 300, visit: true}.encode()},
+		{"interval", one(appendID(nil, kindInterval, 300), "")},
+		{"probe", one([]byte{byte(kindProbe)}, "\x02n1")},
 	}
 }
 
@@ -67,6 +69,9 @@ func TestGoldenMessagesDecode(t *testing.T) {
 		"data":    {kind: kindData, id: 300, byOpener: true, body: []byte("message")},
 		"credit":  {kind: kindCredit, id: 300, bytes: 1024},
 		"end":     {kind: kindEnd, id: 300, byOpener: true},
+
+		"interval": {kind: kindInterval, id: 300},
+		"probe":    {kind: kindProbe, body: []byte("\x02n1")},
 	}
 	for _, g := range goldenMessages() {
 		if g.name == "hello" || g.name == "visit" {

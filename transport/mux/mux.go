@@ -75,6 +75,7 @@ func (m *Mux) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	tasks.Go(func() { m.accept(ctx) })
+	tasks.Go(func() { m.checkLinks(ctx) })
 	for ctx.Err() == nil {
 		for _, f := range m.takeStarts() {
 			tasks.Go(func() { f(ctx) })
@@ -272,6 +273,7 @@ func (m *Mux) install(conn transport.Conn, theirs hello, dialed bool) {
 		return
 	}
 	l := &link{p: p, conn: conn, dialed: dialed, via: via, edge: m.IsEdge(p.id), dead: make(chan struct{})}
+	l.liveness = liveness{negotiable: min(m.opts.MaxLevel, theirs.maxLevel) >= IdleLevel, asked: m.opts.Ping, promised: m.opts.Ping}
 	if !p.install(l, theirs) {
 		_ = conn.Close(transport.CloseReplaced, "there is another connection, or this node was removed")
 		return
@@ -337,15 +339,21 @@ type Peer struct {
 // Direct reports whether there is a link without a relay.
 func (p Peer) Direct() bool { return p.Connected && p.Via == "" }
 
-// status returns what is known of a node, without asking for a link to it.
-func (m *Mux) status(id wire.NodeID) Peer {
-	m.mu.RLock()
-	p := m.mu.peers[id]
-	m.mu.RUnlock()
-	if p == nil {
-		return Peer{Node: id}
+// CanIdle reports whether the node is connected, and of a release that expects few messages on an idle link.
+func (p Peer) CanIdle() bool { return p.Connected && p.MaxLevel >= IdleLevel }
+
+// Status returns what is known of a node, without asking for a link to it.
+func (m *Mux) Status(id wire.NodeID) Peer {
+	if p := m.knownPeer(id); p != nil {
+		return p.status()
 	}
-	return p.status()
+	return Peer{Node: id}
+}
+
+func (m *Mux) knownPeer(id wire.NodeID) *peer {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return m.mu.peers[id]
 }
 
 // Peers returns what is known of all nodes that were asked for or connected.

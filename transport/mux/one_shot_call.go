@@ -77,7 +77,7 @@ func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []by
 }
 
 // Linked reports whether there is a link to a node, without asking for one.
-func (m *Mux) Linked(to wire.NodeID) bool { return m.status(to).Connected }
+func (m *Mux) Linked(to wire.NodeID) bool { return m.Status(to).Connected }
 
 // visit brings a question and has done called with the answer.
 func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done func([]byte, error)) {

@@ -72,6 +72,7 @@ type Options struct {
 
 	// Ping is how long the writer is silent before it says that it lives, and
 	// DeadAfter how long a peer may be silent. Default 500 ms and 2 s.
+	// With 20 peers or more, idle links have longer times; see [IdleLevel].
 	Ping, DeadAfter time.Duration
 
 	// WriteTimeout is how long a write may wait for a peer that does not

@@ -351,6 +351,7 @@ func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 	case q.bytes(classRaft)+q.bytes(classSoon)+len(frame) > p.m.opts.MaxRaftBytes:
 		return ErrOverloaded
 	}
+	p.mu.link.liveness.sentRaft = true
 	var h head
 	c := classRaft
 	if u == raftnet.Soon {

@@ -122,7 +122,7 @@ func (p *peer) dialThrough(ctx context.Context, relay wire.NodeID) error {
 // relay passes frames between two nodes until either ends its stream. The windows of the streams
 // bound what it holds.
 func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream) {
-	if source == target || !m.status(source).canBeHop() || !m.status(target).canBeHop() {
+	if source == target || !m.Status(source).canBeHop() || !m.Status(target).canBeHop() {
 		return
 	}
 	method := methodRelayed
@@ -152,7 +152,7 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 // acceptRelayed makes a stream the link to its source, and returns when that link has ended.
 func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o opening, s *Stream) {
 	source := wire.NodeID(o.body)
-	if !m.mayRelay(relay) || m.status(source).Direct() {
+	if !m.mayRelay(relay) || m.Status(source).Direct() {
 		return
 	}
 	conn := newRelayConn(s, source, relay)

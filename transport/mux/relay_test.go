@@ -38,7 +38,7 @@ func (w *world) wantLink(a, b, via wire.NodeID) {
 		if got, err := w.nodes[from].call(to, body); got != string(from)+body {
 			w.t.Errorf("call from %s to %s: %.10q, %v", from, to, got, err)
 		}
-		if got := w.nodes[from].status(to).Via; got != via {
+		if got := w.nodes[from].Status(to).Via; got != via {
 			w.t.Errorf("%s reaches %s through %q, want %q", from, to, got, via)
 		}
 	}
@@ -66,7 +66,7 @@ func TestRelayFailsOver(t *testing.T) {
 		w.mesh(map[wire.NodeID]bool{"a": true, "b": true, "c": true, "d": true})
 		w.cut("a", "b")
 		w.keepConnecting(3 * time.Second)
-		first := w.nodes["a"].status("b").Via
+		first := w.nodes["a"].Status("b").Via
 		w.cut(string(first), "b")
 		w.keepConnecting(4 * time.Second)
 		w.wantLink("a", "b", map[wire.NodeID]wire.NodeID{"c": "d", "d": "c"}[first])
