@@ -56,6 +56,9 @@ type Forward func(ctx context.Context, to wire.NodeID, body []byte) ([]byte, err
 type Links struct {
 	Raft    raft.Transport // its addresses are node ids
 	Forward Forward
+	// Connected reports whether a node can be reached. It must be set if the leader spaces out its
+	// heartbeats; see [raftnet.Options.Idle].
+	Connected func(wire.NodeID) bool
 }
 
 // Meta is this node's copy of the meta group. Its methods may be called from
@@ -71,6 +74,8 @@ type Meta struct {
 
 	proposals chan *proposal
 	refreshes chan chan refreshed
+
+	lastLeader atomic.Pointer[raft.ServerID]
 
 	handing atomic.Bool                  // a HandOver is running, and owns handed
 	handed  struct{ term, index uint64 } // where the log ended after the last HandOver
@@ -113,6 +118,7 @@ func Open(self wire.NodeID, stores Stores, links Links, boot Bootstrap, opts Opt
 	if err != nil {
 		return nil, fmt.Errorf("start the meta group: %w", err)
 	}
+	m.rememberLeaders()
 	ctx, stop := context.WithCancel(context.Background())
 	m.stop = stop
 	m.work.Go(func() { m.runProposer(ctx) })
@@ -238,13 +244,6 @@ func (m *Meta) WaitFor(ctx context.Context, ok func(*Table) bool) error {
 
 // IsLeader tells whether this node leads the meta group, as far as it knows.
 func (m *Meta) IsLeader() bool { return m.raft.State() == raft.Leader }
-
-// Leader returns the node that leads the meta group, as far as this one knows,
-// or "".
-func (m *Meta) Leader() wire.NodeID {
-	_, id := m.raft.LeaderWithID()
-	return raftnet.ServerOf(id).Node
-}
 
 // Applied returns the raft index up to which this node's copy has applied.
 func (m *Meta) Applied() uint64 { return m.raft.AppliedIndex() }

@@ -55,7 +55,7 @@ func (n *Node) openMux(ctx context.Context) error {
 	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, membership.NewResolver(n.peers, n.cfg.bootstrap().Nodes), n.peerServer(),
 		mux.Options{
 			Apart: !n.cfg.isEdge(), Relay: !mutant.On(mutant.NoRelay), TunnelMethod: route.MethodTunnel, Displaced: n.env.Fatal, Logger: n.env.Logger,
-			IsEdge: func(id wire.NodeID) bool { return n.table().IsEdge(id) },
+			MaxLevel: cluster.FormatLevel, IsEdge: func(id wire.NodeID) bool { return n.table().IsEdge(id) },
 		})
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/internal/join"
+	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/node/internal/startup"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftnet"
@@ -71,8 +72,10 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	if stores.Log, err = gate.Log(stores.Log); err != nil {
 		return fmt.Errorf("find the end of the meta group's log: %w", err)
 	}
+	followers := &membership.IdleFollowers{Meta: n.metaIfOpen.Load, Link: n.mux.Status}
 	net := raftnet.New(n.cfg.Node, wire.MetaShard, n.raftNetwork(), raftnet.Options{
 		Gate:       gate,
+		Idle:       followers.Idle,
 		Generation: n.store.Generation(),
 		Applied: func() uint64 {
 			meta := n.metaIfOpen.Load()
@@ -91,7 +94,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 		Logger: n.env.Logger,
 	})
 	meta, err := cluster.Open(n.cfg.Node, stores,
-		cluster.Links{Raft: net, Forward: func(ctx context.Context, to wire.NodeID, body []byte) ([]byte, error) {
+		cluster.Links{Raft: net, Connected: n.mux.Linked, Forward: func(ctx context.Context, to wire.NodeID, body []byte) ([]byte, error) {
 			return n.mux.Call(ctx, to, route.MethodMeta, body)
 		}},
 		n.store.Bootstrap(), cluster.Options{Generation: n.store.Generation(), Fatal: n.env.Fatal, Logger: n.plainLogger})

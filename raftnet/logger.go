@@ -50,7 +50,8 @@ func ofAbsence(message string) bool {
 	for _, about := range []string{
 		"failed to heartbeat", "failed to make request", "failed to appendEntries", "failed to contact", "failed to pipeline",
 		"heartbeat timeout reached", "Election timeout reached", "appendEntries rejected", "rejecting", "aborting pipeline",
-		"failed to get log", // it sends a snapshot instead
+		"not part of stable configuration", // a follower without a vote, between two heartbeats
+		"failed to get log",                // it sends a snapshot instead
 	} {
 		if strings.Contains(message, about) {
 			return true

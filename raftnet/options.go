@@ -44,6 +44,10 @@ type Options struct {
 	// while entries are few and are committed without it. Nil: it does not.
 	LastIndex func() uint64
 
+	// Idle reports whether a follower needs a heartbeat only every [IdleHeartbeat], and no repeats of the commit
+	// index, and since when it has been connected. It must be false for voters. Nil: it never is true.
+	Idle func(follower Server) (connected time.Time, idle bool)
+
 	// Installs bounds how many snapshots this node receives at once; its
 	// transports share it. Default: one of its own, of 1.
 	Installs *Limiter

@@ -29,6 +29,7 @@ type pipeline struct {
 	mu    struct {
 		sync.Mutex
 		flying []*flight // in the order of sending
+		acked  ackedAppend
 		timer  *time.Timer
 		armed  bool
 		ended  bool
@@ -70,6 +71,9 @@ func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	if p.t.demoted.holds(p.to, args) {
 		return nil, errUncommitted
+	}
+	if p.repeatsItself(args) {
+		return skipped(args, resp), nil
 	}
 	select {
 	case <-p.ended:
@@ -150,6 +154,7 @@ func (p *pipeline) land(f *flight, err error) {
 	if err != nil {
 		*f.resp = raft.AppendEntriesResponse{}
 	}
+	p.mu.acked = ackOf(f)
 	p.offerSpare(f.args)
 	close(f.over)
 	if !mutant.On(mutant.AckBeforeCommit) || !f.resp.Success && len(p.done) < cap(p.done) { // a planted bug, see package mutant

@@ -32,6 +32,7 @@ type Transport struct {
 	hurry   atomic.Int64             // strong reads that wait
 	spare   atomic.Pointer[pipeline] // of the spare follower
 	demoted demotions
+	acks    heartbeatAcks
 }
 
 var (
@@ -115,10 +116,13 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 	t.sawTerm(args.Term)
 	decode := func(body []byte) error { return t.decodeAppendAnswer(body, resp) }
 	if isHeartbeat(args) {
-		return t.call(&call{
-			to: wire.NodeID(target), answer: kindAppendAnswer, decode: decode,
-			repeat: t.opts.Round / 6, timeout: t.opts.Round, hurried: true,
-			send: func(id uint64) error { return t.sendHeartbeat(wire.NodeID(target), id, args, t.hurry.Load() > 0) },
+		return t.paceHeartbeat(wire.NodeID(target), args.Term, func() (bool, error) {
+			err := t.call(&call{
+				to: wire.NodeID(target), answer: kindAppendAnswer, decode: decode,
+				repeat: t.opts.Round / 6, timeout: t.opts.Round, hurried: true,
+				send: func(id uint64) error { return t.sendHeartbeat(wire.NodeID(target), id, args, t.hurry.Load() > 0) },
+			})
+			return err == nil && resp.Success, err
 		})
 	}
 	cut(args, t.opts.MaxAppendBytes)

@@ -1,0 +1,47 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/wire"
+)
+
+// leaderMemory is how long after its last contact a follower without a vote takes a node for the leader.
+// Raft forgets it after a second or two, and such a follower gets fewer heartbeats than that.
+const leaderMemory = raftnet.IdleHeartbeat + 2*time.Second
+
+// rememberLeaders keeps the last leader that Raft has known.
+func (m *Meta) rememberLeaders() {
+	m.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
+		if change, ok := o.Data.(raft.LeaderObservation); ok && change.LeaderID != "" {
+			m.lastLeader.Store(&change.LeaderID)
+		}
+		return false
+	}))
+	if _, id := m.raft.LeaderWithID(); id != "" {
+		m.lastLeader.CompareAndSwap(nil, &id)
+	}
+}
+
+// Leader returns the node that leads the meta group, as far as this one knows,
+// or "".
+func (m *Meta) Leader() wire.NodeID {
+	if _, id := m.raft.LeaderWithID(); id != "" {
+		return raftnet.ServerOf(id).Node
+	}
+	last := m.lastLeader.Load()
+	if last == nil || m.links.Connected == nil || time.Since(m.raft.LastContact()) > leaderMemory {
+		return ""
+	}
+	leader := raftnet.ServerOf(*last).Node
+	members, err := m.Members()
+	votes := slices.ContainsFunc(members, func(o raftnet.Member) bool { return o.Voter && o.Node == m.self })
+	if err != nil || votes || !m.links.Connected(leader) {
+		return ""
+	}
+	return leader
+}
