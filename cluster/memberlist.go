@@ -217,9 +217,14 @@ func (m *Memberlist) runJoin(ctx context.Context) {
 	retry := backoff.Policy{First: 200 * time.Millisecond, Max: m.opts.RejoinInterval}
 	pause := retry.First
 	for {
-		for _, seed := range m.unseen() {
+		seeds := m.unseen()
+		rand.Shuffle(len(seeds), func(i, k int) { seeds[i], seeds[k] = seeds[k], seeds[i] })
+		for _, seed := range seeds {
 			if ctx.Err() != nil {
 				return
+			}
+			if !slices.Contains(m.unseen(), seed) { // an earlier seed has brought it
+				continue
 			}
 			if _, err := m.list.Join([]string{seed}); err != nil {
 				m.opts.Logger.Debug("gossip seed not reached", "seed", seed, "error", err)

@@ -52,7 +52,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
 	n.links = n.newConnectivity()
-	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Linked)
+	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Status)
 	n.signIns = admission.NewSignIns(n.env.Processors)
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{

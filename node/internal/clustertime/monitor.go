@@ -120,6 +120,11 @@ func (m *Monitor) save() error {
 // compare runs one round.
 func (m *Monitor) compare(ctx context.Context) Reading {
 	peers := m.opts.Peers()
+	ctx, cancel := context.WithTimeout(ctx, roundTimeout)
+	defer cancel()
+	if m.passesSpotCheck(ctx, peers) {
+		return m.clock.Read()
+	}
 	r := &round{voters: len(peers), votes: !m.opts.Edge}
 	if r.votes {
 		r.voters++
@@ -143,7 +148,7 @@ func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (r
 	}
 	var calls sync.WaitGroup
 	defer calls.Wait()
-	ctx, cancel := context.WithTimeout(ctx, roundTimeout)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	results := make(chan response, len(peers))
 	for _, id := range peers {

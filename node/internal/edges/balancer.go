@@ -2,7 +2,6 @@ package edges
 
 import (
 	"context"
-	"encoding/json"
 	"log/slog"
 	"time"
 
@@ -10,11 +9,9 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/peer"
-	"github.com/quorate/quorate/node/route"
 )
 
 const (
-	reportInterval = time.Second
 	// Clients are moved in batches, one every moveInterval. A move takes about moveTime, at no less
 	// than 4 and no more than 1,000 clients a second.
 	moveInterval = 250 * time.Millisecond
@@ -45,7 +42,8 @@ type BalancerOptions struct {
 
 // Balancer reports an edge's load, and moves clients away while the edge drains or has more than its share.
 type Balancer struct {
-	opts BalancerOptions
+	opts     BalancerOptions
+	reporter reporter
 
 	drainBatch int // 0 unless the edge is draining
 	drainLeft  int // of the clients that it had at the start
@@ -59,13 +57,12 @@ type Balancer struct {
 // NewBalancer returns a balancer, and enters this edge in its own directory.
 func NewBalancer(opts BalancerOptions) *Balancer {
 	opts.Directory.record(opts.Directory.self, Report{Accepting: true})
-	return &Balancer{opts: opts, due: time.Now().Add(surplusFor)}
+	return &Balancer{opts: opts, reporter: reporter{directory: opts.Directory, peers: opts.Peers}, due: time.Now().Add(surplusFor)}
 }
 
 // Run reports and moves clients until ctx is done.
 func (b *Balancer) Run(ctx context.Context) error {
 	d := b.opts.Directory
-	var last received
 	for ; ctx.Err() == nil; _ = clock.Sleep(ctx, moveInterval) {
 		r := Report{Clients: b.opts.Clients(), Accepting: b.opts.Accepting()}
 		if own, _ := d.table().Edge(d.self); own.State == cluster.NodeDraining {
@@ -74,25 +71,13 @@ func (b *Balancer) Run(ctx context.Context) error {
 			b.drainBatch = 0
 			b.balance(r.Clients)
 		}
-		if time.Since(last.at) >= reportInterval || r.Accepting != last.Accepting {
-			last = received{r, time.Now()}
-			b.Report(r)
-		}
+		b.Report(r)
 	}
 	return nil
 }
 
-// Report sends a report to all nodes. It may be called beside Run, and does not block.
-func (b *Balancer) Report(r Report) {
-	d := b.opts.Directory
-	d.record(d.self, r)
-	body, _ := json.Marshal(r) // numbers always encode
-	for _, node := range peer.MembersAndEdges(d.table()) {
-		if node.ID != d.self {
-			b.opts.Peers.CallAsync(node.ID, route.MethodEdgeLoad, body, func([]byte, error) {})
-		}
-	}
-}
+// Report sends a report to the nodes that need it. It may be called beside Run, and does not block.
+func (b *Balancer) Report(r Report) { b.reporter.report(r) }
 
 func batchFor(clients int) int { return min(clients/int(moveTime/moveInterval)+1, maxBatch) }
 

@@ -11,23 +11,28 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
 const (
-	// reportTTL is how long an edge counts as running after a report.
-	reportTTL = 3 * reportInterval
+	// missedReports is for how many intervals an edge counts as running after a report.
+	missedReports = 3
 	// forgetAfter is how long clients are still told of a silent edge. It may be restarting, and
 	// released clients learn of edges only when they sign in.
 	forgetAfter = 10 * time.Minute
 )
 
-// Report is what an edge tells all nodes every second. Edges are not in the gossip.
+// Report is what an edge tells all nodes. Edges are not in the gossip.
 type Report struct {
 	Clients   int  `json:"clients"`
 	Accepting bool `json:"accepting,omitempty"` // it is neither stopping nor isolated
 	Drained   bool `json:"drained,omitempty"`   // it is draining, and has moved the clients that it can
+	// Interval is when an unchanged report is repeated, if that is not after reportInterval.
+	Interval time.Duration `json:"interval,omitempty"`
 }
+
+func (r Report) interval() time.Duration { return max(r.Interval, reportInterval) }
 
 type received struct {
 	Report
@@ -37,17 +42,17 @@ type received struct {
 
 // Directory knows the load of the edges, and chooses among them for clients.
 type Directory struct {
-	self   wire.NodeID
-	table  func() *cluster.Table
-	linked func(wire.NodeID) bool
+	self  wire.NodeID
+	table func() *cluster.Table
+	link  func(wire.NodeID) mux.Peer
 
 	mu      sync.Mutex
 	reports map[wire.NodeID]*received
 }
 
-// NewDirectory returns a directory without reports. Linked reports whether there is a link to a node.
-func NewDirectory(self wire.NodeID, table func() *cluster.Table, linked func(wire.NodeID) bool) *Directory {
-	return &Directory{self: self, table: table, linked: linked, reports: map[wire.NodeID]*received{}}
+// NewDirectory returns a directory without reports. link returns the state of the link to a node.
+func NewDirectory(self wire.NodeID, table func() *cluster.Table, link func(wire.NodeID) mux.Peer) *Directory {
+	return &Directory{self: self, table: table, link: link, reports: map[wire.NodeID]*received{}}
 }
 
 // Receive handles [route.MethodEdgeLoad].
@@ -76,7 +81,13 @@ func (d *Directory) record(from wire.NodeID, r Report) {
 // Running returns an edge's last report, and whether that is current.
 func (d *Directory) Running(id wire.NodeID) (Report, bool) {
 	r := d.last(id)
-	return r.Report, time.Since(r.at) < reportTTL && (id == d.self || d.linked(id))
+	recent := time.Since(r.at)/missedReports < r.interval()
+	if id == d.self {
+		return r.Report, recent
+	}
+	link := d.link(id)
+	// A report with a long interval could outlast the process that sent it.
+	return r.Report, recent && link.Connected && (r.Interval == 0 || !r.at.Before(link.Since))
 }
 
 // last treats an edge that has never reported as one that has just fallen silent.
@@ -84,7 +95,7 @@ func (d *Directory) last(id wire.NodeID) received {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.reports[id] == nil {
-		d.reports[id] = &received{at: time.Now().Add(-reportTTL)}
+		d.reports[id] = &received{at: time.Now().Add(-missedReports * reportInterval)}
 	}
 	return *d.reports[id]
 }

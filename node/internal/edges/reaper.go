@@ -28,7 +28,7 @@ func (r *Reaper) Run(ctx context.Context) error {
 		before := down
 		down = map[wire.NodeID]time.Duration{}
 		for _, e := range r.Meta.Table().Edges() {
-			if !r.Meta.IsLeader() || time.Since(r.Directory.last(e.ID).at) < reportTTL {
+			if _, running := r.Directory.Running(e.ID); !r.Meta.IsLeader() || running || time.Since(r.Directory.last(e.ID).at) < missedReports*reportInterval {
 				continue
 			}
 			if down[e.ID] = before[e.ID] + reportInterval; down[e.ID] > r.After {

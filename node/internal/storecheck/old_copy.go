@@ -220,6 +220,7 @@ func (x *MarkExchange) send(ctx context.Context, id wire.NodeID, mark uint64, pe
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	own := x.store.report(x.store.opts.Self, false)
+	own.First = nil // it lists all founders, and the peer does not read it
 	own.Mark, own.Keep = &identity.Mark{Store: own.Store, Generation: own.Generation, Number: mark}, persist
 	request, err := own.Encode()
 	if err != nil {
