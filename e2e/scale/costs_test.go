@@ -141,46 +141,61 @@ func costOf(c counts, units float64) cost {
 	return one
 }
 
-// phase is the counts of some operations.
-type phase struct {
-	counts     counts
-	took       time.Duration
-	operations int
-}
-
-func (p phase) gross() cost { return costOf(p.counts, float64(p.operations)) }
-
-func (p phase) beyond(idle phase) cost {
-	return costOf(p.counts.minus(idle.counts.times(p.took.Seconds()/idle.took.Seconds())), float64(p.operations))
-}
-
 // aftermath covers the work that follows an operation, such as storing the chat lists.
 const aftermath = 3 * time.Second
+
+// baseline has the counters of an idle cluster at each second of some time.
+type baseline struct {
+	world   *world
+	began   time.Time
+	seconds []counts
+}
+
+func (w *world) recordBaseline(length time.Duration) *baseline {
+	b := &baseline{world: w, began: time.Now(), seconds: []counts{w.counts()}}
+	for range length / time.Second {
+		time.Sleep(time.Second)
+		b.seconds = append(b.seconds, w.counts())
+	}
+	return b
+}
+
+func (b *baseline) perSecond() cost {
+	last := len(b.seconds) - 1
+	return costOf(b.seconds[last].minus(b.seconds[0]), float64(last))
+}
+
+// count returns the cost of each of some operations, without and with the idle traffic. It subtracts the
+// same seconds of the baseline, in which the periodic jobs did the same.
+func (b *baseline) count(work func() (operations int)) (net, gross cost) {
+	before, first := b.world.counts(), int(time.Since(b.began)/time.Second)
+	operations := float64(work())
+	time.Sleep(aftermath)
+	last := int((time.Since(b.began) + time.Second - 1) / time.Second)
+	time.Sleep(time.Until(b.began.Add(time.Duration(last) * time.Second)))
+	all := b.world.counts().minus(before)
+	beyond := all
+	for second := first; second < last; second++ {
+		i := second % (len(b.seconds) - 1)
+		beyond = beyond.minus(b.seconds[i+1].minus(b.seconds[i]))
+	}
+	return costOf(beyond, operations), costOf(all, operations)
+}
 
 func measure(t *testing.T, nodes int, load workload) costs {
 	t.Helper()
 	w := newWorld(t, options{nodes: nodes, zones: 3, edges: max(1, nodes/nodesPerEdge)})
 	w.settle(2 * time.Minute)
 	c := w.newChat(nodes * load.usersPerNode)
-	count := func(work func() (operations int)) phase {
-		before, began := w.counts(), time.Now()
-		operations := work()
-		time.Sleep(aftermath)
-		return phase{w.counts().minus(before), time.Since(began), operations}
-	}
-
 	time.Sleep(load.restFor)
-	idle := count(func() int {
-		time.Sleep(load.idleFor - aftermath)
-		return int(load.idleFor.Seconds())
-	})
-	send := count(func() int {
+	idle := w.recordBaseline(load.idleFor)
+	send, grossSend := idle.count(func() int {
 		before, stop := len(c.sends()), c.run(time.Second)
 		time.Sleep(load.sendFor)
 		stop()
 		return len(c.sends()) - before
 	})
-	search := count(func() int {
+	search, _ := idle.count(func() int {
 		c.each(func(u *user) error {
 			found, err := u.Search().Messages(t.Context(), client.MessageSearch{Query: "message"})
 			if err == nil && len(found.Items) == 0 {
@@ -190,7 +205,7 @@ func measure(t *testing.T, nodes int, load workload) costs {
 		})
 		return len(c.users)
 	})
-	login := count(func() int {
+	login, _ := idle.count(func() int {
 		c.each(func(u *user) error { u.signOut(); return nil })
 		time.Sleep(aftermath)
 		c.each(c.signIn)
@@ -205,7 +220,7 @@ func measure(t *testing.T, nodes int, load workload) costs {
 	}
 	return costs{
 		Nodes: nodes, Edges: len(w.edges), Shards: len(w.status().Shards),
-		Idle: idle.gross(), Send: send.beyond(idle), GrossSend: send.gross(), Login: login.beyond(idle), Search: search.beyond(idle),
+		Idle: idle.perSecond(), Send: send, GrossSend: grossSend, Login: login, Search: search,
 	}
 }
 

@@ -25,6 +25,8 @@ const (
 	muxEnd
 	muxPiece
 	muxVisit
+	muxInterval
+	muxProbe
 
 	raftHeartbeat, raftAppend, raftAppendAnswer = 1, 2, 8
 )
@@ -85,11 +87,14 @@ func (c *meteredConn) WriteFrames(frames [][]byte) error {
 	size := 0
 	for _, frame := range frames {
 		size += len(frame)
+	}
+	headers := tcpHeaders(size)
+	for _, frame := range frames {
 		eachMessage(frame, func(message []byte, bytes int) {
-			record(c.from, c.to, c.kindOf(message), amount{messages: 1, bytes: int64(bytes)})
+			record(c.from, c.to, c.kindOf(message), amount{messages: 1, bytes: int64(bytes)}.plus(headers))
+			headers = amount{}
 		})
 	}
-	record(c.from, c.to, kindHeaders, tcpHeaders(size))
 	return c.Conn.WriteFrames(frames)
 }
 
@@ -111,8 +116,10 @@ func (c *meteredConn) kindOf(message []byte) string {
 	switch message[0] {
 	case muxHello, muxVisit:
 		return "hello"
-	case muxPing:
+	case muxPing, muxInterval:
 		return "ping"
+	case muxProbe:
+		return "probe"
 	case muxRaft:
 		return raftKind(wire.ShardID(id), r.Rest())
 	case muxCall:

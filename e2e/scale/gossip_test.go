@@ -52,8 +52,7 @@ func (g *gossipTransport) Shutdown() error {
 func (g *gossipTransport) WriteTo(b []byte, address string) (time.Time, error) {
 	from, to := g.network.host(g.self), g.network.host(address)
 	if to.gossip != nil && from.partition == to.partition {
-		record(from.meter, to.meter, kindGossip, amount{messages: 1, bytes: int64(len(b))})
-		record(from.meter, to.meter, kindHeaders, amount{packets: 1, bytes: udpHeaderBytes})
+		record(from.meter, to.meter, kindGossip, amount{messages: 1, packets: 1, bytes: int64(len(b)) + udpHeaderBytes})
 		select {
 		case to.gossip.packets <- &memberlist.Packet{Buf: bytes.Clone(b), From: g.address, Timestamp: time.Now()}:
 		default:
@@ -90,7 +89,6 @@ type gossipConn struct {
 }
 
 func (c gossipConn) Write(b []byte) (int, error) {
-	record(c.from, c.to, kindGossip, amount{messages: 1, bytes: int64(len(b))})
-	record(c.from, c.to, kindHeaders, tcpHeaders(len(b)))
+	record(c.from, c.to, kindGossip, amount{messages: 1, bytes: int64(len(b))}.plus(tcpHeaders(len(b))))
 	return c.Conn.Write(b)
 }

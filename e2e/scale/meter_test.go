@@ -2,20 +2,16 @@ package scale
 
 import (
 	"maps"
-	"math"
 	"sync"
 	"sync/atomic"
 
 	"github.com/quorate/quorate/wire"
 )
 
-// Kinds of traffic other than the mux's messages.
-const (
-	kindGossip  = "gossip"
-	kindHeaders = "packet headers"
-)
+const kindGossip = "gossip"
 
-// Headers are counted, because they are most of a ping or a heartbeat. Bare TCP acknowledgements are not.
+// Headers are counted, because they are most of a ping or a heartbeat. They have the kind of the
+// packet's first message. Bare TCP acknowledgements are not counted.
 const (
 	udpHeaderBytes = 28 // IP and UDP
 	tcpHeaderBytes = 74 // IP, TCP with timestamps, and a TLS record
@@ -27,17 +23,13 @@ func tcpHeaders(payload int) amount {
 	return amount{packets: packets, bytes: packets * tcpHeaderBytes}
 }
 
-// amount is some traffic. Only kindHeaders has packets, and it has no messages.
 type amount struct{ messages, packets, bytes int64 }
 
 func (a amount) plus(b amount) amount {
 	return amount{a.messages + b.messages, a.packets + b.packets, a.bytes + b.bytes}
 }
 
-func (a amount) times(factor float64) amount {
-	scale := func(n int64) int64 { return int64(math.Round(float64(n) * factor)) }
-	return amount{scale(a.messages), scale(a.packets), scale(a.bytes)}
-}
+func (a amount) negative() amount { return amount{-a.messages, -a.packets, -a.bytes} }
 
 // traffic has the amount of each kind.
 type traffic map[string]amount
@@ -58,15 +50,13 @@ func (t traffic) plus(other traffic) traffic {
 	return sum
 }
 
-func (t traffic) times(factor float64) traffic {
-	scaled := traffic{}
-	for kind, a := range t {
-		scaled[kind] = a.times(factor)
+func (t traffic) minus(other traffic) traffic {
+	negative := traffic{}
+	for kind, a := range other {
+		negative[kind] = a.negative()
 	}
-	return scaled
+	return t.plus(negative)
 }
-
-func (t traffic) minus(other traffic) traffic { return t.plus(other.times(-1)) }
 
 // nodeCounts is what one node has sent to its peers, received from them, and synced.
 type nodeCounts struct {
@@ -92,14 +82,6 @@ func (c counts) minus(before counts) counts {
 		difference[id] = nodeCounts{now.sent.minus(was.sent), now.received.minus(was.received), now.syncs - was.syncs}
 	}
 	return difference
-}
-
-func (c counts) times(factor float64) counts {
-	scaled := counts{}
-	for id, n := range c {
-		scaled[id] = nodeCounts{n.sent.times(factor), n.received.times(factor), int64(math.Round(float64(n.syncs) * factor))}
-	}
-	return scaled
 }
 
 func (c counts) total() (sum nodeCounts) {
