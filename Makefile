@@ -138,6 +138,11 @@ scale-quic: build
 	@mkdir -p $(BIN)/scale
 	QUORATE_SCALE_REPORT=$(abspath $(BIN))/scale/quic.md $(GO) test -vet=off -count=1 -tags=e2e -v -run TestScaleQUIC ./e2e
 
+# Peer traffic and syncs of 3, 10, 30 and 100 nodes in virtual time. SCALE_SIZES=10,30 chooses others.
+.PHONY: scale-counts
+scale-counts:
+	SCALE_COUNTS=$(abspath $(BIN))/scale/counts.md $(GO) test -vet=off -count=1 -timeout 30m -v -run '^TestCosts$$' ./e2e/scale
+
 # 30 nodes under load in virtual time: they grow from 3, lose a zone, restart and shrink again.
 .PHONY: scale-life
 scale-life:
