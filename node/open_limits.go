@@ -8,7 +8,7 @@ import (
 // newLimiter returns what enforces rate limits and quotas. It starts nothing.
 func (n *Node) newLimiter() *limits.Limiter {
 	return limits.New(limits.Options{
-		Self: n.cfg.Node, Table: n.tables.Table, Peers: n.mux,
+		Self: n.cfg.Node, Table: n.tables.Table, Peers: n.mux, Link: n.mux.Status,
 		Sessions: func() map[wire.AppID]int64 { return n.sessions.CountByApp() },
 		Shards: func() (led []limits.Shard) {
 			for _, r := range n.shards.All() {

@@ -17,10 +17,11 @@ func (n *Node) runRebalancing() {
 	n.leaders = rebalance.NewLeaders(n.meta, n.shards, fitness, n.status.Neighbours, logger)
 	n.sealer = rebalance.NewSealer(n.meta, n.shards, n.mux.Call, logger)
 	n.planner = rebalance.NewPlanner(n.meta, n.sealer, n.status.Nodes, n.serving.Load, logger)
-	n.parts.run("divergence detection", divergence.NewDetector(n.shards, n.status.Nodes, n.compareMeta).Run)
+	n.parts.run("divergence detection", divergence.NewDetector(n.shards, n.status.Witnesses, n.compareMeta).Run)
 	n.parts.run("leader balancing", n.leaders.Run)
 	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, n.status.Neighbours, logger).Run)
 	n.parts.run("planner", n.planner.Run)
+	n.links.OnUnreachable(n.planner.Wake) // in a large cluster it polls seldom while all is well
 }
 
 // runScrubs starts the scrub schedule.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -17,11 +16,6 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-var (
-	costSizes  = flag.String("sizes", "", "measure clusters of these sizes, such as 3,10,30,100")
-	costReport = flag.String("report", "", "also write the tables of -sizes to this file")
-)
-
 // The targets, for the largest cluster against that of baseNodes.
 const (
 	baseNodes        = 10
@@ -29,8 +23,14 @@ const (
 	maxIdleGrowth    = 2
 )
 
-// costsVariable names the directory in which the child processes leave their results.
-const costsVariable = "SCALE_COSTS"
+// maxMeanGrowth bounds the idle traffic of the mean storage node in the quick form.
+const maxMeanGrowth = 1.3
+
+const (
+	reportVariable = "SCALE_COUNTS" // the file for the tables
+	sizesVariable  = "SCALE_SIZES"
+	costsVariable  = "SCALE_COSTS" // the directory in which the child processes leave their results
+)
 
 const nodesPerEdge = 5
 
@@ -44,16 +44,15 @@ type workload struct {
 
 // TestCosts is "make scale-counts".
 func TestCosts(t *testing.T) {
-	sizes := cmp.Or(*costSizes, os.Getenv("SCALE_SIZES"))
-	if sizes == "" {
-		t.Skip("needs -sizes")
+	path, sizes := os.Getenv(reportVariable), cmp.Or(os.Getenv(sizesVariable), "3,10,30,100")
+	if path == "" {
+		t.Skip("needs " + reportVariable)
 	}
-	t.Setenv("SCALE_SIZES", sizes)
 	var nodes []int
 	for text := range strings.SplitSeq(sizes, ",") {
 		n, err := strconv.Atoi(text)
 		if err != nil {
-			t.Fatalf("-sizes: %v", err)
+			t.Fatalf("%s: %v", sizesVariable, err)
 		}
 		nodes = append(nodes, n)
 	}
@@ -62,12 +61,21 @@ func TestCosts(t *testing.T) {
 	if all == nil {
 		return
 	}
-	report := costTables(all) + checkGrowth(t, all)
-	fmt.Println(report)
-	if *costReport != "" {
-		if err := errors.Join(os.MkdirAll(filepath.Dir(*costReport), 0o750), os.WriteFile(*costReport, []byte(report), 0o600)); err != nil {
-			t.Error(err)
-		}
+	writeReport(t, path, checkGrowth(t, all)+costTables(all))
+}
+
+// TestCostsOfThirtyNodes is its quick form.
+func TestCostsOfThirtyNodes(t *testing.T) {
+	all := measureSizes(t, workload{usersPerNode: 2, sendFor: time.Second, restFor: 5 * time.Second, idleFor: 10 * time.Second}, baseNodes, 30)
+	if all == nil {
+		return
+	}
+	checkGrowth(t, all)
+	if growth := all[1].Idle.busiest(isStorage).mean / all[0].Idle.busiest(isStorage).mean; growth > maxMeanGrowth {
+		t.Errorf("the mean idle traffic has grown %.2f times, want at most %g", growth, maxMeanGrowth)
+	}
+	if t.Failed() || testing.Verbose() {
+		t.Log(checkGrowth(t, all), costTables(all))
 	}
 }
 

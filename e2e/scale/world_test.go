@@ -274,6 +274,14 @@ func (w *world) settle(within time.Duration) {
 
 // dial signs a user in at a machine. The client learns the others from there.
 func (w *world) dial(user wire.UserID, at *machine, change func(*client.Options)) (*client.Client, error) {
+	o := w.clientOptions(user, at)
+	if change != nil {
+		change(&o)
+	}
+	return client.Dial(w.t.Context(), o)
+}
+
+func (w *world) clientOptions(user wire.UserID, at *machine) client.Options {
 	o := client.Options{
 		Servers: []string{"ws://" + at.addresses().HTTP}, App: appID, Key: appKey, User: user,
 		Dialer: func(ctx context.Context, s client.Server, _ *tls.Config) (transport.Conn, error) {
@@ -283,8 +291,5 @@ func (w *world) dial(user wire.UserID, at *machine, change func(*client.Options)
 	if w.reroute != nil {
 		w.reroute(at, &o)
 	}
-	if change != nil {
-		change(&o)
-	}
-	return client.Dial(w.t.Context(), o)
+	return o
 }

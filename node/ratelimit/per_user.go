@@ -75,6 +75,7 @@ type usage struct {
 	recentAt int64
 	keys     []acceptedKey // oldest first
 	keyAt    int64
+	nodes    []string // see [Users.Join]
 }
 
 type acceptedKey struct {
@@ -135,6 +136,26 @@ func (t *Users) Charge(use Use) time.Duration {
 	return u.wait(use.Class, 0)
 }
 
+// Join notes that a node uses a budget, until the budget has drained. It returns the other such nodes,
+// and the budget's level if the node is new to it.
+func (t *Users) Join(use Use, node string) (others []string, level int64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	u := t.usageLocked(use, t.millis())
+	if !slices.Contains(u.nodes, node) {
+		u.nodes, level = append(u.nodes, node), int64(u.level)
+	}
+	return slices.DeleteFunc(slices.Clone(u.nodes), func(o string) bool { return o == node }), level
+}
+
+// Raise counts a budget as used by at least use.Amount, on this node only.
+func (t *Users) Raise(use Use) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	u := t.usageLocked(use, t.millis())
+	u.level = min(max(u.level, float64(use.Amount)), maxDebt*float64(u.limit))
+}
+
 // Repeat reports whether a request is the retry of an accepted one, and so is free.
 func (t *Users) Repeat(b Budget, key uint64) bool {
 	t.mu.Lock()
@@ -193,6 +214,9 @@ func (t *Users) usageLocked(use Use, now int64) *usage {
 		t.budgets[use.Budget] = u
 	}
 	u.bucket = bucket{u.leak(now, u.perMilli(use.Class)), now}
+	if u.level == 0 {
+		u.nodes = nil
+	}
 	if u.limit != use.Limit { // a lower limit does not turn earlier uses into a debt
 		u.limit, u.level = use.Limit, min(u.level, float64(use.Limit))
 	}

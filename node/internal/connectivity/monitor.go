@@ -43,10 +43,11 @@ type Options struct {
 
 // Monitor watches the links of one node.
 type Monitor struct {
-	opts      Options
-	isolation atomic.Pointer[wire.Error] // nil unless the node is isolated
-	suspected int                        // checks in a row that found it isolated
-	logged    map[wire.NodeID]adminapi.LinkFault
+	opts        Options
+	isolation   atomic.Pointer[wire.Error] // nil unless the node is isolated
+	unreachable atomic.Pointer[func()]
+	suspected   int // checks in a row that found it isolated
+	logged      map[wire.NodeID]adminapi.LinkFault
 
 	mu     sync.Mutex
 	misses map[wire.NodeID]int // checks in a row without a direct link
@@ -54,6 +55,9 @@ type Monitor struct {
 
 // New returns a monitor, which reports nothing until it runs.
 func New(opts Options) *Monitor { return &Monitor{opts: opts} }
+
+// OnUnreachable sets what is called whenever a peer is reported as unreachable. It must not block.
+func (m *Monitor) OnUnreachable(notify func()) { m.unreachable.Store(&notify) }
 
 // Run checks the links until ctx is done.
 func (m *Monitor) Run(ctx context.Context) error {
@@ -128,6 +132,9 @@ func (m *Monitor) logChanges(links []mux.Peer) {
 		case m.logged[f.Peer] == f:
 		case f.Via == "":
 			m.opts.Logger.Warn("peer is unreachable", "peer", f.Peer)
+			if notify := m.unreachable.Load(); notify != nil {
+				(*notify)()
+			}
 		default:
 			m.opts.Logger.Warn("peer is reachable only through a relay", "peer", f.Peer, "relay", f.Via)
 		}

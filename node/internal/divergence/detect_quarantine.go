@@ -26,8 +26,8 @@ type Detector struct {
 	checkMeta func([]adminapi.ProcessStatus) error
 }
 
-// NewDetector returns a detector. statuses returns the status of every node. checkMeta returns an
-// error if this node's copy of the meta group differs from those in the statuses.
+// NewDetector returns a detector. statuses must cover the nodes that share a shard with this one. checkMeta
+// returns an error if this node's copy of the meta group differs from those in the statuses.
 func NewDetector(set *replicas.Set, statuses func(context.Context) []adminapi.ProcessStatus, checkMeta func([]adminapi.ProcessStatus) error) *Detector {
 	return &Detector{replicas: set, statuses: statuses, checkMeta: checkMeta}
 }

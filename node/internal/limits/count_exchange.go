@@ -20,30 +20,28 @@ const (
 	usesPerReport = 256
 )
 
-// report is what a node tells all others. Nodes of older releases refuse it, which is harmless.
+// report is what a node tells others. Nodes of older releases refuse it, which is harmless.
 type report struct {
 	Uses   []ratelimit.Use `json:"uses,omitempty"`
 	Quotas *quotaReport    `json:"quotas,omitempty"`
-}
 
-type quotaReport struct {
-	Sessions map[wire.AppID]int64 `json:"sessions,omitempty"`
-	Storage  []shardSize          `json:"storage,omitempty"`
+	// ForHome are uses for their budgets' home, and Levels is what a home tells a new node of a budget.
+	ForHome []ratelimit.Use `json:"for_home,omitempty"`
+	Levels  []ratelimit.Use `json:"levels,omitempty"`
 }
 
 // RunReports sends this node's counts to the other nodes, until ctx is done.
 func (l *Limiter) RunReports(ctx context.Context) error {
 	var quotasSent time.Time
+	var quotas quotaReporter
 	for {
 		c := l.current()
-		for uses := range slices.Chunk(l.users.Outgoing(), usesPerReport) {
-			l.send(c.others, report{Uses: uses})
-		}
+		l.share(c, l.users.Outgoing())
 		var due <-chan time.Time
 		if c.sessionQuotas || len(c.storageQuotas) > 0 {
 			if time.Since(quotasSent) >= quotaInterval {
 				quotasSent = time.Now()
-				l.send(c.others, report{Quotas: l.quotas(c)})
+				quotas.send(l, c)
 			}
 			due = time.After(quotaInterval - time.Since(quotasSent))
 		}
@@ -55,14 +53,6 @@ func (l *Limiter) RunReports(ctx context.Context) error {
 			return nil
 		}
 	}
-}
-
-func (l *Limiter) quotas(c *config) *quotaReport {
-	r := &quotaReport{Storage: l.storage.own()}
-	if c.sessionQuotas {
-		r.Sessions = l.sessions.own()
-	}
-	return r
 }
 
 // send does not retry: a report that arrived twice would count twice.
@@ -82,13 +72,16 @@ func (l *Limiter) Receive(from wire.NodeID, body []byte) error {
 	if err := json.Unmarshal(body, &r); err != nil {
 		return fmt.Errorf("decode the limit report of node %s: %w", from, err)
 	}
-	for _, use := range r.Uses {
-		if use.Class < ratelimit.Classes && use.Limit > 0 { // a newer node may know more classes
-			l.users.Charge(use)
-		}
+	unknown := func(use ratelimit.Use) bool { return use.Class >= ratelimit.Classes || use.Limit <= 0 } // a newer node may know more classes
+	for _, use := range slices.DeleteFunc(r.Uses, unknown) {
+		l.users.Charge(use)
 	}
+	for _, level := range slices.DeleteFunc(r.Levels, unknown) {
+		l.users.Raise(level)
+	}
+	l.collect(from, slices.DeleteFunc(r.ForHome, unknown))
 	if r.Quotas != nil {
-		l.sessions.reported(from, r.Quotas.Sessions)
+		l.sessions.reported(from, r.Quotas)
 		l.storage.record(r.Quotas.Storage...)
 	}
 	return nil

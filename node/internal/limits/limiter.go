@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -22,6 +23,7 @@ type Options struct {
 	Self  wire.NodeID
 	Table func() *cluster.Table
 	Peers peer.Caller
+	Link  func(wire.NodeID) mux.Peer
 	// Sessions counts the sessions of users on this node.
 	Sessions func() map[wire.AppID]int64
 	// Shards returns the shards that this node leads.
@@ -46,7 +48,8 @@ type Limiter struct {
 type config struct {
 	table  *cluster.Table
 	apps   map[wire.AppID]*appLimits // only those with a setting
-	others []wire.NodeID
+	hosts  []wire.NodeID             // of sessions
+	others []wire.NodeID             // those without this node
 
 	sessionQuotas bool
 	storageQuotas map[wire.AppID]bool
@@ -102,6 +105,7 @@ func (l *Limiter) current() *config {
 	}
 	c := &config{table: table, apps: map[wire.AppID]*appLimits{}, storageQuotas: map[wire.AppID]bool{}}
 	for _, node := range peer.SessionHosts(table) {
+		c.hosts = append(c.hosts, node.ID)
 		if node.ID != l.opts.Self {
 			c.others = append(c.others, node.ID)
 		}

@@ -12,8 +12,8 @@ import (
 // sessionRetryAfter is when a client should try again to sign in.
 const sessionRetryAfter = 5 * time.Second
 
-// reportLife is how long another node's sessions count after its last report.
-const reportLife = 3 * quotaInterval
+// missedReports is for how many intervals another node's sessions count after its last report.
+const missedReports = 3
 
 // sessionCounts estimates the sessions of each app in the cluster.
 type sessionCounts struct {
@@ -25,8 +25,9 @@ type sessionCounts struct {
 }
 
 type nodeSessions struct {
-	apps map[wire.AppID]int64
-	at   time.Time
+	apps     map[wire.AppID]int64
+	at       time.Time
+	interval time.Duration // of the node's reports
 }
 
 func newSessionCounts(count func() map[wire.AppID]int64) *sessionCounts {
@@ -68,7 +69,7 @@ func (s *sessionCounts) refresh() {
 	if time.Since(last) < quotaInterval {
 		return
 	}
-	counted := nodeSessions{s.count(), time.Now()}
+	counted := nodeSessions{apps: s.count(), at: time.Now()}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.local.at.Equal(last) {
@@ -76,14 +77,20 @@ func (s *sessionCounts) refresh() {
 	}
 }
 
-func (s *sessionCounts) reported(node wire.NodeID, apps map[wire.AppID]int64) {
+func (s *sessionCounts) reported(node wire.NodeID, r *quotaReport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.others[node] = nodeSessions{apps, time.Now()}
+	s.others[node] = nodeSessions{r.Sessions, time.Now(), max(r.Interval, quotaInterval)}
+}
+
+func (s *sessionCounts) forget(node wire.NodeID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.others, node)
 }
 
 func (s *sessionCounts) totalLocked(app wire.AppID) int64 {
-	maps.DeleteFunc(s.others, func(_ wire.NodeID, n nodeSessions) bool { return time.Since(n.at) > reportLife })
+	maps.DeleteFunc(s.others, func(_ wire.NodeID, n nodeSessions) bool { return time.Since(n.at)/missedReports > n.interval })
 	total := s.local.apps[app]
 	for _, n := range s.others {
 		total += n.apps[app]
