@@ -85,8 +85,8 @@ func measureVirtual(t *testing.T) {
 	text, err := json.Marshal(measureRates(w.newChat(processUsers), func() tally {
 		all := w.counts().total()
 		delete(all.sent, kindGossip)
-		delete(all.sent, kindHeaders)
-		return tally{float64(all.sent.total().messages), float64(all.sent.total().bytes), float64(all.syncs)}
+		sent := all.sent.total()
+		return tally{float64(sent.messages), float64(sent.bytes - sent.packets*tcpHeaderBytes), float64(all.syncs)}
 	}))
 	if err = errors.Join(err, os.WriteFile(os.Getenv(virtualVariable), text, 0o600)); err != nil {
 		t.Fatal(err)
