@@ -66,16 +66,16 @@ func TestCosts(t *testing.T) {
 
 // TestCostsOfThirtyNodes is its quick form.
 func TestCostsOfThirtyNodes(t *testing.T) {
-	all := measureSizes(t, workload{usersPerNode: 2, sendFor: time.Second, restFor: 5 * time.Second, idleFor: 10 * time.Second}, baseNodes, 30)
+	all := measureSizes(t, workload{usersPerNode: 3, sendFor: 4 * time.Second, restFor: 5 * time.Second, idleFor: 10 * time.Second}, baseNodes, 30)
 	if all == nil {
 		return
 	}
-	checkGrowth(t, all)
+	report := checkGrowth(t, all) + costTables(all)
 	if growth := all[1].Idle.busiest(isStorage).mean / all[0].Idle.busiest(isStorage).mean; growth > maxMeanGrowth {
 		t.Errorf("the mean idle traffic has grown %.2f times, want at most %g", growth, maxMeanGrowth)
 	}
 	if t.Failed() || testing.Verbose() {
-		t.Log(checkGrowth(t, all), costTables(all))
+		t.Log(report)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/wire"
 )
 
 // TestLimitsInLargeCluster checks that limits hold although nodes do not tell all others of everything.
@@ -39,13 +38,12 @@ func TestLimitsInLargeCluster(t *testing.T) {
 		before, accepted := w.counts(), 0
 		for _, c := range devices {
 			for range sendLimit {
-				switch _, err := c.Conversation(chat.ID).Send(t.Context(), client.Text("hello")); {
-				case err == nil:
+				ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond) // the client would wait for room in the budget
+				if _, err := c.Conversation(chat.ID).Send(ctx, client.Text("hello")); err == nil {
 					accepted++
-				case wire.CodeOf(err) != wire.CodeLimit:
-					t.Fatal(err)
 				}
-				time.Sleep(200 * time.Millisecond)
+				<-ctx.Done()
+				cancel()
 			}
 		}
 		if accepted < sendLimit || accepted >= sendLimit+len(devices) {
