@@ -16,6 +16,7 @@ import (
 func timelineAt(t *testing.T, a *actor) step {
 	texts := numbered("old", 30)
 	old := a.do(t, command{Op: "send", Texts: texts}).Messages
+	self := a.suite.dial(t, a.login.User).Conversation(a.talk.ID())
 	elsewhere, err := a.peer.Create(t.Context(), client.NewConversation{})
 	must(t, err)
 	foreign, err := a.peer.Conversation(elsewhere.ID).Send(t.Context(), client.Text("elsewhere"))
@@ -40,7 +41,7 @@ func timelineAt(t *testing.T, a *actor) step {
 		texts = append(texts, fmt.Sprint("new-", round))
 		a.say(t, texts[len(texts)-1], "")
 		texts[12] = fmt.Sprint("edited-", round)
-		a.do(t, command{Op: "edit", Message: old[12].ID, Text: texts[12]})
+		must(t, self.Edit(t.Context(), old[12].ID, client.Text(texts[12]))) // a driver's edit works only once
 		equal(t, true, around(t, 12).MoreNewer)
 		if round%2 == 1 {
 			a.do(t, command{Op: "latest"})
