@@ -23,7 +23,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
 	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
@@ -235,8 +235,20 @@ $(BIN)/dart-driver: $(shell find client/dart/lib client/dart/tool)
 dart-guide: build $(BIN)/dart-driver
 	$(GO) test -vet=off -count=1 -tags=e2e -run TestDartGuide ./e2e/clients
 
-# One suite of scenarios with the Go, TypeScript and Kotlin clients, while nodes are killed.
-clients: build kotlin web/node_modules/.package-lock.json $(if $(shell command -v dart),$(BIN)/dart-driver)
+# The Swift client: swift-format's lint, a build without warnings, and unit tests.
+swift: .build/tested
+.build/tested: Package.swift $(shell find client/swift -type f) $(BIN)/vectors.tsv
+	swift format lint --strict --recursive --parallel --configuration client/swift/.swift-format Package.swift client/swift
+	swift build --build-tests -debug-info-format none -Xswiftc -warnings-as-errors
+	swift test --skip-build
+	@touch $@
+
+# The program of the Swift guide, in a new package outside the checkout.
+swift-guide: build swift
+	$(GO) test -vet=off -count=1 -tags=e2e -run TestSwiftGuide ./e2e/clients
+
+# One suite of scenarios with all clients, while nodes are killed.
+clients: build kotlin web/node_modules/.package-lock.json $(if $(shell command -v dart),$(BIN)/dart-driver) $(if $(shell command -v swift),swift)
 	$(GO) test -vet=off -count=1 -tags=e2e -run TestClients ./e2e/clients
 
 # What Compose and Helm render from deploy/, run as plain processes. It needs helm, Docker Compose, ip and user namespaces.
@@ -330,4 +342,4 @@ $(BIN)/vectors.tsv: wire/quorate.proto $(wildcard internal/clientgen/*.go)
 	$(GO) run ./internal/clientgen -vectors $@
 
 clean:
-	rm -rf $(BIN) dist kotlin/target
+	rm -rf $(BIN) dist kotlin/target .build
