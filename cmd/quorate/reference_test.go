@@ -32,93 +32,125 @@ func TestReferenceOfCommands(t *testing.T) {
 		t.Fatal(err)
 	}
 	shared := parser.Model.Flags
-	golden.Section(t, commandsPage, "connection", valueTable(t, "connection", nil, shared))
+	var list strings.Builder
+	for _, f := range shared {
+		list.WriteString(flagItem(t, "connection", f))
+	}
+	golden.Section(t, commandsPage, "connection", list.String())
 
-	var index, body strings.Builder
-	index.WriteString(tableHead("Command", "Purpose"))
+	var index []string
+	var body strings.Builder
+	firstUse := map[string]string{}
 	for _, n := range commands(model(t))[1:] {
 		if n.Hidden {
 			continue
 		}
 		path, level := usualPath(n), "####"
-		help := explanation(t, path, n.Help)
 		if n.Parent.Parent == nil {
 			level = "###"
-			index.WriteString(tableRow(fmt.Sprintf("[`%s`](#%s)", n.Name, strings.ReplaceAll(path, " ", "-")), help))
+			index = append(index, commandLink(n.Name, path))
+			clear(firstUse)
 		}
-		fmt.Fprintf(&body, "\n%s %s\n\n%s\n", level, path, help)
+		fmt.Fprintf(&body, "\n%s %s\n\n%s\n", level, path, explanation(t, path, n.Help))
 		if old := oldPath(n); old != "" {
 			fmt.Fprintf(&body, "Old name: `%s`.\n", old)
 		}
 		if len(n.Children) == 0 {
-			body.WriteString(commandDetails(t, n, shared))
+			body.WriteString(paragraphs(n.Detail) + commandValues(t, n, shared, firstUse))
 		}
 	}
-	golden.Section(t, commandsPage, "commands", index.String()+body.String())
+	golden.Section(t, commandsPage, "commands", strings.Join(index, ",\n")+"\n"+body.String())
 }
 
-// commandDetails returns a command's usage line, long help, arguments and flags. The shared flags
-// are only referred to.
-func commandDetails(t *testing.T, n *kong.Node, shared []*kong.Flag) string {
-	t.Helper()
-	usage := "quorate " + n.Summary()
-	usage = strings.Replace(usage, n.FullPath(), usualPath(n), 1)
-	text := "\n```\n" + usage + "\n```\n" + paragraphs(n.Detail)
+func commandLink(text, path string) string {
+	return fmt.Sprintf("[`%s`](#%s)", text, strings.ReplaceAll(path, " ", "-"))
+}
 
-	own, lacks := slices.Clone(n.Flags), []string(nil)
+// commandValues lists a command's arguments and flags. It leaves out the shared flags, and only
+// links to those that an earlier command of its group has described. firstUse maps each such
+// description to its command.
+func commandValues(t *testing.T, n *kong.Node, shared []*kong.Flag, firstUse map[string]string) string {
+	t.Helper()
+	path, own, lacks := usualPath(n), slices.Clone(n.Flags), []string(nil)
 	for _, s := range shared {
 		i := slices.IndexFunc(own, func(f *kong.Flag) bool { return f.Name == s.Name && f.Help == s.Help && slices.Equal(f.Envs, s.Envs) })
-		if i < 0 {
+		if i >= 0 {
+			own = slices.Delete(own, i, i+1)
+		} else if !slices.ContainsFunc(own, func(f *kong.Flag) bool { return f.Name == s.Name }) {
 			lacks = append(lacks, "`--"+s.Name+"`")
-			continue
 		}
-		own = slices.Delete(own, i, i+1)
 	}
-	if len(own)+len(n.Positional) > 0 {
-		text += "\n" + valueTable(t, usualPath(n), n.Positional, own)
+	connects := len(own) < len(n.Flags)
+
+	var list strings.Builder
+	for _, arg := range n.Positional {
+		list.WriteString(valueItem(t, path, arg.Summary(), arg, false))
 	}
-	switch len(lacks) {
-	case len(shared):
-	case 0:
-		text += "\nTakes the [connection flags](#connection-flags).\n"
-	default:
-		text += "\nTakes the [connection flags](#connection-flags) except " + strings.Join(lacks, ", ") + ".\n"
+	var earlier []string
+	repeated := map[string][]string{}
+	for _, f := range own {
+		item := flagItem(t, path, f)
+		first := firstUse[item]
+		switch {
+		case f.Name == "json" && f.Help == "Print JSON.":
+			list.WriteString("- `--json`\n")
+		case first == "" || len(strings.Fields(item)) < shortestSharedItem:
+			firstUse[item] = path
+			list.WriteString(item)
+		default:
+			if repeated[first] == nil {
+				earlier = append(earlier, first)
+			}
+			repeated[first] = append(repeated[first], "`--"+f.Name+"`")
+		}
 	}
-	return text
+	for _, first := range earlier {
+		fmt.Fprintf(&list, "- %s: as for %s.\n", strings.Join(repeated[first], ", "), commandLink(strings.TrimPrefix(first, "quorate "), first))
+	}
+	switch {
+	case !connects:
+		list.WriteString("- No connection flags.\n")
+	case len(lacks) > 0:
+		list.WriteString("- No " + strings.Join(lacks, ", ") + ".\n")
+	}
+	if list.Len() == 0 {
+		return ""
+	}
+	return "\n" + list.String()
 }
 
-func valueTable(t *testing.T, command string, args []*kong.Positional, flags []*kong.Flag) string {
+// shortestSharedItem is the length in words below which repeating a flag is shorter than a link.
+const shortestSharedItem = 9
+
+func flagItem(t *testing.T, command string, f *kong.Flag) string {
 	t.Helper()
-	text := tableHead("Argument or flag", "Default", "Meaning")
-	row := func(name string, v *kong.Value) {
-		help := explanation(t, command+" "+name, v.Help)
-		if values := slices.DeleteFunc(v.EnumSlice(), func(s string) bool { return s == "" }); len(values) > 0 &&
-			slices.ContainsFunc(values, func(s string) bool { return !strings.Contains(v.Help, s) }) {
-			help += " One of `" + strings.Join(values, "`, `") + "`."
-		}
-		for _, variable := range v.Tag.Envs {
-			help += " Environment: `" + variable + "`."
-		}
-		for _, old := range v.Tag.Aliases {
-			help += " Old name: `--" + old + "`."
-		}
-		usual := codeSpan(v.Default)
-		if v.Required {
-			usual = "required"
-		}
-		text += tableRow(codeSpan(name), usual, help)
+	name := "--" + f.Name
+	if !f.IsBool() {
+		name += " " + cmp.Or(f.PlaceHolder, placeholder(f.Target.Type()))
 	}
-	for _, arg := range args {
-		row(arg.Summary(), arg)
+	return valueItem(t, command, name, f.Value, f.Required)
+}
+
+// valueItem returns the list item of an argument or flag.
+func valueItem(t *testing.T, command, name string, v *kong.Value, required bool) string {
+	t.Helper()
+	help := explanation(t, command+" "+name, v.Help)
+	if values := slices.DeleteFunc(v.EnumSlice(), func(s string) bool { return s == "" }); len(values) > 0 &&
+		slices.ContainsFunc(values, func(s string) bool { return !strings.Contains(v.Help, s) }) {
+		help += " One of `" + strings.Join(values, "`, `") + "`."
 	}
-	for _, f := range flags {
-		name := "--" + f.Name
-		if !f.IsBool() {
-			name += " " + cmp.Or(f.PlaceHolder, placeholder(f.Target.Type()))
-		}
-		row(name, f.Value)
+	if required {
+		help += " Required."
+	} else if v.Default != "" {
+		help += " Default: `" + v.Default + "`."
 	}
-	return text
+	for _, variable := range v.Tag.Envs {
+		help += " Environment: `" + variable + "`."
+	}
+	for _, old := range v.Tag.Aliases {
+		help += " Old name: `--" + old + "`."
+	}
+	return "- `" + name + "`: " + help + "\n"
 }
 
 func placeholder(t reflect.Type) string {
@@ -271,7 +303,7 @@ func paragraphs(detail string) string {
 		}
 		if inBlock = isCode; isCode {
 			b.WriteString(strings.TrimSpace(line) + "\n")
-		} else if line != "" {
+		} else if line != "" && line != "Example:" && line != "Examples:" {
 			b.WriteString("\n" + markdown(line) + "\n")
 		}
 	}
