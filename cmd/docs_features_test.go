@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,7 +31,7 @@ func TestEveryFeatureIsAccountedFor(t *testing.T) {
 			column = cells[2]
 		default:
 			for _, id := range featuresIn(cells[1]) {
-				covered[id] = covered[id] || column == "Reason" || packagesOf[testName.FindString(cells[2])] != nil || hasWebTest(cells[2], id)
+				covered[id] = covered[id] || column == "Reason" || hasGoTests(cells[2], packagesOf) || hasWebTest(cells[2], id)
 			}
 		}
 	}
@@ -55,6 +56,23 @@ func featuresIn(list string) (ids []string) {
 		}
 	}
 	return ids
+}
+
+// hasGoTests reports whether a cell names Go tests, each of which is in the package that the
+// cell names before it, or else in package node.
+func hasGoTests(cell string, packagesOf map[string][]string) bool {
+	pkg, found := "node", false
+	for _, span := range pathSpan.FindAllStringSubmatch(cell, -1) {
+		switch name := span[1]; {
+		case !testName.MatchString(name):
+			pkg = name
+		case !slices.Contains(packagesOf[name], pkg):
+			return false
+		default:
+			found = true
+		}
+	}
+	return found
 }
 
 // hasWebTest reports whether a cell names a TypeScript file in which a test's title has the id.
