@@ -68,8 +68,8 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 		route.MethodQuery: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return n.router.ServeQuery(ctx, body)
 		}},
-		route.MethodStatus: {Handle: func(context.Context, wire.NodeID, []byte) ([]byte, error) {
-			return json.Marshal(n.local.Status())
+		route.MethodStatus: {Handle: func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+			return n.local.Serve(ctx, from, body)
 		}},
 		route.MethodScrubs: {Handle: func(context.Context, wire.NodeID, []byte) ([]byte, error) {
 			return json.Marshal(n.scrubServer.Progress())

@@ -33,10 +33,18 @@ func NewCollector(clusterName string, local *Local, peers *mux.Mux, baseURL func
 
 // Node returns the status of one node.
 func (c *Collector) Node(ctx context.Context, id wire.NodeID) adminapi.ProcessStatus {
+	return c.node(ctx, id, nil)
+}
+
+// briefStatus is the request for a status without certificates. Earlier versions ignore it.
+const briefStatus = "brief"
+
+// node sends a request that is nil or briefStatus.
+func (c *Collector) node(ctx context.Context, id wire.NodeID, request any) adminapi.ProcessStatus {
 	if id == c.local.ID {
 		return c.local.Status()
 	}
-	s, err := peer.Call[adminapi.ProcessStatus](ctx, c.visit, id, route.MethodStatus, nil)
+	s, err := peer.Call[adminapi.ProcessStatus](ctx, c.visit, id, route.MethodStatus, request)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = fmt.Errorf("node %s has not responded in time", id)
 	}
@@ -59,7 +67,7 @@ func DownReason(err error) string {
 
 // Nodes queries all storage nodes concurrently.
 func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
-	return c.query(ctx, peer.Members(c.local.Table()))
+	return c.ask(ctx, peer.Members(c.local.Table()), nil)
 }
 
 // Neighbours queries this node and those that share a Raft group with it. Jobs that run on every node
@@ -86,11 +94,16 @@ func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
 	return slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !near[n.ID] })
 }
 
+// query returns the statuses of some nodes for a periodic job. They may lack the certificates.
 func (c *Collector) query(ctx context.Context, members []cluster.Node) []adminapi.ProcessStatus {
+	return c.ask(ctx, members, briefStatus)
+}
+
+func (c *Collector) ask(ctx context.Context, members []cluster.Node, request any) []adminapi.ProcessStatus {
 	nodes := make([]adminapi.ProcessStatus, len(members))
 	var all sync.WaitGroup
 	for i := range members {
-		all.Go(func() { nodes[i] = c.Node(ctx, members[i].ID) })
+		all.Go(func() { nodes[i] = c.node(ctx, members[i].ID, request) })
 	}
 	all.Wait()
 	return nodes

@@ -2,6 +2,8 @@ package health
 
 import (
 	"cmp"
+	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
@@ -73,6 +75,15 @@ func (l *Local) Status() adminapi.ProcessStatus {
 		s.Meta = &adminapi.MetaStatus{Leader: m.Leader, Term: m.Term, Applied: m.Applied, Digest: m.Digest, Index: m.Table, Voters: m.Voters, NoVote: !m.Votes}
 	}
 	return s
+}
+
+// Serve handles a peer's request for the status.
+func (l *Local) Serve(_ context.Context, _ wire.NodeID, request []byte) ([]byte, error) {
+	s := l.Status()
+	if string(request) == `"`+briefStatus+`"` {
+		s.Certificates = nil
+	}
+	return json.Marshal(s)
 }
 
 func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
