@@ -189,12 +189,12 @@ export function ShardMap({ shards }: { shards: Shard[] }) {
 export function ShardCounts({ shards }: { shards: Shard[] }) {
   const states = shards.map(shardState);
   return [...new Map(states.map((s) => [s.text, s.tone]))].map(
-          ([text, tone]) => (
-            <Badge key={text} tone={tone}>
-              {count(states.filter((s) => s.text === text).length)} {text}
-            </Badge>
-          ),
-        );
+    ([text, tone]) => (
+      <Badge key={text} tone={tone}>
+        {count(states.filter((s) => s.text === text).length)} {text}
+      </Badge>
+    ),
+  );
 }
 
 /** The slots of which a node has replicas. Those that it leads are solid. */

@@ -18,7 +18,11 @@ export function Shards() {
         {(status) => (
           <>
             <Moves status={status} />
-            <Card title="All shards" help={<ShardCounts shards={status.shards} />} actions={filter}>
+            <Card
+              title="All shards"
+              help={<ShardCounts shards={status.shards} />}
+              actions={filter}
+            >
               <Table
                 rows={worstFirst(
                   status.shards.filter((s) =>
