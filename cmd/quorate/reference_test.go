@@ -49,7 +49,6 @@ func TestReferenceOfCommands(t *testing.T) {
 		if n.Parent.Parent == nil {
 			level = "###"
 			index = append(index, commandLink(n.Name, path))
-			clear(firstUse)
 		}
 		fmt.Fprintf(&body, "\n%s %s\n\n%s\n", level, path, explanation(t, path, n.Help))
 		if old := oldPath(n); old != "" {
@@ -67,8 +66,8 @@ func commandLink(text, path string) string {
 }
 
 // commandValues lists a command's arguments and flags. It leaves out the shared flags, and only
-// links to those that an earlier command of its group has described. firstUse maps each such
-// description to its command.
+// links to those that an earlier command has described. firstUse maps each such description
+// to its command.
 func commandValues(t *testing.T, n *kong.Node, shared []*kong.Flag, firstUse map[string]string) string {
 	t.Helper()
 	path, own, lacks := usualPath(n), slices.Clone(n.Flags), []string(nil)
@@ -80,38 +79,50 @@ func commandValues(t *testing.T, n *kong.Node, shared []*kong.Flag, firstUse map
 			lacks = append(lacks, "`--"+s.Name+"`")
 		}
 	}
-	connects := len(own) < len(n.Flags)
+	if len(own) == len(n.Flags) {
+		lacks = []string{"connection flags"}
+	}
+	if !slices.ContainsFunc(own, func(f *kong.Flag) bool { return f.Name == "json" }) {
+		lacks = append(lacks, "`--json`")
+	}
+	describedBy := func(item string) string {
+		if firstUse[item] == "" && len(strings.Fields(item)) >= shortestSharedItem {
+			firstUse[item] = path
+			return ""
+		}
+		return firstUse[item]
+	}
 
 	var list strings.Builder
 	for _, arg := range n.Positional {
-		list.WriteString(valueItem(t, path, arg.Summary(), arg, false))
+		item := valueItem(t, path, arg.Summary(), arg, false)
+		if first := describedBy(item); first != "" {
+			item = asFor([]string{codeSpan(arg.Summary())}, first)
+		}
+		list.WriteString(item)
 	}
 	var earlier []string
 	repeated := map[string][]string{}
 	for _, f := range own {
-		item := flagItem(t, path, f)
-		first := firstUse[item]
-		switch {
-		case f.Name == "json" && f.Help == "Print JSON.":
-			list.WriteString("- `--json`\n")
-		case first == "" || len(strings.Fields(item)) < shortestSharedItem:
-			firstUse[item] = path
-			list.WriteString(item)
-		default:
-			if repeated[first] == nil {
-				earlier = append(earlier, first)
-			}
-			repeated[first] = append(repeated[first], "`--"+f.Name+"`")
+		if f.Name == "json" && (f.Help == "Print JSON." || f.Help == "Print JSON, one object per line.") {
+			continue // the page says that once
 		}
+		item := flagItem(t, path, f)
+		first := describedBy(item)
+		if first == "" {
+			list.WriteString(item)
+			continue
+		}
+		if repeated[first] == nil {
+			earlier = append(earlier, first)
+		}
+		repeated[first] = append(repeated[first], "`--"+f.Name+"`")
 	}
 	for _, first := range earlier {
-		fmt.Fprintf(&list, "- %s: as for %s.\n", strings.Join(repeated[first], ", "), commandLink(strings.TrimPrefix(first, "quorate "), first))
+		list.WriteString(asFor(repeated[first], first))
 	}
-	switch {
-	case !connects:
-		list.WriteString("- No connection flags.\n")
-	case len(lacks) > 0:
-		list.WriteString("- No " + strings.Join(lacks, ", ") + ".\n")
+	if len(lacks) > 0 {
+		list.WriteString("- No " + strings.Join(lacks, " or ") + ".\n")
 	}
 	if list.Len() == 0 {
 		return ""
@@ -119,8 +130,12 @@ func commandValues(t *testing.T, n *kong.Node, shared []*kong.Flag, firstUse map
 	return "\n" + list.String()
 }
 
+func asFor(names []string, path string) string {
+	return "- " + strings.Join(names, ", ") + ": as for " + commandLink(strings.TrimPrefix(path, "quorate "), path) + ".\n"
+}
+
 // shortestSharedItem is the length in words below which repeating a flag is shorter than a link.
-const shortestSharedItem = 9
+const shortestSharedItem = 12
 
 func flagItem(t *testing.T, command string, f *kong.Flag) string {
 	t.Helper()
