@@ -113,6 +113,9 @@ func (l *link) serve(d message) {
 		return
 	}
 	l.p.m.handler.Call(l.p.id, d.method, bytes.Clone(d.body), a.reply)
+	if !a.replied.Load() {
+		l.noteCall()
+	}
 }
 
 // reply queues the answer, unless the connection is lost. Only the first counts.

@@ -129,6 +129,17 @@ func (l *link) nextPingLocked(last time.Time) time.Time {
 	}
 }
 
+// handleLiveness takes a kindInterval or a kindProbe. Of any other message it is enough that it has come.
+func (l *link) handleLiveness(d message) error {
+	if d.kind == kindProbe {
+		return l.serveProbe(d.body)
+	}
+	if d.kind == kindInterval {
+		l.promise(d.id)
+	}
+	return nil
+}
+
 // promise takes the peer's kindInterval.
 func (l *link) promise(milliseconds uint64) {
 	l.p.mu.Lock()

@@ -184,9 +184,7 @@ func (l *link) do(raw []byte) error {
 			deliver(p.id, d.body)
 		}
 	case kindCall:
-		if l.serve(d); l.serving.Load() > 0 {
-			l.noteCall()
-		}
+		l.serve(d)
 	case kindAnswer:
 		if done := p.answered(d.id); done != nil {
 			done(bytes.Clone(d.body), nil)
@@ -203,11 +201,8 @@ func (l *link) do(raw []byte) error {
 		p.credited(d)
 	case kindEnd:
 		p.ended(d)
-	case kindInterval:
-		l.promise(d.id)
-	case kindProbe:
-		return l.serveProbe(d.body)
-	case kindPing, kindHello, kindPiece, kindVisit, kindLast:
+	case kindPing, kindInterval, kindProbe, kindHello, kindPiece, kindVisit, kindLast:
+		return l.handleLiveness(d)
 	}
 	return nil
 }
