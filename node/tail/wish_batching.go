@@ -2,9 +2,9 @@ package tail
 
 import "time"
 
-// A chat list follows the profile feed of each peer that it shows, so one session that comes or goes has
-// wishes for many shards. Nobody waits for those, nor for the drop of any change feed. So a busy edge sends
-// them to each hub in batches.
+// A chat list follows the profile feed of each peer that it shows, so a session that starts or ends sends
+// registrations or drops to many shards. Nobody waits for those, nor for the drop of any change feed. So a
+// busy edge sends them to each hub in batches.
 const (
 	// gatherWishesFor is how long such a wish waits for others, unless an urgent one takes it along.
 	gatherWishesFor = 200 * time.Millisecond
@@ -20,8 +20,11 @@ type wishBatching struct {
 
 // wishSoonLocked queues a wish that can wait.
 func (t *shardTail) wishSoonLocked(wish []byte) {
+	if !t.online { // nothing is sent, so nothing counts against the limit
+		return
+	}
 	b, now := &t.batching, time.Now()
-	if owed := max(b.paidAt.Sub(now), 0); owed < ungatheredWishes*gatherWishesFor || !t.online {
+	if owed := max(b.paidAt.Sub(now), 0); owed < ungatheredWishes*gatherWishesFor {
 		b.paidAt = now.Add(owed + gatherWishesFor)
 		t.wishLocked(wish)
 		return
