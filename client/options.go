@@ -49,7 +49,8 @@ type Options struct {
 
 	// TLS is how to check the servers of quic and wss. Default: the machine's
 	// certificate authorities. Reconnects resume their TLS sessions, from a cache
-	// of the client's own unless it has one or disables session tickets.
+	// of the client's own unless it has one, sets VerifyPeerCertificate or disables
+	// session tickets.
 	TLS *tls.Config
 
 	// HTTP uploads and downloads files. Default: a client that checks servers as TLS says.

@@ -15,7 +15,7 @@ type tlsSessions struct {
 	newest atomic.Pointer[tls.ClientSessionState]
 }
 
-// withTLSSessions returns the options' TLS configuration with a session cache, unless it has one.
+// withTLSSessions returns the options' TLS configuration with a session cache, unless it has one or checks certificates itself.
 func withTLSSessions(o *Options) *tls.Config {
 	config := o.TLS.Clone()
 	switch {
@@ -23,7 +23,7 @@ func withTLSSessions(o *Options) *tls.Config {
 		return nil
 	case config == nil:
 		config = &tls.Config{MinVersion: tls.VersionTLS12}
-	case config.ClientSessionCache != nil:
+	case config.ClientSessionCache != nil, config.VerifyPeerCertificate != nil: // a resumed handshake would skip that check
 		return o.TLS
 	}
 	config.ClientSessionCache = &tlsSessions{byName: tls.NewLRUClientSessionCache(maxTLSSessions)}
