@@ -90,6 +90,12 @@ func (d *Directory) Running(id wire.NodeID) (Report, bool) {
 	return r.Report, recent && link.Connected && (r.Interval == 0 || !r.at.Before(link.Since))
 }
 
+// Accepting reports whether an edge is known to run and to accept clients.
+func (d *Directory) Accepting(id wire.NodeID) bool {
+	r, running := d.Running(id)
+	return running && r.Accepting
+}
+
 // last treats an edge that has never reported as one that has just fallen silent.
 func (d *Directory) last(id wire.NodeID) received {
 	d.mu.Lock()

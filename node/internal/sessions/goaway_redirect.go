@@ -26,6 +26,8 @@ type Edges interface {
 	List(at wire.NodeID, app wire.AppID) []cluster.Node
 	// Other returns the best edge for an app's client that leaves a node.
 	Other(at wire.NodeID, app wire.AppID) (cluster.Node, bool)
+	// Accepting reports whether an edge is known to run and to accept clients.
+	Accepting(id wire.NodeID) bool
 	// Assign counts a client that was sent to an edge.
 	Assign(id wire.NodeID)
 }
@@ -111,17 +113,18 @@ func (m *Manager) nodesFor(at wire.NodeID, app wire.AppID) []*pb.NodeInfo {
 }
 
 func (m *Manager) failoverList(at wire.NodeID, all []cluster.Node) []*pb.NodeInfo {
-	own, _ := m.opts.Table().NodeOrEdge(at)
-	return m.serving(outsideZone(&own, all))
+	table := m.opts.Table()
+	own, _ := table.NodeOrEdge(at)
+	return m.serving(outsideZone(&own, all, func(id wire.NodeID) bool { return !table.IsEdge(id) || m.opts.Edges.Accepting(id) }))
 }
 
 // outsideZone leaves out the other nodes of a node's zone, if two more zones can take its clients.
 // Clients try the list in random order, and each node that has failed with theirs would cost a timeout.
-func outsideZone(own *cluster.Node, all []cluster.Node) []cluster.Node {
+func outsideZone(own *cluster.Node, all []cluster.Node, accepting func(wire.NodeID) bool) []cluster.Node {
 	zones := map[string]bool{}
 	for i := range all {
-		if all[i].Zone != own.Zone && servesClients(&all[i]) {
-			zones[all[i].Zone] = true
+		if n := &all[i]; n.Zone != own.Zone && !zones[n.Zone] && servesClients(n) && accepting(n.ID) {
+			zones[n.Zone] = true
 		}
 	}
 	if own.Zone == "" || len(zones) < 2 {
