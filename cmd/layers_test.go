@@ -56,6 +56,7 @@ var layers = map[string]int{
 	"internal/fileurl":                0,
 	"internal/operatorkey":            1,
 	"internal/release":                1,
+	"internal/throttle":               1,
 	"internal/tracing":                6,
 	"internal/tracing/otlp":           7,
 	"internal/truncate":               1,

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math"
+	"runtime"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -88,6 +89,12 @@ type Options struct {
 	// room is discarded, and tried again later. Default: there is no limit.
 	Room func() uint64
 
+	// Processors is how many the node may use. [Stores.Pacer] gives bulk work a share of them. Default: GOMAXPROCS.
+	Processors int
+
+	// StateProperties are collected for the blocks of the state store. Default: none.
+	StateProperties []func() pebble.BlockPropertyCollector
+
 	// ReadOnly opens stores that are there, and writes nothing: each write fails.
 	ReadOnly bool
 
@@ -144,6 +151,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.CacheBytes, 64<<20)
 	setDefault(&o.MemTableBytes, 20<<20)
 	setDefault(&o.Compactions, 2)
+	setDefault(&o.Processors, runtime.GOMAXPROCS(0))
 	setDefault(&o.stageTableBytes, 64<<20)
 	// Planted bugs: see package mutant.
 	o.faults.noSync = o.faults.noSync || mutant.On(mutant.NoLogSync)

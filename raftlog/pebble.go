@@ -48,6 +48,7 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 	o := s.commonOptions(newTableFS(fs, false), &s.stateSide, s.statePacing())
 	o.DisableWAL = true
+	o.BlockPropertyCollectors = s.opts.StateProperties
 	// Each flush has rows all over the keys, so each compaction of level 0 writes the level below anew.
 	// Pebble begins one after half as many flushes as this says.
 	o.L0CompactionThreshold = 2 * stateL0Depth

@@ -84,11 +84,13 @@ func (st *stage) checkRecord(key, value []byte) error {
 func (st *stage) openTable() error {
 	s := st.snapshots.stores
 	path := s.fs.PathJoin(s.stage, fmt.Sprintf("%s-%d.sst", st.name, len(st.files)))
-	file, err := s.fs.Create(path, vfs.WriteCategoryUnspecified)
+	file, err := s.stateOpts.FS.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return fmt.Errorf("make staged table: %w", err)
 	}
 	st.files = append(st.files, path)
+	// One sync of a whole table would hold up those of the log.
+	file = vfs.NewSyncingFile(file, vfs.SyncingFileOptions{BytesPerSync: s.stateOpts.BytesPerSync})
 	options := s.stateOpts.MakeWriterOptions(bottomLevel, s.state.TableFormat())
 	st.table = sstable.NewWriter(objstorageprovider.NewFileWritable(file), options)
 	st.written = 0

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/quorate/quorate/internal/throttle"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -130,9 +132,11 @@ func (e *encoder) finish(start int) (sum uint64) {
 type liveStream struct {
 	rows    *pebble.Iterator // on the first row; nil when closed
 	encoder *encoder
-	taken   int // of encoder.out
+	taken   int    // of encoder.out
+	paced   uint64 // rows that the pacer has counted
 	ended   bool
-	release func()
+	pacer   *throttle.Limiter
+	release func(whole bool)
 }
 
 // Read implements io.Reader.
@@ -144,7 +148,8 @@ func (s *liveStream) Read(p []byte) (int, error) {
 		if s.ended {
 			return 0, io.EOF
 		}
-		s.encoder.out, s.taken = s.encoder.out[:0], 0
+		time.Sleep(s.pacer.Reserve(throttle.Streaming(int(s.encoder.rows-s.paced), s.taken))) //nolint:gosec // the rows of one block
+		s.encoder.out, s.taken, s.paced = s.encoder.out[:0], 0, s.encoder.rows
 	}
 	if err := s.fill(); err != nil {
 		return 0, err
@@ -188,7 +193,7 @@ func (s *liveStream) Close() error {
 	}
 	err := s.rows.Close()
 	s.rows = nil
-	s.release()
+	s.release(s.ended)
 	return err
 }
 

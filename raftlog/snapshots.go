@@ -72,6 +72,8 @@ type Snapshots struct {
 		sync.Mutex
 		made   uint64            // stages so far, for their names
 		staged map[string]*stage // received whole, not yet installed
+
+		transfers []*transfer // outgoing, whose followers may still need the log
 	}
 }
 
@@ -259,10 +261,15 @@ func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
 		p.stores.watch.end(slot)
 		return nil, nil, err
 	}
+	sending := p.beginTransfer(meta.Index)
 	stream := &liveStream{
 		rows:    it,
 		encoder: newEncoder(streamHead{Index: meta.Index, Term: meta.Term, Range: p.bounds}),
-		release: func() { p.stores.watch.end(slot) },
+		pacer:   p.stores.pacer,
+		release: func(whole bool) {
+			p.endTransfer(sending, whole)
+			p.stores.watch.end(slot)
+		},
 	}
 	return snapshotMeta(liveID, meta), stream, nil
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/internal/throttle"
 )
 
 // ErrFormat is the cause when the stores were written by a newer program.
@@ -35,6 +37,7 @@ type Stores struct {
 	logSide, stateSide side
 	cache              *blockCache
 	compactions        *compactions
+	pacer              *throttle.Limiter
 
 	fate   *fate
 	watch  *watchdog
@@ -80,6 +83,7 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	}
 	s.mu.groups, s.mu.snapshots = map[uint32]*Group{}, map[uint32]*Snapshots{}
 	s.recent.Store(int64(opts.RecentBytes))
+	s.pacer = throttle.NewLimiter(opts.Processors, s.counters.appends.Load)
 	s.shared.syncer.wake = make(chan struct{}, 1)
 	s.logSide.init("log", s)
 	s.stateSide.init("state", s)
@@ -176,6 +180,9 @@ func (s *Stores) clearStage() error {
 // Pebble has flushed it, always in the order of the commits. Whoever uses it
 // stops before Close.
 func (s *Stores) State() *pebble.DB { return s.state }
+
+// Pacer limits the node's bulk work while its logs are appended to. Outgoing snapshots use it too.
+func (s *Stores) Pacer() *throttle.Limiter { return s.pacer }
 
 // Group returns a shard's raft log and stable state; there is one for each
 // shard.

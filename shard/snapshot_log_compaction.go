@@ -47,6 +47,9 @@ func (r *Replica) takeSnapshot(before uint64) error {
 	// What raft counts in entries, we bound in bytes.
 	config := instance.ReloadableConfig()
 	config.TrailingLogs = trailing(r.opts, r.progress.mean())
+	if index := r.oldestTransfer(); index > 0 {
+		config.TrailingLogs = max(config.TrailingLogs, instance.LastIndex()-min(index, instance.LastIndex())+1+transferMargin)
+	}
 	if before > 0 {
 		config.TrailingLogs = min(config.TrailingLogs, instance.LastIndex()-before+1)
 	}
@@ -60,6 +63,18 @@ func (r *Replica) takeSnapshot(before uint64) error {
 	r.progress.snapshotTaken(covered)
 	r.counters.snapshots.Add(1)
 	return nil
+}
+
+// transferMargin allows for the entries that are appended while a snapshot is taken.
+const transferMargin = 4096
+
+// oldestTransfer returns the index after which the receiver of a snapshot needs the log, or 0. A full
+// disk keeps nothing for it.
+func (r *Replica) oldestTransfer() uint64 {
+	if s, ok := r.group.stores.Snapshots.(interface{ OldestTransfer() uint64 }); ok && !r.opts.Full() {
+		return s.OldestTransfer()
+	}
+	return 0
 }
 
 // trailing returns how many entries stay behind a snapshot.

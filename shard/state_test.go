@@ -3,6 +3,7 @@ package shard_test
 import (
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -45,6 +46,8 @@ type realNode struct {
 	scrubber *shard.Scrubber
 	replica  *shard.Replica
 	opened   raft.Transport
+
+	snapshots *raftlog.Snapshots
 }
 
 func (n *realNode) open(t testing.TB, voters []wire.NodeID) {
@@ -67,7 +70,7 @@ func (n *realNode) open(t testing.TB, voters []wire.NodeID) {
 		return raftlog.Meta(p), ok, err
 	})
 	must(err)
-	n.scrubber = shard.OpenScrubber(shard.ScrubOptions{})
+	n.snapshots, n.scrubber = snapshots, shard.OpenScrubber(shard.ScrubOptions{})
 	n.state, err = state.Open(n.stores.State(), allSlots, state.Options{ScrubAt: n.scrubber.Start})
 	must(err)
 	n.opened = n.link
@@ -345,4 +348,40 @@ func TestOpenRefuses(t *testing.T) {
 	if errors.Is(err, shard.ErrClosed) {
 		t.Error("wrong kind of error")
 	}
+}
+
+// TestLogIsKeptForATransfer: the receiver of a slow snapshot can go on from the log.
+func TestLogIsKeptForATransfer(t *testing.T) {
+	opts := shard.Options{SnapshotBytes: 16 << 10, TrailingBytes: 4 << 10, TrailingEntries: 4}
+	inRealBubble(t, opts, func(t *testing.T, g *realGroup) {
+		g.create()
+		leader, token := g.leader(), uint64(1)
+		if err := leader.state.Settle(); err != nil {
+			t.Fatal(err)
+		}
+		meta, stream, err := leader.snapshots.Open("live")
+		if err != nil {
+			t.Fatal(err)
+		}
+		keeps := func() bool {
+			for range 40 {
+				token++
+				g.send(strings.Repeat("x", 1000), token)
+			}
+			time.Sleep(time.Second)
+			log, _ := leader.stores.Group(7)
+			first, _ := log.FirstIndex()
+			return first <= meta.Index
+		}
+		during := keeps()
+		time.Sleep(time.Minute)
+		if _, err := io.Copy(io.Discard, stream); err != nil || stream.Close() != nil {
+			t.Fatal(err)
+		}
+		after := keeps()
+		time.Sleep(3 * time.Minute)
+		if later := keeps(); !during || !after || later {
+			t.Errorf("the log reaches back to the snapshot during its transfer: %t; after it: %t; much later: %t", during, after, later)
+		}
+	})
 }
