@@ -33,6 +33,12 @@ const keylessLevel = 19
 // KnowsKeyless reports whether every node has reached format level 19.
 func KnowsKeyless(t *Table) bool { return Knows(t, keylessLevel) }
 
+// largeShardsLevel is the format level with stored search filters, and with a budget for sweeps.
+const largeShardsLevel = 20
+
+// KnowsLargeShards reports whether every node has reached format level 20.
+func KnowsLargeShards(t *Table) bool { return Knows(t, largeShardsLevel) }
+
 // mergeLevel is the format level with three-way imports, unique indexes and auto-increment columns.
 const mergeLevel = 15
 
@@ -86,7 +92,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest level of stored forms that this build reads and
 // writes. The cluster's level is the newest that all its nodes read.
-const FormatLevel = 19
+const FormatLevel = 20
 
 // The first format levels with stores, with conversations and messages that were brought
 // in from elsewhere, with the objects of apps' own classes, and with outlets, and how many

@@ -51,6 +51,7 @@ import (
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/transport/mux"
 )
 
@@ -230,7 +231,7 @@ func (n *Node) openStores(context.Context) error {
 
 	opts := n.env.Stores
 	opts.Fatal, opts.Stalled, opts.Logger = n.env.Fatal, n.stalled, n.env.Logger
-	opts.Room = n.disk.CompactionRoom
+	opts.Room, opts.Processors, opts.StateProperties = n.disk.CompactionRoom, n.env.Processors, kernel.BlockProperties()
 	if n.env.DiskOp != nil {
 		opts.Disk = func(raftlog.DiskOp) { n.env.DiskOp() }
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -174,5 +175,34 @@ func TestSearchRefusesBadInput(t *testing.T) {
 				s.t.Errorf("%v: got %s", c, answer)
 			}
 		}
+	})
+}
+
+func TestEveryReplicaHasTheSearchFilters(t *testing.T) {
+	play(t, func(s *stage) {
+		ann := s.user("ann")
+		club := ann.group("club", client.Work)
+		filteredAfterBlock := func() (all []wire.Seq) {
+			for range state.SearchBlockMessages {
+				ann.say(club, "tea")
+			}
+			s.after(5 * time.Second)
+			for _, n := range s.nodes {
+				for _, r := range n.node.shards.All() {
+					if r.Slots.Contains(wire.SlotOf(testApp, string(club))) {
+						view := sure(r.State.View())
+						c, _ := state.OpenSearchable(view, state.Reader{App: testApp, Conversation: club})
+						all = append(all, c.Filtered())
+						s.ok(view.Close())
+					}
+				}
+			}
+			return all
+		}
+		s.says("[32 32 32]", filteredAfterBlock())
+		s.settings(`{"search.index":"off"}`)
+		s.says("[32 32 32]", filteredAfterBlock())
+		s.settings(`{"search.index":"on"}`)
+		s.says("[96 96 96]", filteredAfterBlock())
 	})
 }

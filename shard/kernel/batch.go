@@ -29,6 +29,8 @@ type batch struct {
 	chain  xxhash.Digest
 	record []byte // scratch
 	cached []byte // scratch
+
+	rangeDeletions int // since the last flush that they caused
 }
 
 // begin starts the hash chain of an entry. The chain's link is
@@ -78,7 +80,7 @@ func (b *batch) Delete(key []byte) {
 
 // DeleteRange removes the rows in [lo, hi), which are of one slot and table.
 func (b *batch) DeleteRange(lo, hi []byte) {
-	if _, ok := pendingIn(lo); ok {
+	if isPending(lo) {
 		b.Fail(errors.New("bug: timers and outbox rows are deleted one by one"))
 	}
 	b.link(writeDeleteRange, lo, hi)
@@ -332,7 +334,24 @@ func (b *batch) write(recordKey []byte, at *Record) error {
 	if err == nil {
 		err = w.Commit(pebble.NoSync)
 	}
-	return errors.Join(err, w.Close())
+	return errors.Join(err, w.Close(), b.flushRangeDeletions())
+}
+
+const (
+	// After each range deletion, the next read sorts all those in the memtable again. They are too small to fill it.
+	maxRangeDeletions = 2048
+	// maxFlushDepth keeps such flushes from stalling a store whose compactions are behind.
+	maxFlushDepth = 16
+)
+
+func (b *batch) flushRangeDeletions() (err error) {
+	if b.rangeDeletions += len(b.own.cuts); b.rangeDeletions < maxRangeDeletions {
+		return nil
+	}
+	if b.rangeDeletions = 0; b.db.Metrics().Levels[0].Sublevels < maxFlushDepth {
+		_, err = b.db.AsyncFlush()
+	}
+	return err
 }
 
 // reset drops what was written.

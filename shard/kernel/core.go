@@ -41,6 +41,8 @@ type Core struct {
 	tokens  tokenFilter
 	decoder *Decoder
 	txn     *Txn // empty between two calls of Apply
+
+	unloaded *backgroundLoad // nil: timers and tokens are loaded
 }
 
 // Options tune a Core. The zero value is ready to use.
@@ -76,13 +78,19 @@ type Options struct {
 
 	// Answers are all tables in which subjects have answers to commands.
 	Answers []Answers
+
+	// Cleanups are the subjects' kinds of timers that are in most slots, and that no user waits for.
+	// All others are deadlines. See [Core.DueCleanups].
+	Cleanups []TimerKind
+
+	largeBytes int // from this size a shard is loaded partly in the background; smaller in tests
 }
 
 func (o Options) withDefaults() Options {
 	for _, one := range []struct {
 		option *int
 		usual  int
-	}{{&o.Tokens, 4096}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}} {
+	}{{&o.Tokens, 4096}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}, {&o.largeBytes, 16 << 20}} {
 		if *one.option <= 0 {
 			*one.option = one.usual
 		}
@@ -109,6 +117,9 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 		opts:   opts,
 		memory: newRowMemory(slots, &opts),
 		halves: NewCache[tokenHalf](opts.Tokens),
+	}
+	for _, kind := range append([]TimerKind{timerTokens, timerTokenRing}, opts.Cleanups...) {
+		c.pending.cleanups[kind] = true
 	}
 	c.txn = newTxn(c)
 	c.rings = NewTieredCache(opts.Tokens, opts.Packed, Codec[tokenRing]{Pack: packRing, Unpack: unpackRing, Fail: c.txn.Fail})
@@ -137,6 +148,7 @@ func (c *Core) Reload() error {
 // open reads the record, and fills the memory from the parent, which may be nil, or from the rows.
 func (c *Core) open(parent *Core) error {
 	c.reloads.Add(1)
+	c.unloaded = nil
 	var err error
 	if c.record, err = c.storedRecord(); err != nil {
 		return err

@@ -9,9 +9,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// load builds what the core keeps in memory from the rows. That visits every slot, which takes seconds
-// in a large shard.
+// load builds what the core keeps in memory from the rows.
 func (c *Core) load() error {
+	switch large, err := c.isLarge(); {
+	case err != nil:
+		return fmt.Errorf("list the shard's sstables: %w", err)
+	case large:
+		return c.loadRare()
+	default:
+		return c.loadAll()
+	}
+}
+
+// loadAll visits every slot, which takes seconds in a large shard.
+func (c *Core) loadAll() error {
 	found := newPendingRows()
 	lists := newKeyLists(c.memory.hints)
 	tables := slices.AppendSeq([]byte{tableTimer, tableOutbox}, maps.Keys(lists.lists))
@@ -21,7 +32,7 @@ func (c *Core) load() error {
 	c.tokens = tokenFilter{}
 	tokens := 0
 	err := walkTables(c.db, []wire.SlotRange{c.slots}, tables, func(key, value []byte) (bool, error) {
-		if _, ok := pendingIn(key); ok {
+		if isPending(key) {
 			return found.add(key, value)
 		}
 		if c.memory.hints[KeyTable(key)].Listed {
@@ -43,15 +54,41 @@ func (c *Core) load() error {
 	return nil
 }
 
-// LoadKeys enters the next keys of the store into the key filter, and reports whether it should be called
-// again soon. A step keeps apply waiting for a few milliseconds. Open takes the first.
+// LoadKeys takes a step of the work that Open has left: it reads the timers and idempotency keys of a
+// large shard, and then enters keys into the key filter. It reports whether it should be called again
+// soon. Apply does not wait for its reads. One goroutine at a time may call it.
 func (c *Core) LoadKeys() (more bool, _ error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.broken != nil || c.record.Sealed > 0 {
+	switch {
+	case c.broken != nil || c.record.Sealed > 0:
 		return false, nil
+	case c.unloaded != nil:
+		return true, c.loadNextSlots()
+	case c.memory.filterReplaced():
+		return c.loadKeys()
+	default:
+		return c.loadNextKeys()
 	}
-	return c.loadKeys()
+}
+
+// loadNextKeys is loadKeys, but releases the lock while it reads.
+func (c *Core) loadNextKeys() (more bool, _ error) {
+	it, err := c.memory.unloadedKeys(c.db)
+	if it == nil {
+		return false, err
+	}
+	before, reloads := c.memory, c.Reloads()
+	c.memory.loading = true
+	c.mu.Unlock()
+	next, err := before.loadFrom(it)
+	c.mu.Lock()
+	c.memory.loading = false
+	if err == nil && c.broken == nil && c.Reloads() == reloads && c.memory.generation == before.generation {
+		c.memory.loaded = next
+		c.shareMemory()
+	}
+	return true, err
 }
 
 func (c *Core) loadKeys() (changed bool, err error) {
@@ -79,6 +116,7 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 	c.pending.reset(found)
 	c.tokens = parent.tokens.fork()
 	c.memory = parent.memory.handOver(c.slots)
+	c.inheritLoad(parent.unloaded)
 	return true, nil
 }
 
@@ -86,7 +124,7 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 // the cached rows of that part, because they would not notice the heir's writes.
 func (m *rowMemory) handOver(slots wire.SlotRange) rowMemory {
 	heir := *m
-	heir.slots, heir.lists = slots, m.lists.within(slots, m.hints)
+	heir.slots, heir.lists, heir.loading = slots, m.lists.within(slots, m.hints), false
 	if m.packed != nil {
 		heir.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
 		for i := range heir.versions {

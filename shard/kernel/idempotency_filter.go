@@ -19,6 +19,7 @@ type tokenFilter struct {
 	// completeFrom is the entries' time from which all rows that count are known; 0:
 	// always.
 	completeFrom int64
+	loading      bool // stored rows are still being added
 }
 
 const (
@@ -35,7 +36,7 @@ func (f *tokenFilter) mayHave(key []byte, now int64) bool {
 	for len(f.parts) > 0 && f.parts[0].newest+tokenMillis <= now {
 		f.parts = f.parts[1:]
 	}
-	if now < f.completeFrom {
+	if f.loading || now < f.completeFrom {
 		return true
 	}
 	h := xxhash.Sum64(key)
@@ -71,7 +72,7 @@ func (f *tokenFilter) grow() {
 
 // fork returns a filter that knows the same tokens. It shares their parts, and adds only to its own.
 func (f *tokenFilter) fork() tokenFilter {
-	heir := tokenFilter{parts: slices.Clone(f.parts), completeFrom: f.completeFrom}
+	heir := tokenFilter{parts: slices.Clone(f.parts), completeFrom: f.completeFrom, loading: f.loading}
 	if len(heir.parts) > 0 {
 		heir.grow()
 	}

@@ -34,20 +34,26 @@ type pending struct {
 	allMirrored bool
 	// firstUncommitted is when the first timer that the batch has set is due, or never.
 	firstUncommitted atomic.Int64
+	// cleanups has the kinds of timers that are kept apart from the deadlines. It never changes.
+	cleanups [256]bool
 
 	mu struct {
 		sync.Mutex
-		mirrors [2]mirror
-		of      [2]map[wire.Slot]waiting
-		held    map[wire.Slot]int64 // slots with timers that were set aside, and when the first was due
-		least   [2]int64            // no listed slot has anything before
-		clock   uint64              // counts changes over all slots and loads
+		mirrors [pendingQueues]mirror
+		of      [pendingQueues]map[wire.Slot]waiting
+		held    map[wire.Slot]int64                // slots with timers that were set aside, and when the first was due
+		least   [pendingQueues][targetBlocks]int64 // no listed slot of the block has anything before
+		clock   uint64                             // counts changes over all slots and loads
+		cursor  wire.Slot                          // where the last search for cleanups found the first
 	}
 }
 
+// The queues. Cleanups have their own, so that no deadline waits behind a backlog of them.
 const (
-	pendingTimers = 0
-	pendingOutbox = 1
+	pendingTimers = iota
+	pendingOutbox
+	pendingCleanups
+	pendingQueues
 )
 
 // waiting says that a slot may have rows outside of the mirror, the first of them not due before
@@ -58,12 +64,20 @@ type waiting struct {
 	change   uint64 // the clock at the slot's last change
 }
 
-// pendingIn returns which of the two a key belongs to.
-func pendingIn(key []byte) (which int, ok bool) {
-	if KeyTable(key) == tableOutbox {
+func isPending(key []byte) bool { return KeyTable(key) == tableOutbox || KeyTable(key) == tableTimer }
+
+// queueOf returns which queue a key belongs to, if any.
+func (p *pending) queueOf(key []byte) (which int, ok bool) {
+	switch {
+	case KeyTable(key) == tableOutbox:
 		return pendingOutbox, true
+	case KeyTable(key) != tableTimer:
+		return 0, false
+	case len(key) > timerKindAt && p.cleanups[key[timerKindAt]]:
+		return pendingCleanups, true
+	default:
+		return pendingTimers, true
 	}
-	return pendingTimers, KeyTable(key) == tableTimer
 }
 
 // dueOf returns when a timer is due, and 0 for an outbox row.
@@ -77,7 +91,7 @@ func dueOf(key []byte) int64 {
 // write takes a row of a commit; nil: it is deleted. The store need not have it yet, because a view
 // waits for the commit.
 func (p *pending) write(key, value []byte, now int64) {
-	which, ok := pendingIn(key)
+	which, ok := p.queueOf(key)
 	if !ok {
 		return
 	}
@@ -98,14 +112,29 @@ func (p *pending) listLocked(which int, slot wire.Slot, due int64) {
 	}
 	p.mu.clock++
 	w.change = p.mu.clock
-	p.mu.of[which][slot], p.mu.least[which] = w, min(p.mu.least[which], due)
+	p.setLocked(which, slot, w)
+}
+
+func (p *pending) setLocked(which int, slot wire.Slot, w waiting) {
+	least := &p.mu.least[which][targetBlock(slot)]
+	p.mu.of[which][slot], *least = w, min(*least, w.earliest)
+}
+
+// listLoaded takes the first timer of a slot, which bounds the times of all others.
+func (p *pending) listLoaded(key []byte, deadlines bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.listLocked(pendingCleanups, KeySlot(key), timerKeyDue(key)); deadlines {
+		p.listLocked(pendingTimers, KeySlot(key), timerKeyDue(key))
+	}
 }
 
 // hold sets a due timer aside, so that searches do not pass over it again and again.
 func (p *pending) hold(key []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.mu.mirrors[pendingTimers].delete(key)
+	which, _ := p.queueOf(key)
+	p.mu.mirrors[which].delete(key)
 	if first, ok := p.mu.held[KeySlot(key)]; !ok || timerKeyDue(key) < first {
 		p.mu.held[KeySlot(key)] = timerKeyDue(key)
 	}
@@ -121,6 +150,7 @@ func (p *pending) releaseHeld() {
 func (p *pending) releaseHeldLocked() {
 	for slot, due := range p.mu.held {
 		p.listLocked(pendingTimers, slot, due)
+		p.listLocked(pendingCleanups, slot, due)
 	}
 	clear(p.mu.held)
 }
@@ -134,10 +164,10 @@ func (p *pending) committed() {
 }
 
 // hasMirrored reports whether a mirrored timer is due. The batch may have deleted it.
-func (p *pending) hasMirrored(now int64) bool {
+func (p *pending) hasMirrored(which int, now int64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	first, ok := p.mu.mirrors[pendingTimers].rows.Min()
+	first, ok := p.mu.mirrors[which].rows.Min()
 	return ok && timerKeyDue(first.key) <= now
 }
 
@@ -151,7 +181,7 @@ func (p *pending) count() (rows int) {
 
 // get returns a committed row to apply, if it knows the row; nil for one that is absent.
 func (p *pending) get(key []byte) (value []byte, known bool) {
-	which, ok := pendingIn(key)
+	which, ok := p.queueOf(key)
 	if !ok {
 		return nil, false
 	}
@@ -163,35 +193,68 @@ func (p *pending) get(key []byte) (value []byte, known bool) {
 
 // search is where a query finds timers or outbox rows.
 type search struct {
+	which    int
 	mirrored []mirrorRow
-	slots    []wire.Slot // in order; their rows are in the store, and not among the mirrored
+	slots    []wire.Slot // their rows are in the store, and not among the mirrored
 	before   []waiting   // of each slot, for [pending.looked]
 }
 
-// search returns the slots that may have something by now, and up to limit mirrored rows that are due
-// and wanted.
-func (p *pending) search(which int, now int64, limit int, wanted func(key []byte) bool) (s search) {
+// search returns the slots that may have something by now, in order, and up to limit mirrored rows that
+// are due and wanted.
+func (p *pending) search(which int, now int64, limit int, wanted func(key []byte) bool) search {
 	p.mu.Lock()
-	of := p.mu.of[which]
-	if p.mu.least[which] <= now {
-		p.mu.least[which] = never
-		for slot, w := range of {
-			if p.mu.least[which] = min(p.mu.least[which], w.earliest); w.earliest <= now {
-				s.slots = append(s.slots, slot)
+	s := search{which: which}
+	p.addDueSlotsLocked(&s, now, wire.SlotRange{Last: wire.Slots - 1}, wire.Slots)
+	return p.addMirroredAndUnlock(s, now, limit, wanted)
+}
+
+// searchCleanups is search for up to limit slots. The slots take turns, so that none starves in a backlog.
+func (p *pending) searchCleanups(now int64, limit int) search {
+	p.mu.Lock()
+	s := search{which: pendingCleanups}
+	p.addDueSlotsLocked(&s, now, wire.SlotRange{First: p.mu.cursor, Last: wire.Slots - 1}, limit)
+	if p.mu.cursor > 0 {
+		p.addDueSlotsLocked(&s, now, wire.SlotRange{Last: p.mu.cursor - 1}, limit)
+	}
+	if len(s.slots) > 0 {
+		p.mu.cursor = s.slots[0]
+	}
+	return p.addMirroredAndUnlock(s, now, limit, anyKey)
+}
+
+func anyKey([]byte) bool { return true }
+
+// addDueSlotsLocked adds slots of a range until the search has limit of them.
+func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, limit int) {
+	const blockSlots = wire.Slots / targetBlocks
+	for block := targetBlock(slots.First); block <= targetBlock(slots.Last) && len(s.slots) < limit; block++ {
+		least := &p.mu.least[s.which][block]
+		if *least > now {
+			continue
+		}
+		*least = never
+		for i := range blockSlots {
+			slot := wire.Slot(block*blockSlots + i) //nolint:gosec // it is below wire.Slots
+			w, ok := p.mu.of[s.which][slot]
+			if !ok {
+				continue
+			}
+			if *least = min(*least, w.earliest); w.earliest <= now && slots.Contains(slot) && len(s.slots) < limit {
+				s.slots, s.before = append(s.slots, slot), append(s.before, w)
 			}
 		}
 	}
-	slices.Sort(s.slots)
-	for _, slot := range s.slots {
-		s.before = append(s.before, of[slot])
-	}
-	rows := p.mu.mirrors[which].rows.Clone() // lazily, so that wanted is called without the lock
+}
+
+func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, wanted func(key []byte) bool) search {
+	rows := p.mu.mirrors[s.which].rows.Clone() // lazily, so that wanted is called without the lock
 	p.mu.Unlock()
+	slots := slices.Sorted(slices.Values(s.slots))
 	rows.Ascend(func(r mirrorRow) bool {
-		if len(s.mirrored) >= limit || which == pendingTimers && timerKeyDue(r.key) > now {
+		if len(s.mirrored) >= limit || dueOf(r.key) > now {
 			return false
 		}
-		if _, listed := slices.BinarySearch(s.slots, KeySlot(r.key)); !listed && wanted(r.key) {
+		if _, listed := slices.BinarySearch(slots, KeySlot(r.key)); !listed && wanted(r.key) {
 			s.mirrored = append(s.mirrored, r)
 		}
 		return true
@@ -208,24 +271,32 @@ func (p *pending) looked(which int, slot wire.Slot, before waiting, first int64)
 	case first == never:
 		delete(p.mu.of[which], slot)
 	default:
-		p.mu.of[which][slot] = waiting{earliest: first, change: w.change}
-		p.mu.least[which] = min(p.mu.least[which], first)
+		p.setLocked(which, slot, waiting{earliest: first, change: w.change})
 	}
 }
 
 // pendingRows is what a pass over the store has found of the timers and outboxes.
 type pendingRows struct {
 	rows [targetBlocks]int
-	of   [2]map[wire.Slot]waiting
+	of   [pendingQueues]map[wire.Slot]waiting
 }
 
-func newPendingRows() *pendingRows { return &pendingRows{of: [2]map[wire.Slot]waiting{{}, {}}} }
+func newPendingRows() *pendingRows {
+	return &pendingRows{of: [pendingQueues]map[wire.Slot]waiting{{}, {}, {}}}
+}
+
+func (f *pendingRows) list(which int, slot wire.Slot, due int64) {
+	if w, ok := f.of[which][slot]; !ok || due < w.earliest {
+		f.of[which][slot] = waiting{earliest: due}
+	}
+}
 
 // add takes an outbox row or a slot's first timer, and reports whether it needs the table's next row.
 func (f *pendingRows) add(key, _ []byte) (more bool, _ error) {
 	if KeyTable(key) == tableTimer {
 		w, err := decodeTimerKey(key)
-		f.of[pendingTimers][KeySlot(key)] = waiting{earliest: w.Due}
+		f.list(pendingTimers, KeySlot(key), w.Due)
+		f.list(pendingCleanups, KeySlot(key), w.Due)
 		return false, err
 	}
 	f.rows[targetBlock(outboxKeyTarget(key))]++
@@ -239,11 +310,10 @@ func (p *pending) within(slots wire.SlotRange) (timers *pendingRows, outboxes []
 	defer p.mu.Unlock()
 	p.releaseHeldLocked()
 	timers = newPendingRows()
-	of := [2]map[wire.Slot]waiting{pendingTimers: timers.of[pendingTimers], pendingOutbox: {}}
-	for which, own := range of {
+	for which := range pendingQueues {
 		list := func(slot wire.Slot, due int64) {
-			if w, ok := own[slot]; slots.Contains(slot) && (!ok || due < w.earliest) {
-				own[slot] = waiting{earliest: due}
+			if slots.Contains(slot) {
+				timers.list(which, slot, due)
 			}
 		}
 		for slot, w := range p.mu.of[which] {
@@ -254,9 +324,10 @@ func (p *pending) within(slots wire.SlotRange) (timers *pendingRows, outboxes []
 			return true
 		})
 	}
-	for _, slot := range slices.Sorted(maps.Keys(of[pendingOutbox])) {
+	for _, slot := range slices.Sorted(maps.Keys(timers.of[pendingOutbox])) {
 		outboxes = append(outboxes, wire.SlotRange{First: slot, Last: slot})
 	}
+	clear(timers.of[pendingOutbox])
 	return timers, outboxes
 }
 
@@ -265,15 +336,17 @@ func (p *pending) reset(found *pendingRows) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.mu.clock++
-	for _, slots := range found.of {
+	p.rows, p.mu.of = found.rows, found.of
+	for which, slots := range found.of {
+		for block := range targetBlocks {
+			p.mu.least[which][block] = never
+		}
 		for slot, w := range slots {
-			w.change = p.mu.clock
-			slots[slot] = w
+			p.setLocked(which, slot, waiting{earliest: w.earliest, change: p.mu.clock})
 		}
 	}
-	p.rows, p.mu.of, p.mu.least = found.rows, found.of, [2]int64{}
 	p.mu.held = map[wire.Slot]int64{}
-	p.mu.mirrors = [2]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0)}
+	p.mu.mirrors = [pendingQueues]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0), pendingCleanups: newMirror(timerDueAt)}
 	p.allMirrored = p.count() == 0
 	p.firstUncommitted.Store(never)
 }

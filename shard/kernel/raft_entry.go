@@ -23,7 +23,7 @@ const (
 	firstMarkedLevel = 11
 
 	// MaxLevel is the newest level whose rules this build can apply. It equals cluster.FormatLevel.
-	MaxLevel = 19
+	MaxLevel = 20
 )
 
 // AppendEntry packs commands, as [EncodeCommand] wrote them, into one entry:

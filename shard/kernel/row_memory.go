@@ -31,6 +31,7 @@ type rowMemory struct {
 	filter     *KeyFilter // nil: there is none
 	generation uint64     // of the filter
 	loaded     []byte     // all keys below this one are in that generation; nil: all are
+	loading    bool       // a step reads further keys, and misses those that are written meanwhile
 
 	lists  *keyLists  // only for apply
 	listed listedKeys // only for views
@@ -181,7 +182,7 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 		if !existed {
 			m.addKey(part)
 		}
-	case KeySlot(key) == KeySlot(m.loaded): // the group's other rows may be deleted before they are loaded
+	case m.loading, KeySlot(key) == KeySlot(m.loaded): // the group's other rows may be deleted before they are loaded
 		m.addKey(part)
 	}
 }
@@ -222,24 +223,40 @@ func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
 	if g.number != m.generation {
 		m.generation, m.loaded, changed = g.number, RecordKey(m.slots), true
 	}
-	if m.loaded == nil || g.has(fullKeys) {
-		return changed, nil
+	it, err := m.unloadedKeys(db)
+	if it == nil {
+		return changed, err
+	}
+	next, err := m.loadFrom(it)
+	if err == nil {
+		m.loaded = next
+	}
+	return true, err
+}
+
+// unloadedKeys returns an iterator for [rowMemory.loadFrom], or nil if no keys are to be loaded.
+func (m *rowMemory) unloadedKeys(db pebble.Reader) (*pebble.Iterator, error) {
+	if m.filter == nil || m.loaded == nil || m.filter.current.Load().has(fullKeys) {
+		return nil, nil //nolint:nilnil // as documented
 	}
 	_, end := Bounds(m.slots)
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: m.loaded, UpperBound: end})
 	if err != nil {
-		return false, fmt.Errorf("open an iterator of keys: %w", err)
+		return nil, fmt.Errorf("open an iterator of keys: %w", err)
 	}
-	next := m.loadFrom(it)
-	if err := errors.Join(it.Error(), it.Close()); err != nil {
-		return false, fmt.Errorf("read keys: %w", err)
-	}
-	m.loaded = next
-	return true, nil
+	return it, nil
 }
 
-// loadFrom returns the key at which the next step begins, or nil.
-func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte) {
+// loadFrom takes a step and closes the iterator. It returns the key at which the next step begins, or nil.
+func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte, _ error) {
+	next = m.addKeys(it)
+	if err := errors.Join(it.Error(), it.Close()); err != nil {
+		return nil, fmt.Errorf("read keys: %w", err)
+	}
+	return next, nil
+}
+
+func (m *rowMemory) addKeys(it *pebble.Iterator) (next []byte) {
 	var last []byte // the part that was entered last
 	repeats := 0
 	for left, ok := loadRows, it.First(); ok; left-- {

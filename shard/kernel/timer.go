@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
@@ -47,8 +48,8 @@ func (w Timer) ForgetsIdempotencyKeys() bool {
 	return w.Kind == timerTokens || w.Kind == timerTokenRing
 }
 
-// timerDueAt is where a timer's key has its time.
-const timerDueAt = 3
+// These are where a timer's key has its time and its kind.
+const timerDueAt, timerKindAt = 3, 11
 
 func timerKeyDue(key []byte) int64 { return int64(binary.BigEndian.Uint64(key[timerDueAt:])) }
 
@@ -60,7 +61,7 @@ func decodeTimerKey(key []byte) (Timer, error) {
 	}
 	w := Timer{
 		Due:  timerKeyDue(key),
-		Kind: TimerKind(key[11]),
+		Kind: TimerKind(key[timerKindAt]),
 		Row:  slices.Concat(key[:2], key[head:]),
 	}
 	if w.Kind == 0 || w.Kind >= timerKindEnd {
@@ -117,6 +118,9 @@ type Sweep struct {
 	// Trusted is a time in milliseconds that has certainly passed. It bounds what is deleted by age,
 	// whatever the entry's stamp says. It needs format level 16; with 0, the stamp alone counts.
 	Trusted int64 `json:",omitempty"`
+	// Budget bounds the work for cleanup timers: see [Txn.Spend]. Those beyond it stay due, and Result.More
+	// says that it was used up. It needs format level 20; 0 is no bound.
+	Budget time.Duration `json:",omitempty"`
 }
 
 func (*Sweep) Kind() Kind { return KindSweep }
@@ -133,8 +137,11 @@ func (c *Sweep) Append(b []byte) []byte {
 	for _, w := range c.Timers {
 		b = w.encode(b)
 	}
-	if c.Trusted != 0 {
+	if c.Trusted != 0 || c.Budget != 0 {
 		b = bin.AppendVarint(b, c.Trusted)
+	}
+	if c.Budget != 0 {
+		b = bin.AppendVarint(b, int64(c.Budget))
 	}
 	return b
 }
@@ -144,14 +151,33 @@ func (c *Sweep) Decode(in *bin.Reader) {
 	if in.Len() > 0 {
 		c.Trusted = in.Varint()
 	}
+	if in.Len() > 0 {
+		c.Budget = time.Duration(in.Varint())
+	}
+}
+
+// CleanupWork is the least that a cleanup timer takes from [Sweep.Budget].
+const CleanupWork = 50 * time.Microsecond
+
+// Spend counts work of a cleanup timer, and reports whether its sweep may do more. Work is processor time
+// as estimated from rows and bytes. All replicas must count the same, so an estimate changes only with a format level.
+func (t *Txn) Spend(work time.Duration) bool {
+	t.sweep.spent += work
+	return t.sweep.budget == 0 || t.sweep.spent < t.sweep.budget
+}
+
+// sweepState is what a [Txn] knows during a sweep.
+type sweepState struct {
+	trusted       int64
+	budget, spent time.Duration
 }
 
 // TrustedTime returns the time by which a sweep may delete old data: see [Sweep.Trusted].
 func (t *Txn) TrustedTime() int64 {
-	if t.trusted == 0 || mutant.On(mutant.SweepByStamp) {
+	if t.sweep.trusted == 0 || mutant.On(mutant.SweepByStamp) {
 		return t.Stamp
 	}
-	return min(t.trusted, t.Stamp)
+	return min(t.sweep.trusted, t.Stamp)
 }
 
 func (c *Sweep) apply(t *Txn) Result {
@@ -160,13 +186,16 @@ func (c *Sweep) apply(t *Txn) Result {
 			return Refuse(Moved, "a timer's slot is another shard's")
 		}
 	}
-	t.trusted = c.Trusted
-	defer func() { t.trusted = 0 }()
+	t.sweep = sweepState{trusted: c.Trusted, budget: c.Budget}
+	defer func() { t.sweep = sweepState{} }()
 	var result Result
 	for _, w := range c.Timers {
-		key := w.key()
-		if w.Due > t.Stamp || t.Get(key) == nil {
+		key, cleanup := w.key(), t.queues.cleanups[w.Kind]
+		if w.Due > t.Stamp || cleanup && !t.Spend(0) || t.Get(key) == nil {
 			continue
+		}
+		if cleanup {
+			t.Spend(CleanupWork)
 		}
 		refusal := w.sweep(t)
 		t.Delete(key)
@@ -177,6 +206,7 @@ func (c *Sweep) apply(t *Txn) Result {
 		}
 		result.Count++
 	}
+	result.More = !t.Spend(0)
 	return result
 }
 
@@ -194,89 +224,4 @@ func (w Timer) sweep(t *Txn) Refusal {
 		return t.core.subjects.Sweep(w)
 	}
 	return None
-}
-
-// DueTimers returns timers that are due, oldest first within a slot, at most
-// limit of them. Give them to [Sweep].
-func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
-	c.pending.releaseHeld()
-	return c.DueTimersExcept(now, limit, func(Timer) bool { return false })
-}
-
-// DueTimersExcept is [Core.DueTimers] without the timers that hold selects. Those do not count
-// against the limit, and are set aside until the next call of DueTimers.
-func (c *Core) DueTimersExcept(now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
-	wanted := func(key []byte) bool {
-		if w, err := decodeTimerKey(key); err != nil || !hold(w) { // the caller reports the error
-			return true
-		}
-		c.pending.hold(key)
-		return false
-	}
-	// A new client instance sets a timer for the next day. Settling for each would make batches small.
-	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(now) {
-		if err := c.Settle(); err != nil {
-			return nil, err
-		}
-	}
-	s := c.pending.search(pendingTimers, now, limit, wanted)
-	due, err := c.storedTimers(s, now, limit, wanted) // first, so that a stream of new timers does not starve old ones
-	if err != nil {
-		return nil, err
-	}
-	for _, r := range s.mirrored[:min(len(s.mirrored), limit-len(due))] {
-		w, err := decodeTimerKey(r.key)
-		if err != nil {
-			return nil, err
-		}
-		due = append(due, w)
-	}
-	return due, nil
-}
-
-// storedTimers returns due timers of the slots of a search.
-func (c *Core) storedTimers(s search, now int64, limit int, wanted func(key []byte) bool) ([]Timer, error) {
-	if len(s.slots) == 0 {
-		return nil, nil
-	}
-	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
-	if err != nil {
-		return nil, err
-	}
-	var due []Timer
-	for i, slot := range s.slots {
-		found, first := dueTimersOf(v, slot, now, limit-len(due), wanted)
-		if v.Failed() != nil {
-			return nil, v.Close()
-		}
-		c.pending.looked(pendingTimers, slot, s.before[i], first)
-		if due = append(due, found...); len(due) >= limit {
-			break
-		}
-	}
-	return due, v.Close()
-}
-
-// dueTimersOf returns a slot's wanted timers that are due, and when its first one is,
-// or has been; never, when it has none.
-func dueTimersOf(v *View, slot wire.Slot, now int64, limit int, wanted func(key []byte) bool) (due []Timer, first int64) {
-	first = never
-	prefix := AppendTable(nil, slot, tableTimer)
-	v.Scan(prefix, PrefixEnd(prefix), func(key, _ []byte) bool {
-		w, err := decodeTimerKey(key)
-		if err != nil {
-			v.Fail(err)
-			return false
-		}
-		if w.Due <= now && !wanted(key) {
-			return true
-		}
-		first = min(first, w.Due)
-		if w.Due > now || len(due) >= limit {
-			return false
-		}
-		due = append(due, w)
-		return true
-	})
-	return due, first
 }

@@ -8,7 +8,7 @@ type Txn struct {
 	dirty   []DirtyRow
 	bundles bundles
 	level   uint32 // the entry's mark, or 0
-	trusted int64  // [Sweep.Trusted] during a sweep, else 0
+	sweep   sweepState
 
 	proposed   int64 // the leader's time in the entry, which Stamp may exceed
 	finalStamp int64 // the shard's time after the entry: Stamp, unless it has a [Rewind]

@@ -72,8 +72,13 @@ type View struct {
 	memory *rowMemory // nil: there is none for this record
 	record Record
 	scans  int // under way: they narrow the bounds, so a point read may miss its row
+	pace   func() error
 	err    error
 }
+
+// Pace has the view call wait before each seek, and fail with its error. It is for a pass over a
+// whole shard, so the view also stops caching what it reads.
+func (v *View) Pace(wait func() error) { v.pace = wait }
 
 // View opens a view of the whole shard, which must be closed. Its record and its
 // rows belong together.
@@ -136,6 +141,9 @@ func (s *Source) open() (*View, error) {
 // rows returns the iterator, ready to seek. Until then it is one of range keys, of which the store has none.
 // That pins the same data, and saves a view that memory answers about 1 KiB for each level of the store.
 func (v *View) rows() *pebble.Iterator {
+	if v.pace != nil {
+		v.Fail(v.pace())
+	}
 	if !v.seeks {
 		v.seeks = true
 		v.it.SetOptions(&pebble.IterOptions{LowerBound: v.lo, UpperBound: v.hi})
@@ -212,7 +220,7 @@ func (v *View) Get(key []byte) []byte {
 	if v.rows().SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
 		value = bytes.Clone(v.value())
 	}
-	if v.check(); v.err == nil && v.memory != nil && v.scans == 0 {
+	if v.check(); v.err == nil && v.memory != nil && v.scans == 0 && v.pace == nil {
 		v.memory.read(key, value)
 	}
 	return value

@@ -75,6 +75,7 @@ func chatCommands() []kernel.Command {
 		full(&CreateImported{}), full(&MergeConversation{}), full(&MergeUsers{}), full(&MergeBlock{}),
 		full(&ClearDirty{}), full(&AdvanceInbox{}),
 		full(&MarkThreadsRead{}), &StartCall{Conversation: "tea", Face: Face{"n", "a"}, Blockers: []wire.UserID{"bob"}}, &SendScheduled{Conversation: "tea", Face: &Face{"n", "a"}},
+		full(&StoreSearchFilters{}),
 	}
 }
 

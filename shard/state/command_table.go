@@ -123,6 +123,9 @@ const (
 	kindMergeUsers        kernel.Kind = 156
 	kindMergeBlock        kernel.Kind = 157
 
+	// Of search.
+	kindStoreSearchFilters kernel.Kind = 158
+
 	// Of the audit log.
 	kindAppendAudit       kernel.Kind = 150
 	kindAppendEdgeAudit   kernel.Kind = 151
@@ -253,6 +256,8 @@ var commandTable = [...]commandSpec{
 	kindMergeConversation: {"MergeConversation", 15, byNodes, empty[MergeConversation]},
 	kindMergeUsers:        {"MergeUsers", 15, byNodes, empty[MergeUsers]},
 	kindMergeBlock:        {"MergeBlock", 15, byNodes, empty[MergeBlock]},
+
+	kindStoreSearchFilters: {"StoreSearchFilters", 20, byNodes, empty[StoreSearchFilters]},
 
 	// The audit log.
 	kindAppendAudit:       {"AppendAudit", 14, byNodes | onFullDisk, empty[AppendAudit]},

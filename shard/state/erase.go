@@ -182,6 +182,7 @@ func (c roster) isGroupOfOnly(user wire.UserID) bool {
 // eraseOwnMessage empties a message that the erased user sent. Its sequence stays.
 func eraseOwnMessage(c roster, _ wire.UserID, key []byte) {
 	c.noteRewritten(c.t, wire.Seq(kernel.LastNumber(key)))
+	c.dropSearchFilter(c.t, wire.Seq(kernel.LastNumber(key)))
 	if m := loadMessage(c.t, c.scope, wire.Seq(kernel.LastNumber(key))); m != nil && m.From == Erased && !m.Deleted {
 		takeAway(c.t, c.conversation, m)
 	}

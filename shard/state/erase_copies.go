@@ -48,6 +48,7 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 	if o, _ := OwnerOf(r.Key); o.table == tableMessage {
 		if c := t.conversation(o.conversationScope()); c != nil { // a restore writes the head last
 			c.noteRewritten(t, wire.Seq(kernel.LastNumber(r.Key)))
+			c.dropSearchFilter(t, wire.Seq(kernel.LastNumber(r.Key)))
 			listing{c, t}.invalidate()
 		}
 	}

@@ -46,6 +46,7 @@ const (
 	tableRank         byte = 0x2e // | role, 1 | user |       owners and managers: member_rank_index.go
 	tableLastSent     byte = 0x2f // | user |                 when the user last sent a message under slow mode
 	tableStream       byte = 0x38 // | seq, 8 |               progress of a streamed message; with | position, 8 |, a chunk of its text
+	tableSearchFilter byte = 0x66 // | first seq, 8 |         the filter of a block of messages: search_filter.go
 	tableDay          byte = 0x20 // | n, 1 | app, n | day since 1970, 4 | conversation |  first sequence of the day
 
 	// Threads and topics; root is the conversation.

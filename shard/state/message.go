@@ -332,6 +332,7 @@ func (c *conversation) changeWith(t *txn, e *Entry, m *Message) kernel.Result {
 
 // writeMessage replaces a stored message. The log reports the change: see message_change_log.go.
 func (c *conversation) writeMessage(t *txn, m *Message) {
+	c.dropOutdatedSearchFilter(t, m)
 	c.putMessage(t, m)
 	c.noteRewritten(t, m.Seq)
 }

@@ -46,6 +46,12 @@ type Listings struct{ *source }
 type source struct {
 	*kernel.Source
 	runs *runs
+	pace func() error // see [Listings.Paced]
+}
+
+// Paced returns listings whose passes over all conversations call wait before each seek, and fail with its error.
+func (s *Listings) Paced(wait func() error) *Listings {
+	return &Listings{&source{Source: s.Source, runs: s.runs, pace: wait}}
 }
 
 func newQueries(rows *kernel.Source, past *runs) Queries {

@@ -89,6 +89,7 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(readin
 	if err != nil {
 		return err
 	}
+	v.Pace(s.pace)
 	at := kernel.AppendShort(kernel.AppendTable(nil, s.Slots().First, tableHead), app)
 	if after != "" {
 		switch sc := conversationScope(app, after); {

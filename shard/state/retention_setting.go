@@ -83,11 +83,19 @@ func (s *Listings) RetainShorter(app wire.AppID, after wire.ConversationID, mill
 }
 
 func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit int, match func(millis int64) bool) (found []wire.ConversationID, err error) {
-	err = s.each(app, after, func(c reading) bool {
-		if c.live(c.v.Now()) == kernel.None && c.head.flags&headRetains == 0 && match(c.info.Policy.RetentionMillis) {
-			found = append(found, c.id())
+	err = s.EachRetention(app, after, func(id wire.ConversationID, millis int64) bool {
+		if match(millis) {
+			found = append(found, id)
 		}
 		return len(found) < limit
 	})
 	return found, err
+}
+
+// EachRetention calls f with the conversations of an app, after one, that have no retention of their own,
+// until it returns false. They come in the order of [Listings.EachDetail].
+func (s *Listings) EachRetention(app wire.AppID, after wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
+	return s.each(app, after, func(c reading) bool {
+		return c.live(c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)
+	})
 }

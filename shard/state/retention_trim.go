@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -197,6 +198,13 @@ func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
 	}
 }
 
+// The work of a trim, for [kernel.Txn.Spend]. Apply depends on these.
+const (
+	trimWork        = 300 * time.Microsecond
+	trimMessageWork = 2 * time.Microsecond
+	trimByteWork    = 4 * time.Nanosecond
+)
+
 // sweepRetention trims what is past retention; a timer named the head. It sets
 // the next timer for the oldest message that is left.
 func sweepRetention(t *txn, headKey []byte) {
@@ -220,8 +228,11 @@ func sweepRetention(t *txn, headKey []byte) {
 			return false
 		}
 		upto = m.Seq
-		return true
+		return t.Spend(trimMessageWork + trimByteWork*time.Duration(len(value)))
 	})
+	if upto > c.head.floorSeq {
+		t.Spend(trimWork)
+	}
 	upto = c.trimCopies(t, upto)
 	c.trim(t, upto)
 	if next := loadMessage(t, c.scope, upto+1); next != nil {

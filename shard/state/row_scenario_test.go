@@ -41,6 +41,7 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 	s.writeUsers()
 	s.writeCalls()
 	s.writeObjects()
+	s.writeSearchFilter()
 	if level >= LevelOf(kindAppendAudit) {
 		s.done("", &AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditBackEnd, s.stamp)}})
 	}

@@ -168,6 +168,12 @@ var rowTable = [256]rowKind{
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{action: trimBySequence},
 	},
+	tableSearchFilter: {
+		name: "SearchFilter", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{note: "it has hashes of senders and texts, and is deleted when one of its messages is anonymized"},
+		conversation: rule{action: deleteIfPresent},
+		retention:    rule{action: trimBySequence},
+	},
 	tablePinned: {
 		name: "Pinned", owner: ownerConversation, restore: restoreFirst,
 		user:         namesNoUser("it is a marker"),

@@ -35,7 +35,7 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
-		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()},
+		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention},
 	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, past) })
 	if err != nil {
 		return nil, err

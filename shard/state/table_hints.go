@@ -49,7 +49,8 @@ func tableHints() *kernel.TableHints {
 		tableTopicSettings: filtered,
 		tableJoinMark:      {Filter: kernel.FilterSubject},
 
-		tableDisappeared: {Filter: kernel.FilterSubject},
+		tableDisappeared:  {Filter: kernel.FilterSubject},
+		tableSearchFilter: {Filter: kernel.FilterSubject},
 
 		tableBegin: cached,
 	}

@@ -112,6 +112,7 @@ func TestDeletionGuardEncodings(t *testing.T) {
 		&AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditAppAdmin, 1)}, Trusted: 1000},
 		&Retain{Conversation: "tea", Millis: 5, Own: true, GraceMillis: 1000},
 		&SetPolicy{Conversation: "tea", Change: PolicyChange{RetentionMillis: new(int64(5))}, GraceMillis: 1000},
+		&kernel.Sweep{Timers: []kernel.Timer{{Due: 1, Kind: timerRetention, Row: []byte("row")}}, Budget: 1000},
 	} {
 		encoded := kernel.EncodeCommand(nil, kernel.Header{}, c)
 		if _, decoded, err := DecodeCommand(encoded); err != nil || !cmp.Equal(c, decoded) {

@@ -5,7 +5,9 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
+	"time"
 
+	"github.com/quorate/quorate/internal/throttle"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/replicas"
@@ -35,7 +37,8 @@ func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux
 		_ = peer.Send(stream, 0, err)
 		return
 	}
-	if err := sendShard(r, view, request.Index, &frameWriter{stream: stream}); err != nil {
+	wait := func(work time.Duration) error { return r.Pace(ctx, work) }
+	if err := sendShard(r, view, request.Index, &frameWriter{stream: stream, pace: wait}); err != nil {
 		_ = stream.Send(append([]byte{backup.FrameError}, err.Error()...))
 	}
 }
@@ -98,15 +101,17 @@ func sendShard(r *replicas.Replica, view *kernel.View, after uint64, out *frameW
 // frameWriter batches rows into frames.
 type frameWriter struct {
 	stream *mux.Stream
+	pace   func(work time.Duration) error
 	frame  []byte
+	rows   int // in the frame
 }
 
 func (w *frameWriter) add(kind byte, key, value []byte) (err error) {
 	if len(w.frame) == 0 || w.frame[0] != kind || len(w.frame) > frameBytes {
 		err = w.flush()
-		w.frame = []byte{kind}
+		w.frame, w.rows = append(make([]byte, 0, len(w.frame)+len(w.frame)/8+1), kind), 0
 	}
-	w.frame = backup.AppendRow(w.frame, key, value)
+	w.frame, w.rows = backup.AppendRow(w.frame, key, value), w.rows+1
 	return err
 }
 
@@ -114,5 +119,8 @@ func (w *frameWriter) flush() error {
 	if len(w.frame) == 0 {
 		return nil
 	}
-	return w.stream.Send(w.frame)
+	if err := w.stream.Send(w.frame); err != nil {
+		return err
+	}
+	return w.pace(throttle.Streaming(w.rows, len(w.frame)))
 }

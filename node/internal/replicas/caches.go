@@ -6,14 +6,19 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/internal/search"
 )
 
 // cachesEvery is how often the caches are looked after when no key filter is loading.
 const cachesEvery = time.Second
 
-// RunCaches sizes the block cache and loads the replicas' keys into the key filter, until ctx is done.
-// Loading takes at most half of a processor.
+// loadStepWork is about the most processor time of a step of loading. A longer one has waited for the disk.
+const loadStepWork = time.Millisecond
+
+// RunCaches sizes the block cache and loads what the replicas have left for later when they opened, until
+// ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
 func (s *Set) RunCaches(ctx context.Context) error {
+	search.Prepare()
 	for clock.Sleep(ctx, cachesEvery) == nil {
 		s.opts.Stores.FitCache()
 		for _, r := range s.All() {
@@ -36,7 +41,9 @@ func (s *Set) loadKeys(ctx context.Context, r *Replica) error {
 			return err
 		}
 		s.loadingKeys.Store(true)
-		_ = clock.Sleep(ctx, max(time.Since(began), time.Millisecond)) // the loop ends with ctx
+		took := time.Since(began)
+		rest := s.opts.Stores.Pacer().Reserve(min(took, loadStepWork))
+		_ = clock.Sleep(ctx, max(took, rest, time.Millisecond)) // the loop ends with ctx
 	}
 	return nil
 }

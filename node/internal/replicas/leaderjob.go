@@ -12,14 +12,20 @@ import (
 // jobQueue names the proposal queue that the outbox and the timers share.
 const jobQueue = "chores"
 
-// startJobs starts the outbox, timer and rewind jobs, and returns the context of the replica's jobs.
+// startJobs starts the jobs of this package, and returns the context of the replica's jobs.
 func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Options) context.Context {
 	ctx, r.cancelJobs = context.WithCancel(ctx)
 	o := &outbox{replica: r, router: router, table: opts.Meta.Table}
 	r.Go(func() { o.run(ctx) })
 	r.Go(func() { r.runTimers(ctx, router, opts) })
 	r.Go(func() { r.runRewinds(ctx, router, opts) })
+	r.Go(func() { r.runSearchFilters(ctx, router, opts.Meta) })
 	return ctx
+}
+
+// Pace counts the estimated processor time of bulk work, and waits if a busy node has done too much of it.
+func (r *Replica) Pace(ctx context.Context, work time.Duration) error {
+	return r.stores.Pacer().Wait(ctx, work)
 }
 
 // Go runs a background job, which the replica waits for before it closes. Only the callback of

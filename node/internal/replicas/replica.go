@@ -82,6 +82,7 @@ type Replica struct {
 	wakeOutbox   chan struct{}
 	wakeRewinds  chan struct{}
 	wakeTimers   chan struct{}
+	wakeFilters  chan struct{}
 	outboxLock   chan struct{} // held while the outbox is being delivered, or must not be
 	outboxPaused atomic.Bool
 }
@@ -129,6 +130,7 @@ func (r *Replica) Leader() (wire.NodeID, uint64) { return r.Raft.Leader() }
 func (r *Replica) applied(a state.Applied) {
 	r.Columns.Applied(a)
 	r.Objects.Applied(a)
+	r.Search.Applied(a.Appended)
 	if r.tracer != nil && r.Leads() {
 		r.tracer.Committed(r.ID, &a)
 	}
@@ -157,6 +159,7 @@ func (r *Replica) setLeader(leads bool) {
 	}
 	r.Columns.Lead(leads)
 	r.Objects.Lead(leads)
+	r.Search.Lead(leads)
 	r.Hub.Lead(leads)
 	r.FanOut.Lead(leads)
 	if leads {
@@ -167,6 +170,7 @@ func (r *Replica) setLeader(leads bool) {
 	tasks.Signal(r.wakeOutbox)
 	tasks.Signal(r.wakeTimers)
 	tasks.Signal(r.wakeRewinds)
+	tasks.Signal(r.wakeFilters)
 }
 
 // access decides whether a user may follow a log, and from which position.

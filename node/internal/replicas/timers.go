@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/throttle"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/route"
@@ -17,7 +18,7 @@ import (
 const (
 	// timersInterval is how often a leader looks for due timers.
 	timersInterval = time.Second
-	// TimersPerSweep bounds one Sweep command.
+	// TimersPerSweep bounds the deadlines of one Sweep command, and its cleanups.
 	TimersPerSweep = 200
 	// sweepTickMillis is the time between the sweeps of a busy shard.
 	sweepTickMillis = 100
@@ -25,31 +26,76 @@ const (
 	calmTimers = 50
 )
 
+// sweeper is the job that sweeps a shard's due timers.
+type sweeper struct {
+	replica *Replica
+	router  *route.Router
+	opts    *Options
+
+	deadlines sweepPacer
+	next      time.Time // of the next sweep
+	cleanups  cleanupPacer
+}
+
 // runTimers sweeps due timers while the replica leads.
 func (r *Replica) runTimers(ctx context.Context, router *route.Router, opts *Options) {
-	var pacer sweepPacer
-	var next time.Time
-	r.RunLeaderJob(ctx, r.wakeTimers, timersInterval, func(ctx context.Context) (bool, error) {
-		if delay := time.Until(next); delay > 0 {
-			return true, clock.Sleep(ctx, delay)
+	s := &sweeper{replica: r, router: router, opts: opts}
+	r.RunLeaderJob(ctx, r.wakeTimers, timersInterval, s.sweep)
+}
+
+func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
+	if delay := time.Until(s.next); delay > 0 {
+		return true, clock.Sleep(ctx, delay)
+	}
+	r, table := s.replica, s.opts.Meta.Table()
+	full, resting := s.opts.Admission.Of(r.ID).Full(), time.Until(s.cleanups.next)
+	budget, limit := s.cleanups.plan(r.Raft.Metrics().Commands, full)
+	if resting > 0 {
+		limit = 0
+	}
+	sweep, err := nextSweep(r.State.Core, s.opts.Trusted, cluster.KnowsSafeguards(table), limit)
+	switch {
+	case err != nil:
+		return false, err
+	case len(sweep.Timers) == 0 && resting > 0:
+		return true, clock.Sleep(ctx, min(resting, sweepTickMillis*time.Millisecond))
+	case cluster.KnowsLargeShards(table):
+		sweep.Budget = budget
+	}
+	result, err := s.propose(ctx, sweep)
+	backlog := sweep.more || result.More
+	if resting <= 0 {
+		var delay time.Duration
+		if backlog && !full {
+			delay = r.stores.Pacer().Reserve(throttle.Replicated(cleanupBudget))
 		}
-		sweep, err := nextSweep(r.State.Core, opts.Trusted, cluster.KnowsSafeguards(opts.Meta.Table()))
-		if err != nil || len(sweep.Timers) == 0 {
-			return false, err
+		if result.More && !sweep.more {
+			delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond
 		}
-		next = time.Now().Add(pacer.delay(sweep.Timers, r.wall.Millis()))
-		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
-		defer cancel()
-		submit := propose.Internal
-		if onlyCleansUp(sweep.Timers) {
-			submit = propose.Background
-		}
-		result, err := submit(ctx, router, jobQueue, sweep)
-		if err == nil {
-			opts.TimersFired(sweep.Timers)
-		}
-		return result.Count > 0, err // if none was swept, they wait for the next interval
-	})
+		s.cleanups.done(r.Raft.Metrics().Commands, int(result.Count), backlog, delay) //nolint:gosec // at most TimersPerSweep
+	}
+	// If none of the timers was swept, they wait for the next interval.
+	return result.Count > 0 || resting > 0 || sweep.more && len(sweep.Timers) == 0, err
+}
+
+func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, error) {
+	if len(sweep.Timers) == 0 {
+		return kernel.Result{}, nil
+	}
+	if delay := s.deadlines.delay(sweep.Timers, s.replica.wall.Millis()); !sweep.more {
+		s.next = time.Now().Add(delay)
+	}
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	submit := propose.Internal
+	if !sweep.more && onlyCleansUp(sweep.Timers) {
+		submit = propose.Background
+	}
+	result, err := submit(ctx, s.router, jobQueue, sweep.Sweep)
+	if err == nil {
+		s.opts.TimersFired(sweep.Timers)
+	}
+	return result, err
 }
 
 // onlyCleansUp reports whether a sweep can be a background command: no user waits for it, and no
@@ -60,12 +106,19 @@ func onlyCleansUp(timers []kernel.Timer) bool {
 	})
 }
 
-// nextSweep chooses due timers. Those that delete by age wait while the time is in doubt.
+// dueSweep is a sweep, and whether more cleanup timers may be due than it has.
+type dueSweep struct {
+	*kernel.Sweep
+	more bool
+}
+
+// nextSweep chooses due deadlines, and up to so many cleanup timers. Those that delete by age, as all
+// cleanups do, wait while the time is in doubt.
 //
 // Unless the format level lets the sweep carry the trusted time, it deletes by the shard's stamp.
 // Those timers then also wait while that stamp is in the future.
-func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool) (_ *kernel.Sweep, err error) {
-	sweep, stamp := new(kernel.Sweep), shard.Record().Stamp
+func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, cleanups int) (_ dueSweep, err error) {
+	sweep, stamp := dueSweep{Sweep: new(kernel.Sweep)}, shard.Record().Stamp
 	now, ok := trusted()
 	switch ok = ok || mutant.On(mutant.SweepInDoubt); {
 	case !carriesTime:
@@ -75,12 +128,15 @@ func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool) (_ *
 	default:
 		sweep.Trusted = 1 // nothing is older
 	}
-	if ok {
-		sweep.Timers, err = shard.DueTimers(now.UnixMilli(), TimersPerSweep)
-	} else {
-		sweep.Timers, err = shard.DueTimersExcept(now.UnixMilli(), TimersPerSweep, state.DeletesByAge)
+	if !ok {
+		sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, state.DeletesByAge)
+		return sweep, err
 	}
-	return sweep, err
+	if sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, nil); err != nil || cleanups == 0 {
+		return sweep, err
+	}
+	due, more, err := shard.DueCleanups(now.UnixMilli(), cleanups)
+	return dueSweep{&kernel.Sweep{Timers: append(sweep.Timers, due...), Trusted: sweep.Trusted}, more}, err
 }
 
 // sweepPacer batches the sweeps of a busy shard.

@@ -69,7 +69,7 @@ func TestDeletionsWaitForTrustedTime(t *testing.T) {
 			apply(sent, &state.SetDisappearing{Conversation: "tea", Millis: year})
 			apply(sent, &state.SendMessage{Conversation: "tea"})
 			apply(c.stamp, kernel.Pass(0))
-			sweep, err := nextSweep(s.Core, func() (time.Time, bool) { return time.UnixMilli(sent + year), c.ok }, c.carriesTime)
+			sweep, err := nextSweep(s.Core, func() (time.Time, bool) { return time.UnixMilli(sent + year), c.ok }, c.carriesTime, TimersPerSweep)
 			if err != nil || len(sweep.Timers) == 0 || sweep.Trusted != c.trusted || slices.ContainsFunc(sweep.Timers, state.DeletesByAge) != c.deletes {
 				t.Errorf("got %+v, %v; want %+v", sweep, err, c)
 			}
@@ -89,6 +89,19 @@ func TestBackgroundSweeps(t *testing.T) {
 	} {
 		if onlyCleansUp(timers) {
 			t.Errorf("%s is delayed", name)
+		}
+	}
+}
+
+func TestCleanupsKeepUpWithTheLoad(t *testing.T) {
+	var p cleanupPacer
+	for _, commands := range []uint64{0, 10, 100} {
+		for range 10 { // a backlog of the cheapest timers
+			budget, limit := p.plan(p.commands+commands, false)
+			p.done(p.commands+commands, min(limit, int(budget/kernel.CleanupWork)), true, 0)
+		}
+		if want := min(20+2*int(commands), TimersPerSweep); p.swept != want {
+			t.Errorf("a sweep after %d commands takes %d timers, want %d", commands, p.swept, want)
 		}
 	}
 }

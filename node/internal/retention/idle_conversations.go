@@ -55,7 +55,7 @@ func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID,
 		return nil
 	}
 	var idle []wire.ConversationID
-	err := r.State.EachDetail(app, "", 0, func(c state.ConversationDetail) bool {
+	err := r.State.Paced(func() error { return r.Pace(ctx, seekWork) }).EachDetail(app, "", 0, func(c state.ConversationDetail) bool {
 		if c.Policy.Preset.EndsIdle() && c.LastActive(c.LastMessage) < before.UnixMilli() {
 			idle = append(idle, c.ID)
 		}

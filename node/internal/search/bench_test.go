@@ -66,12 +66,19 @@ func BenchmarkMillion(b *testing.B) {
 				}
 				w.say(w.ids[i/10%conversations], body)
 			}
-			b.Run("cold", func(b *testing.B) {
+			b.Run("unindexed", func(b *testing.B) {
 				loop(b, func() {
 					w.index.Invalidate(state.Invalidation{})
 					w.expect("porcelain", 10)
 				})
 				b.ReportMetric(float64(w.index.cache.Bytes())/1e6, "index-MB")
+			})
+			w.storeFilters()
+			b.Run("stored", func(b *testing.B) {
+				loop(b, func() {
+					w.index.Invalidate(state.Invalidation{})
+					w.expect("porcelain", 10)
+				})
 			})
 			for _, query := range []string{"porcelain", "龘"} {
 				b.Run("warm/"+query, func(b *testing.B) {

@@ -6,9 +6,9 @@
 //
 //   - The rows decide. Each result is read from the state, passes the access rules of history, and
 //     matches as it is now. The [Index] only says which blocks of messages need not be read.
-//   - The index is in memory, and searches build it. Sends, splits and backups do not know of it,
-//     and apply never folds text: Unicode's tables differ between builds.
-//   - All searches compare the same folded form of a text. Folded text never leaves its process, so
-//     a release may change that form.
+//   - Leaders build the filters of full blocks, and store them through the Raft log. So apply never
+//     folds text: Unicode's tables differ between builds. A search builds what is missing, in memory.
+//   - All searches compare the same folded form of a text. A stored filter names its format, so a
+//     release may change that form.
 //   - A request does bounded work. If it stops early, its cursor says where, and nothing is skipped.
 package search

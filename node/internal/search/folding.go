@@ -78,6 +78,9 @@ func formsLetter(base, accent rune) bool {
 	return utf8.RuneCountInString(composed) == 1 && !strings.Contains("ёѐѝ", composed)
 }
 
+// Prepare builds the tables that the first search of a process would otherwise wait for.
+func Prepare() { foldings() }
+
 // foldings holds the replacement of each character that has one.
 //
 //nolint:gochecknoglobals // a lookup table

@@ -11,14 +11,14 @@ import (
 
 const (
 	// blockMessages is how many consecutive messages share a filter.
-	blockMessages = 32
+	blockMessages = state.SearchBlockMessages
 
 	// The memory beside the filters, in bytes.
 	blockOverhead, conversationOverhead = 192, 384
 )
 
 // blockStart returns the first message of the block that holds a message.
-func blockStart(seq wire.Seq) wire.Seq { return (seq-1)/blockMessages*blockMessages + 1 }
+func blockStart(seq wire.Seq) wire.Seq { return state.SearchBlockOf(seq).From }
 
 type conversationKey struct {
 	app wire.AppID
@@ -81,6 +81,8 @@ type Index struct {
 	// these hold the Raft index of the last invalidation: by a hash of the block, and of all blocks.
 	blockChanged [256]uint64
 	allChanged   uint64
+
+	backlog backlog
 }
 
 // NewIndex returns an empty index. The replica's state must call [Index.Invalidate].
@@ -101,6 +103,7 @@ func (x *Index) Invalidate(what state.Invalidation) {
 	case what.Seq != 0:
 		*x.changed(key.id, blockStart(what.Seq)) = what.Index
 		x.cache.remove(x.blocks[key][blockStart(what.Seq)])
+		x.backlog.addBlock(key, what.Seq)
 	case what.Conversation != "":
 		x.drop(key) // it is destroyed, so a block that comes late is never used
 	default:

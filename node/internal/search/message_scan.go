@@ -21,6 +21,7 @@ const (
 	seekWork    = 10 * time.Microsecond
 	messageWork = 2 * time.Microsecond
 	byteWork    = 60 * time.Nanosecond
+	opaqueWork  = time.Nanosecond // for a byte of a stored filter, or of a body that is not text
 
 	// conversationWork is granted for each conversation. A cursor lies inside a block of each of
 	// them, and hardly moves before all of those are read.
@@ -47,6 +48,8 @@ type remainder struct {
 	first  wire.Seq
 	newest position // none of its messages is newer
 	hit    bool     // the scan has found a message in the conversation
+	cold   bool     // and a block that was not in memory
+	stored readAhead
 }
 
 func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
@@ -91,6 +94,7 @@ type scan struct {
 	terms *terms
 	page  page
 	work  time.Duration // that is left
+	cold  int           // conversations with a block that was not in memory
 
 	termTokens   []termGrams
 	senderTokens []token
@@ -128,6 +132,10 @@ func scanMessages(from source, q *messageQuery, conversations []*state.Searchabl
 			s.page.endAt(r.newest)
 			break
 		}
+		if s.cold == coldConversations {
+			s.cold++
+			s.prefetch(left)
+		}
 		if s.searchBlock(r); r.empty() {
 			heap.Pop(&left)
 		} else {
@@ -143,6 +151,9 @@ func (s *scan) searchBlock(r *remainder) {
 	key := conversationKey{s.app, r.ID()}
 	b := s.index.get(key, r.newest.Seq, s.reloads)
 	if b == nil {
+		b = s.loadBlock(r, key)
+	}
+	if b == nil {
 		start := blockStart(r.newest.Seq)
 		last, _ := r.Last()
 		b = &block{SeqRange: state.SeqRange{From: start, Upto: min(start+blockMessages-1, last)}, reloads: s.reloads}
@@ -156,18 +167,39 @@ func (s *scan) searchBlock(r *remainder) {
 	r.newest.Millis, r.newest.Seq = min(r.newest.Millis, b.oldest), b.From-1
 }
 
+// loadBlock returns the stored filter of a remainder's newest block, or nil. One that should exist is requested.
+func (s *scan) loadBlock(r *remainder, key conversationKey) *block {
+	if !r.cold {
+		r.cold = true
+		s.cold++
+	}
+	seqs := state.SearchBlockOf(r.newest.Seq)
+	if last, _ := r.Last(); seqs.Upto > last {
+		return nil
+	}
+	b, read := r.stored.block(r.Searchable, seqs.From)
+	if s.work -= opaqueWork * time.Duration(read); b == nil {
+		s.index.backlog.addBlock(key, seqs.From)
+		return nil
+	}
+	b.reloads = s.reloads
+	s.index.put(key, b, s.view.Record().Applied)
+	return b
+}
+
 // read adds the matches in a range to the page, and returns the range's oldest timestamp and whether
 // a message has targets. With tokenize, it leaves the tokens of all its messages in s.tokens.
 func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest int64, targeted bool) {
 	s.work -= seekWork
 	s.tokens, oldest = s.tokens[:0], maxMillis
 	for _, m := range slices.Backward(r.Stored(seqs)) {
-		s.work -= messageWork + byteWork*time.Duration(len(m.Body))
+		s.work -= messageWork + opaqueWork*time.Duration(len(m.Body))
 		if oldest = m.Timestamp; m.Deleted || m.Recalled {
 			continue
 		}
 		s.content.read(m)
 		text := s.terms.fold(s.content.texts...)
+		s.work -= byteWork * time.Duration(len(text))
 		targeted = targeted || len(m.Targets) > 0
 		if tokenize {
 			s.addTokens(m, text)

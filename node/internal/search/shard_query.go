@@ -45,7 +45,7 @@ func (q *shardQuery) execute(st *state.State, index *Index, app wire.AppID, user
 	if err != nil {
 		return shardResult{}, err
 	}
-	result, err := q.answer(source{view: view, index: index, reloads: reloads, app: app}, user)
+	result, err := q.answer(source{state: st, view: view, index: index, reloads: reloads, app: app}, user)
 	failure := view.Close()
 	if errors.Is(failure, kernel.ErrNotHere) {
 		return shardResult{Moved: true}, nil
@@ -55,6 +55,7 @@ func (q *shardQuery) execute(st *state.State, index *Index, app wire.AppID, user
 
 // source is what a query reads.
 type source struct {
+	state   *state.State
 	view    *kernel.View
 	index   *Index
 	reloads uint64

@@ -30,7 +30,10 @@ type world struct {
 
 func newWorld(t testing.TB, cacheBytes int64) *world {
 	index := NewIndex(NewCache(cacheBytes))
-	return &world{t: t, index: index, st: statetest.Open(t, state.Options{Invalidate: index.Invalidate}), now: 1_700_000_000_000}
+	index.Lead(true)
+	return &world{t: t, index: index, st: statetest.Open(t, state.Options{
+		Invalidate: index.Invalidate, Applied: func(a state.Applied) { index.Applied(a.Appended) },
+	}), now: 1_700_000_000_000}
 }
 
 func must[T any](v T, err error) T {

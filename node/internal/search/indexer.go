@@ -1,0 +1,153 @@
+package search
+
+import (
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// maxBacklog bounds the conversations that wait for filters. One that is dropped gets its filters
+	// when it next fills a block or is searched.
+	maxBacklog = 100_000
+
+	// batchWork bounds the work of one [Index.NextFilters], and so what apply takes to check its commands.
+	batchWork = 3 * time.Millisecond
+	// lookBlocks is how many blocks of a conversation one turn looks at.
+	lookBlocks = 64
+	// commandWork is that of opening a conversation and of replicating a command.
+	commandWork = 200 * time.Microsecond
+)
+
+// backlog lists the conversations in which a leader may find full blocks without a stored filter.
+type backlog struct {
+	mu     sync.Mutex
+	leads  bool
+	order  []conversationKey
+	wanted map[conversationKey]unindexed
+}
+
+// unindexed is the messages of a conversation that are to be looked at.
+type unindexed struct {
+	state.SeqRange
+	resumed bool // it is the rest of an earlier turn
+}
+
+func (b *backlog) add(key conversationKey, u unindexed) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if old, ok := b.wanted[key]; ok {
+		b.wanted[key] = unindexed{state.SeqRange{From: min(old.From, u.From), Upto: max(old.Upto, u.Upto)}, old.resumed || u.resumed}
+	} else if b.leads && len(b.order) < maxBacklog {
+		b.wanted[key], b.order = u, append(b.order, key)
+	}
+}
+
+func (b *backlog) addBlock(key conversationKey, seq wire.Seq) {
+	b.add(key, unindexed{SeqRange: state.SearchBlockOf(seq)})
+}
+
+func (b *backlog) take() (key conversationKey, u unindexed, ok bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.order) == 0 {
+		return key, u, false
+	}
+	key, b.order = b.order[0], b.order[1:]
+	u = b.wanted[key]
+	delete(b.wanted, key)
+	return key, u, true
+}
+
+// Backlog returns how many conversations wait for [Index.NextFilters].
+func (x *Index) Backlog() int {
+	x.backlog.mu.Lock()
+	defer x.backlog.mu.Unlock()
+	return len(x.backlog.order)
+}
+
+// Lead says whether the replica leads. Only a leader notes which filters are missing.
+func (x *Index) Lead(leads bool) {
+	x.backlog.mu.Lock()
+	defer x.backlog.mu.Unlock()
+	x.backlog.leads, x.backlog.order, x.backlog.wanted = leads, nil, map[conversationKey]unindexed{}
+}
+
+// Applied notes the blocks that an entry has filled.
+func (x *Index) Applied(appended []state.Appended) {
+	for i := range appended {
+		if a := &appended[i]; a.Seq > 0 && a.Seq%blockMessages == 0 && a.Entry.Kind == state.EntryMessage {
+			x.backlog.addBlock(conversationKey{a.Log.App, a.Log.Conversation}, a.Seq)
+		}
+	}
+}
+
+// Filters is a command that stores filters, with its app.
+type Filters struct {
+	App     wire.AppID
+	Command *state.StoreSearchFilters
+}
+
+// NextFilters builds a few missing filters, and returns the commands that store them, with the estimated
+// work. It drops the conversations of apps that are not wanted.
+func (x *Index) NextFilters(st *state.State, wanted func(wire.AppID) bool) (all []Filters, work time.Duration, _ error) {
+	if x.Backlog() == 0 {
+		return nil, 0, nil
+	}
+	view, err := st.View()
+	if err != nil {
+		return nil, 0, err
+	}
+	s := &scan{terms: &terms{}, work: batchWork}
+	for s.work > 0 && view.Failed() == nil {
+		key, u, ok := x.backlog.take()
+		if !ok {
+			break
+		}
+		if !wanted(key.app) {
+			continue
+		}
+		s.work -= commandWork
+		c, refusal := state.OpenSearchable(view, state.Reader{App: key.app, Conversation: key.id})
+		if refusal != kernel.None {
+			continue
+		}
+		filters, rest := s.buildFilters(c, u)
+		if len(filters) > 0 {
+			all = append(all, Filters{key.app, &state.StoreSearchFilters{Conversation: key.id, Filters: filters}})
+		}
+		if rest.From <= rest.Upto {
+			x.backlog.add(key, unindexed{rest, true})
+		}
+	}
+	return all, batchWork - s.work, view.Close()
+}
+
+// buildFilters takes one turn of a conversation, and returns what is left for the next.
+func (s *scan) buildFilters(c *state.Searchable, u unindexed) (filters []state.SearchFilter, rest state.SeqRange) {
+	if !u.resumed { // catches up after an upgrade, or after a leader has lost its backlog
+		u.From = min(u.From, c.Filtered()+1)
+	}
+	kept := c.Between(0, maxMillis)
+	rest.From = blockStart(max(u.From, kept.From) + blockMessages - 1)
+	rest.Upto = min(u.Upto, kept.Upto) / blockMessages * blockMessages
+	if rest.From > rest.Upto {
+		return nil, rest
+	}
+	last := min(rest.Upto, rest.From+lookBlocks*blockMessages-1)
+	stored := map[wire.Seq]bool{}
+	c.Filters(state.SeqRange{From: rest.From, Upto: last}, func(first wire.Seq, data []byte) { stored[first] = decodeBlock(first, data) != nil })
+	for ; rest.From < last && (s.work > 0 || len(filters) == 0); rest.From += blockMessages {
+		if stored[rest.From] {
+			continue
+		}
+		b := &block{SeqRange: state.SearchBlockOf(rest.From)}
+		b.oldest, b.targeted = s.read(&remainder{Searchable: c, first: b.Upto + 1}, b.SeqRange, true) // an empty remainder has no hits
+		b.filter = newFilter(s.tokens)
+		filters = append(filters, state.SearchFilter{First: b.From, Digest: c.Digest(b.SeqRange), Data: b.encode()})
+	}
+	return filters, rest
+}

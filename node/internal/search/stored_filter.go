@@ -1,0 +1,84 @@
+package search
+
+import (
+	"encoding/binary"
+	"slices"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// A stored filter is
+//
+//	| format, 8 | oldest timestamp | targeted, 1 | words, 8 each, little-endian |
+//
+// The format stands for all that decides a filter's bits. A filter of another format counts as missing.
+// Raise the number here with any change to folding, tokens or hashing.
+const formatName = "1 " + unicode.Version + " " + norm.Version
+
+func (b *block) encode() []byte {
+	data := binary.BigEndian.AppendUint64(make([]byte, 0, 20+8*len(b.filter)), uint64(hash(formatName)))
+	data = bin.AppendBool(bin.AppendVarint(data, b.oldest), b.targeted)
+	for _, word := range b.filter {
+		data = binary.LittleEndian.AppendUint64(data, word)
+	}
+	return data
+}
+
+// decodeBlock returns nil unless the data is a filter of this build's format.
+func decodeBlock(first wire.Seq, data []byte) *block {
+	in := bin.NewReader(data)
+	format := token(in.Uint64())
+	b := &block{SeqRange: state.SearchBlockOf(first), oldest: in.Varint(), targeted: in.Bool()}
+	words := in.Rest()
+	if in.Err() != nil || format != hash(formatName) || len(words) == 0 || len(words)%8 != 0 {
+		return nil
+	}
+	b.filter = make(filter, len(words)/8)
+	for i := range b.filter {
+		b.filter[i] = binary.LittleEndian.Uint64(words[8*i:])
+	}
+	return b
+}
+
+// A search reads stored filters ahead, towards older messages. Each read takes twice as many blocks
+// as the last, until it has maxAheadBytes.
+const (
+	minAheadBlocks = 16
+	maxAheadBytes  = 128 << 10
+)
+
+// readAhead holds the stored filters of a conversation that a search has yet to use.
+type readAhead struct {
+	blocks []*block // oldest first
+	from   wire.Seq // the last read began here; 0: there was none
+	window wire.Seq // how many messages the next read covers
+}
+
+// block returns the stored filter of a full block, or nil, and how many bytes it has read for that.
+// Each call must name an older block than the last.
+func (a *readAhead) block(c *state.Searchable, first wire.Seq) (b *block, read int) {
+	if a.from == 0 || first < a.from {
+		a.window = max(a.window, minAheadBlocks*blockMessages)
+		a.blocks, a.from = nil, first-min(first-1, a.window-blockMessages)
+		c.Filters(state.SeqRange{From: a.from, Upto: first}, func(first wire.Seq, data []byte) {
+			read += len(data)
+			if b := decodeBlock(first, data); b != nil {
+				a.blocks = append(a.blocks, b)
+			}
+		})
+		if read > 0 && read < maxAheadBytes {
+			a.window *= 2
+		}
+	}
+	i, found := slices.BinarySearchFunc(a.blocks, first, func(b *block, first wire.Seq) int { return int(b.From) - int(first) }) //nolint:gosec // sequences are small
+	if found {
+		b = a.blocks[i]
+	}
+	a.blocks = a.blocks[:i]
+	return b, read
+}

@@ -1,0 +1,124 @@
+package kernel
+
+import (
+	"errors"
+	"math/bits"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/sstable"
+)
+
+// Keys begin with their slot, so the few rows of a rare table may be anywhere in a shard. To find them
+// without a seek in every slot, the index of each sstable says which classes of rows each block sets.
+// The property is one byte for each class. A release that does not know it ignores it.
+const classProperty = "quorate.classes.1"
+
+// firstTimerClass is above all tables. Each kind of timer is a class.
+const firstTimerClass = 0x80
+
+// classOf returns a key's table, or the class of its timer. The store's other keys count as records.
+func classOf(key []byte) byte {
+	switch {
+	case len(key) < 3 || KeyTable(key) >= firstTimerClass:
+		return TableRecord
+	case KeyTable(key) == tableTimer && len(key) > timerKindAt:
+		return firstTimerClass | key[timerKindAt]
+	default:
+		return KeyTable(key)
+	}
+}
+
+// classSet is a set of classes. As a filter, it selects the blocks that set a row of one of them.
+//
+// Deletions do not count, because upper levels are full of those of short-lived rows. So a filtered
+// iterator has every live row of the classes, and maybe deleted ones too.
+type classSet [4]uint64
+
+func (s *classSet) add(class byte)      { s[class/64] |= 1 << (class % 64) }
+func (s *classSet) remove(class byte)   { s[class/64] &^= 1 << (class % 64) }
+func (s *classSet) has(class byte) bool { return s[class/64]&(1<<(class%64)) != 0 }
+
+func (s *classSet) addAll(other *classSet) {
+	for i := range s {
+		s[i] |= other[i]
+	}
+}
+
+func (s *classSet) append(b []byte) []byte {
+	for i, word := range s {
+		for ; word != 0; word &= word - 1 {
+			b = append(b, byte(64*i+bits.TrailingZeros64(word)))
+		}
+	}
+	return b
+}
+
+// Name implements [pebble.BlockPropertyFilter].
+func (*classSet) Name() string { return classProperty }
+
+// Intersects implements [pebble.BlockPropertyFilter].
+func (s *classSet) Intersects(property []byte) (bool, error) {
+	return slices.ContainsFunc(property, s.has), nil
+}
+
+// SyntheticSuffixIntersects implements [pebble.BlockPropertyFilter].
+func (s *classSet) SyntheticSuffixIntersects(property, _ []byte) (bool, error) {
+	return s.Intersects(property)
+}
+
+// BlockProperties returns the collectors that a store needs for large shards to open quickly.
+func BlockProperties() []func() pebble.BlockPropertyCollector {
+	return []func() pebble.BlockPropertyCollector{func() pebble.BlockPropertyCollector { return new(classCollector) }}
+}
+
+// classCollector implements [pebble.BlockPropertyCollector].
+type classCollector struct{ block, index, table classSet }
+
+func (*classCollector) Name() string { return classProperty }
+
+func (c *classCollector) AddPointKey(key pebble.InternalKey, _ []byte) error {
+	if kind := key.Kind(); kind != pebble.InternalKeyKindDelete {
+		c.block.add(classOf(key.UserKey))
+	}
+	return nil
+}
+
+func (*classCollector) AddRangeKeys(sstable.Span) error { return nil }
+
+func (*classCollector) SupportsSuffixReplacement() bool { return false }
+
+func (*classCollector) AddCollectedWithSuffixReplacement(_, _, _ []byte) error {
+	return errors.ErrUnsupported
+}
+
+func (c *classCollector) FinishDataBlock(b []byte) ([]byte, error) {
+	c.table.addAll(&c.block)
+	return c.block.append(b), nil
+}
+
+func (c *classCollector) AddPrevDataBlockToIndexBlock() {
+	c.index.addAll(&c.block)
+	c.block = classSet{}
+}
+
+func (c *classCollector) FinishIndexBlock(b []byte) ([]byte, error) {
+	b = c.index.append(b)
+	c.index = classSet{}
+	return b, nil
+}
+
+func (c *classCollector) FinishTable(b []byte) ([]byte, error) { return c.table.append(b), nil }
+
+// classifiedBytes returns the size of the sstables in a range that have the property, and of those that lack it.
+func classifiedBytes(db *pebble.DB, start, end []byte) (with, without uint64, _ error) {
+	levels, err := db.SSTables(pebble.WithProperties(), pebble.WithKeyRangeFilter(start, end))
+	for _, table := range slices.Concat(levels...) {
+		if _, ok := table.Properties.UserProperties[classProperty]; ok {
+			with += table.Size
+		} else if !table.Virtual { // Pebble does not say which properties those few have
+			without += table.Size
+		}
+	}
+	return with, without, err
+}

@@ -1,0 +1,155 @@
+package kernel
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// A large shard opens with what apply and users cannot wait for: its outbox, its key lists and its
+// deadlines. Those rows are few. Cleanup timers and idempotency keys are in nearly every slot, and are
+// loaded in the background.
+const (
+	// maxOpenDeadlines is how many deadlines are read while a shard opens. Others are found in the background.
+	maxOpenDeadlines = 10_000
+	// loadSlots is how many slots one background step reads.
+	loadSlots = 32
+)
+
+// backgroundLoad is the part of a large shard's load that is still to be done.
+type backgroundLoad struct {
+	slots     wire.SlotRange
+	deadlines bool // they were too many to read at once
+	tokens    int  // rows so far
+}
+
+// isLarge reports whether the shard is worth loading in two parts. That reads all of the sstables
+// that earlier releases have written, so those must be few.
+func (c *Core) isLarge() (bool, error) {
+	with, without, err := classifiedBytes(c.db, c.start, c.end)
+	return with >= uint64(c.opts.largeBytes) && without <= with/8, err //nolint:gosec // it is positive
+}
+
+// loadRare reads the rare rows, and leaves the rest to [Core.LoadKeys].
+func (c *Core) loadRare() error {
+	r := rareRows{found: newPendingRows(), lists: newKeyLists(c.memory.hints)}
+	r.wanted.add(tableOutbox)
+	for table := range r.lists.lists {
+		r.wanted.add(table)
+	}
+	for kind := range timerKindEnd {
+		if !c.pending.cleanups[kind] {
+			r.wanted.add(firstTimerClass | byte(kind))
+		}
+	}
+	if err := r.read(c.db, c.start, c.end); err != nil {
+		return fmt.Errorf("read deadlines, outboxes and listed keys: %w", err)
+	}
+	c.pending.reset(r.found)
+	c.memory.lists = r.lists
+	c.tokens = tokenFilter{loading: true}
+	c.unloaded = &backgroundLoad{slots: c.slots, deadlines: r.deadlines > maxOpenDeadlines}
+	return nil
+}
+
+// rareRows is one pass over the blocks that have rows of some classes. A class with too many rows is dropped from it.
+type rareRows struct {
+	wanted    classSet
+	found     *pendingRows
+	lists     *keyLists
+	deadlines int
+}
+
+func (r *rareRows) read(db *pebble.DB, start, end []byte) error {
+	candidates, err := db.NewIter(&pebble.IterOptions{LowerBound: start, UpperBound: end, PointKeyFilters: []pebble.BlockPropertyFilter{&r.wanted}})
+	if err != nil {
+		return err
+	}
+	live, err := db.NewIter(nil)
+	if err != nil {
+		return errors.Join(err, candidates.Close())
+	}
+	for ok := candidates.First(); ok && err == nil; ok = candidates.Next() {
+		switch key := candidates.Key(); {
+		case !r.wanted.has(classOf(key)):
+		case KeyTable(key) == tableTimer:
+			r.addDeadline(key) // a deleted one only costs a look
+		case !live.SeekPrefixGE(key):
+			err = live.Error()
+		case KeyTable(key) == tableOutbox:
+			_, err = r.found.add(key, nil)
+		case !r.lists.add(key):
+			r.wanted.remove(KeyTable(key))
+		}
+	}
+	return errors.Join(err, candidates.Close(), live.Close())
+}
+
+func (r *rareRows) addDeadline(key []byte) {
+	if r.deadlines++; r.deadlines > maxOpenDeadlines {
+		r.wanted.remove(classOf(key))
+	}
+	r.found.list(pendingTimers, KeySlot(key), timerKeyDue(key))
+}
+
+// loadNextSlots reads the first timers and the idempotency keys of some slots. The caller holds the
+// lock, which is released meanwhile. Apply records its own writes, so older rows are good enough.
+func (c *Core) loadNextSlots() error {
+	load, tables := c.unloaded, []byte{tableTimer}
+	slots := wire.SlotRange{First: load.slots.First, Last: load.slots.First + min(load.slots.Last-load.slots.First, loadSlots-1)}
+	for _, a := range c.opts.Answers {
+		tables = append(tables, a.Random)
+	}
+	var rows []mirrorRow
+	tokens := load.tokens
+	c.mu.Unlock()
+	err := walkTables(c.db, []wire.SlotRange{slots}, tables, func(key, value []byte) (bool, error) {
+		if KeyTable(key) != tableTimer {
+			if tokens++; tokens > maxLoaded {
+				return false, nil
+			}
+		}
+		rows = append(rows, mirrorRow{bytes.Clone(key), slices.Clone(value)})
+		return KeyTable(key) != tableTimer, nil
+	})
+	c.mu.Lock()
+	if err != nil || c.unloaded != load {
+		return err
+	}
+	for _, r := range rows {
+		if KeyTable(r.key) == tableTimer {
+			c.pending.listLoaded(r.key, load.deadlines)
+		} else if err := c.tokens.addRow(r.key, r.value); err != nil {
+			return err
+		}
+	}
+	c.unloaded = &backgroundLoad{slots: wire.SlotRange{First: slots.Last + 1, Last: load.slots.Last}, deadlines: load.deadlines, tokens: tokens}
+	if slots.Last == load.slots.Last {
+		c.finishLoad()
+	}
+	return nil
+}
+
+func (c *Core) finishLoad() {
+	if c.unloaded.tokens > maxLoaded {
+		c.tokens.completeFrom = max(c.tokens.completeFrom, c.record.Stamp+tokenMillis)
+	}
+	c.unloaded, c.tokens.loading = nil, false
+}
+
+// inheritLoad continues the load of the shard that this one was split from.
+func (c *Core) inheritLoad(parent *backgroundLoad) {
+	if parent == nil {
+		return
+	}
+	c.unloaded = new(*parent)
+	c.unloaded.slots = wire.SlotRange{First: max(parent.slots.First, c.slots.First), Last: c.slots.Last}
+	if c.unloaded.slots.First > c.slots.Last {
+		c.finishLoad()
+	}
+}
