@@ -153,6 +153,18 @@ scale-life:
 scale-processes: build
 	SCALE_PROCESSES=$(abspath $(BIN))/scale/processes.md $(GO) test -vet=off -count=1 -v -run '^TestProcesses$$' ./e2e/scale
 
+# One shard on three nodes under load, at each of SIZES in GB. The targets are for the last size, against the first.
+# The data is filled once under DATA, and needs three times its size there, and as much again during a run.
+# FILL=5m stops filling after that time, and the next run goes on. STEPS= only fills.
+.PHONY: scale-shard
+scale-shard: SIZES ?= 0.5 5
+scale-shard: STEPS ?= failover restart split move backup expiry
+scale-shard: DATA ?= $(BIN)/scale/shard-data
+scale-shard: build
+	@mkdir -p $(BIN)/scale
+	SCALE_SHARD_REPORT=$(abspath $(BIN))/scale/shard.md SCALE_SHARD_DATA=$(abspath $(DATA)) SCALE_SHARD_SIZES='$(SIZES)' \
+	  SCALE_SHARD_STEPS='$(STEPS)' SCALE_SHARD_FILL=$(FILL) $(GO) test -vet=off -count=1 -tags=e2e -timeout=0 -v -run TestScaleShard ./e2e
+
 # A rolling upgrade under load, from the binary of an earlier commit.
 FROM ?= 88eceed
 upgrade: build

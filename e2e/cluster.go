@@ -135,6 +135,9 @@ func (c *Cluster) Stop() {
 	}
 	c.stopped = true
 	for _, p := range append(c.again, c.dev) {
+		if p == nil { // the nodes were started one by one
+			continue
+		}
 		_ = p.Process.Signal(syscall.SIGTERM)
 		if err := p.Wait(); err != nil && c.t.Failed() {
 			c.t.Logf("end of %v: %v", p.Args, err)
