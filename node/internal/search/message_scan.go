@@ -134,7 +134,7 @@ func scanMessages(from source, q *messageQuery, conversations []*state.Searchabl
 		}
 		if s.cold == coldConversations {
 			s.cold++
-			s.prefetch(left)
+			s.prefetchWide(left)
 		}
 		if s.searchBlock(r); r.empty() {
 			heap.Pop(&left)
@@ -176,6 +176,12 @@ func (s *scan) loadBlock(r *remainder, key conversationKey) *block {
 	seqs := state.SearchBlockOf(r.newest.Seq)
 	if last, _ := r.Last(); seqs.Upto > last {
 		return nil
+	}
+	if r.stored.isDeep(seqs.From) {
+		s.prefetchDeep(r)
+		if b := s.index.get(key, r.newest.Seq, s.reloads); b != nil {
+			return b
+		}
 	}
 	b, read := r.stored.block(r.Searchable, seqs.From)
 	if s.work -= opaqueWork * time.Duration(read); b == nil {

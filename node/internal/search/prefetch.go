@@ -2,6 +2,7 @@ package search
 
 import (
 	"sync/atomic"
+	"time"
 
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/kernel"
@@ -9,33 +10,69 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Each conversation that is not in memory costs several reads from the disk, and a scan waits for one
-// after another. So a scan that meets coldConversations of them reads the newest parts of the others concurrently.
+// What is not in memory may cost several reads from the disk, and a search waits for one after another.
+// So once it is clear that a search needs much of it, that is read concurrently. No result depends on this.
 const (
+	prefetchers = 8
+	// coldConversations is how many a search must find slow to open, or without filters in memory.
 	coldConversations = 8
-	prefetchers       = 8
-	prefetchBlocks    = 32
-	maxPrefetchBytes  = 32 << 20
+	slowOpen          = 100 * time.Microsecond
+
+	prefetchBlocks   = 32 // for each position
+	deepPositions    = 32 // within one long conversation
+	maxPrefetchBytes = 32 << 20
 )
 
-func (s *scan) prefetch(left remainders) {
+// concurrently calls read with the numbers below n, each with a view for one goroutine.
+func (s source) concurrently(n int, read func(view *kernel.View, i int)) {
+	tasks.ForEach(min(prefetchers, n), prefetchers, func(worker int) {
+		view, err := s.state.View()
+		if err != nil {
+			return // the search meets the error itself, if it needs those rows
+		}
+		defer func() { _ = view.Close() }()
+		for i := worker; i < n; i += prefetchers {
+			read(view, i)
+		}
+	})
+}
+
+// prefetchAccess brings the rows into the caches that decide whether a user may read conversations.
+func (s source) prefetchAccess(ids []wire.ConversationID, user wire.UserID) {
+	s.concurrently(len(ids), func(view *kernel.View, i int) {
+		state.OpenSearchable(view, state.Reader{App: s.app, Conversation: ids[i], User: user})
+	})
+}
+
+// prefetchWide loads the newest filters of the conversations that are left.
+func (s *scan) prefetchWide(left remainders) {
 	var cold []position
 	for _, r := range left {
 		if len(cold) < conversationsPerQuery && s.index.get(conversationKey{s.app, r.ID()}, r.newest.Seq, s.reloads) == nil {
 			cold = append(cold, r.newest)
 		}
 	}
+	s.prefetch(cold)
+}
+
+// prefetchDeep loads the next filters of one conversation.
+func (s *scan) prefetchDeep(r *remainder) {
+	const step = prefetchBlocks * blockMessages
+	positions := []position{r.newest}
+	for at := r.newest; len(positions) < deepPositions && at.Seq >= r.first+step; positions = append(positions, at) {
+		at.Seq -= step
+	}
+	s.work -= opaqueWork * time.Duration(s.prefetch(positions))
+}
+
+func (s *scan) prefetch(positions []position) (bytes int64) {
 	var read atomic.Int64
-	tasks.ForEach(min(prefetchers, len(cold)), prefetchers, func(worker int) {
-		view, err := s.state.View()
-		if err != nil {
-			return // the scan meets the error itself, if it needs those rows
-		}
-		defer func() { _ = view.Close() }()
-		for i := worker; i < len(cold) && read.Load() < min(maxPrefetchBytes, s.index.cache.limit/2); i += prefetchers {
-			read.Add(s.prefetchFrom(view, cold[i]))
+	s.concurrently(len(positions), func(view *kernel.View, i int) {
+		if read.Load() < min(maxPrefetchBytes, s.index.cache.limit/2) {
+			read.Add(s.prefetchFrom(view, positions[i]))
 		}
 	})
+	return read.Load()
 }
 
 // prefetchFrom loads the stored filters before a position, and returns their size.
@@ -48,7 +85,7 @@ func (s *scan) prefetchFrom(view *kernel.View, at position) (bytes int64) {
 	if last, _ := c.Last(); newest.Upto > last {
 		c.Digest(newest) // it has no filter, so its messages are needed in the store's cache
 	}
-	oldest := newest.From - min(newest.From-1, prefetchBlocks*blockMessages)
+	oldest := newest.From - min(newest.From-1, (prefetchBlocks-1)*blockMessages)
 	c.Filters(state.SeqRange{From: oldest, Upto: newest.From}, func(first wire.Seq, data []byte) {
 		if b := decodeBlock(first, data); b != nil && view.Failed() == nil {
 			b.reloads, bytes = s.reloads, bytes+b.bytes()

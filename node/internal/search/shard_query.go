@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"time"
 
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/query"
@@ -64,7 +65,12 @@ type source struct {
 
 func (q *shardQuery) answer(from source, user wire.UserID) (result shardResult, err error) {
 	var readable []*state.Searchable
-	for _, id := range q.Conversations {
+	began, prefetched := time.Now(), false
+	for i, id := range q.Conversations {
+		if !prefetched && i >= coldConversations && time.Since(began) > time.Duration(i)*slowOpen {
+			prefetched = true
+			from.prefetchAccess(q.Conversations[i:], user)
+		}
 		c, refusal := state.OpenSearchable(from.view, state.Reader{App: from.app, Conversation: id, User: user})
 		if refusal == kernel.None {
 			readable = append(readable, c)

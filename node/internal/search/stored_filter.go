@@ -82,3 +82,8 @@ func (a *readAhead) block(c *state.Searchable, first wire.Seq) (b *block, read i
 	a.blocks = a.blocks[:i]
 	return b, read
 }
+
+// isDeep reports whether a block needs another read, after two that have found filters.
+func (a *readAhead) isDeep(first wire.Seq) bool {
+	return first < a.from && a.window >= 4*minAheadBlocks*blockMessages
+}
