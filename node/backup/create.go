@@ -41,6 +41,7 @@ type creation struct {
 	have map[string]bool // names of the chunks that the place has
 	said time.Time
 
+	chunks  *batch
 	hasData bool // see [Catalog.isData]
 }
 
@@ -52,6 +53,8 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 		return nil, err
 	}
 	defer lease.release()
+	c.chunks = batchFor(a.place)
+	defer func() { _ = c.chunks.flush() }() // after a failure, the next backup need not write them again
 	if c.have, err = a.storedChunks(ctx); err != nil {
 		return nil, err
 	}
@@ -80,6 +83,9 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 
 // commit writes the manifest. It checks the lease afterwards, because any later prune sees the manifest.
 func (c *creation) commit(ctx context.Context, lease *lease) error {
+	if err := c.chunks.finish(); err != nil {
+		return fmt.Errorf("sync the chunks: %w", err)
+	}
 	name := manifestsDir + "/" + c.m.ID
 	text, err := json.Marshal(&c.m)
 	if err == nil {
@@ -204,9 +210,10 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 		c.opts.Say("%d MiB read, %d MiB written", c.m.Bytes>>20, c.m.Added>>20)
 	}
 	if c.have[chunk.name()] {
+		c.chunks.keep(chunk.name())
 		return nil
 	}
-	size, err := c.write(ctx, chunk.name(), data)
+	size, err := c.writeWith(ctx, c.chunks.put, chunk.name(), data)
 	c.have[chunk.name()] = true
 	c.m.Added += int64(size)
 	return err

@@ -3,7 +3,6 @@ package backup
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -51,24 +50,12 @@ type Directory struct {
 const unfinished = ".new"
 
 // Put implements Place.
-func (d Directory) Put(_ context.Context, name string, data []byte) error {
-	target := d.FS.PathJoin(d.Path, name)
-	if err := d.makeDir(d.FS.PathDir(target)); err != nil {
+func (d Directory) Put(ctx context.Context, name string, data []byte) error {
+	b := batchFor(d)
+	if err := b.put(ctx, name, data); err != nil {
 		return err
 	}
-	next := target + "." + rand.Text()[:8] + unfinished
-	f, err := d.FS.Create(next, vfs.WriteCategoryUnspecified)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(data)
-	if err = errors.Join(err, d.inherit(next), f.Sync(), f.Close()); err == nil {
-		err = d.FS.Rename(next, target)
-	}
-	if err != nil {
-		return errors.Join(err, d.FS.Remove(next))
-	}
-	return raftlog.SyncDir(d.FS, d.FS.PathDir(target))
+	return b.finish()
 }
 
 func (d Directory) makeDir(dir string) error {

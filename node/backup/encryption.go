@@ -35,12 +35,16 @@ func (a *Archive) unlock(salt []byte) (check []byte) {
 
 // write compresses, encrypts and stores, and returns the size of the file.
 func (a *Archive) write(ctx context.Context, name string, data []byte) (int, error) {
+	return a.writeWith(ctx, a.place.Put, name, data)
+}
+
+func (a *Archive) writeWith(ctx context.Context, put func(context.Context, string, []byte) error, name string, data []byte) (int, error) {
 	data = s2.EncodeBetter(nil, data)
 	if a.cipher != nil {
 		data = a.cipher.Seal(nil, nil, data, []byte(name))
 	}
 	file := protect(data)
-	if err := a.place.Put(ctx, name, file); err != nil {
+	if err := put(ctx, name, file); err != nil {
 		return 0, fmt.Errorf("write %s: %w", name, err)
 	}
 	return len(file), nil

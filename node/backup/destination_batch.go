@@ -1,0 +1,111 @@
+package backup
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/raftlog"
+)
+
+// batchFiles is how many files of a directory are synced together. A sync after each would commit the file
+// system's journal hundreds of times a second, and delay the log of a node on the same disk.
+const batchFiles = 32
+
+// batch writes objects that must survive a power cut only after finish. Each has its name only once it is whole on the disk.
+type batch struct {
+	place Place
+	dir   *Directory // nil: the place has no syncs to share
+
+	open    []openFile
+	parents map[string]bool
+}
+
+type openFile struct {
+	vfs.File
+	path, target string
+}
+
+func batchFor(place Place) *batch {
+	b := &batch{place: place, parents: map[string]bool{}}
+	if d, ok := place.(Directory); ok {
+		b.dir = &d
+	}
+	return b
+}
+
+// keep has finish make an object durable that an interrupted batch may have left.
+func (b *batch) keep(name string) {
+	if d := b.dir; d != nil {
+		b.parents[d.FS.PathDir(d.FS.PathJoin(d.Path, name))] = true
+	}
+}
+
+func (b *batch) put(ctx context.Context, name string, data []byte) error {
+	d := b.dir
+	if d == nil {
+		return b.place.Put(ctx, name, data)
+	}
+	target := d.FS.PathJoin(d.Path, name)
+	if err := d.makeDir(d.FS.PathDir(target)); err != nil {
+		return err
+	}
+	path := target + "." + rand.Text()[:8] + unfinished
+	f, err := d.FS.Create(path, vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return err
+	}
+	b.keep(name)
+	b.open = append(b.open, openFile{f, path, target})
+	if _, err = f.Write(data); err == nil {
+		_, err = f.SyncTo(int64(len(data))) // only starts the writing
+	}
+	if err = errors.Join(err, d.inherit(path)); err != nil {
+		return errors.Join(err, b.discard())
+	}
+	if len(b.open) < batchFiles {
+		return nil
+	}
+	return b.flush()
+}
+
+// flush syncs the open files, and then gives them their names.
+func (b *batch) flush() (err error) {
+	files := b.open
+	b.open = nil
+	for _, f := range files {
+		err = errors.Join(err, f.Sync(), f.Close())
+	}
+	for _, f := range files {
+		if err == nil {
+			err = b.dir.FS.Rename(f.path, f.target)
+		}
+		if err != nil {
+			err = errors.Join(err, b.dir.FS.Remove(f.path))
+		}
+	}
+	return err
+}
+
+func (b *batch) finish() error {
+	err := b.flush()
+	for _, parent := range slices.Sorted(maps.Keys(b.parents)) {
+		if err == nil {
+			err = raftlog.SyncDir(b.dir.FS, parent)
+		}
+	}
+	return err
+}
+
+// discard deletes the files that have no name yet.
+func (b *batch) discard() (err error) {
+	for _, f := range b.open {
+		err = errors.Join(err, f.Close(), b.dir.FS.Remove(f.path))
+	}
+	b.open = nil
+	return err
+}
