@@ -1,4 +1,5 @@
 import 'dart:async';
+import 'dart:io';
 
 import 'package:quorate/quorate.dart';
 import 'package:quorate/src/wire/message.dart';
@@ -116,6 +117,16 @@ void connectionTests() {
       );
     expect((await node.next()).enterRoom!.conversation, 'room');
     expect((client.node, node.hellos.last.background), ('edge', true));
+  });
+
+  test('the foreground replaces a connection from before a suspension', () async {
+    final node = FakeNode()..respond = (_) => _done;
+    node.welcome = node.welcome.copyWith(heartbeatMillis: 40);
+    final client = node.client();
+    await client.ready();
+    sleep(const Duration(milliseconds: 50)); // no timer runs, as in a suspended app
+    await client.setForeground(true);
+    expect(node.hellos.length, 2);
   });
 
   test('an expired token is replaced, but an ended login is not', () async {

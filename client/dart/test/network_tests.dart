@@ -37,6 +37,18 @@ void networkTests() {
     });
   }
 
+  test('a server without a port is reached at the default port', () async {
+    final dialed = Completer<int>();
+    IOOverrides.runZoned(
+      () => _realClient('http://127.0.0.1'),
+      socketStartConnect: (_, port, {sourceAddress, sourcePort = 0}) async {
+        if (!dialed.isCompleted) dialed.complete(port);
+        throw const SocketException('offline');
+      },
+    );
+    expect(await dialed.future, 80);
+  });
+
   test('closing drops a WebSocket whose server does not answer', () async {
     final dropped = Completer<void>();
     late Client client;

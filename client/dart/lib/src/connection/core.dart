@@ -122,6 +122,7 @@ final class Core {
       case SetForeground(:final foreground):
         _connector.background = !foreground;
         if (foreground) _connector.hurry();
+        if (foreground && (link.session?.isStale ?? false)) reconnect();
       case WatchChats():
         _watches.resume.clear();
     }

@@ -14,9 +14,11 @@ HttpClient httpClientFor(Uri server, SecurityContext? context, Cancellation unti
       if (server.isScheme('https') && !url.isScheme('https')) {
         throw const HttpException('the server redirects to a URL without TLS');
       }
+      // For a WebSocket's URL without a port, dart:io passes the port 0.
+      final port = url.port == 0 ? Uri(scheme: url.scheme).port : url.port;
       final socket = url.isScheme('https') && proxyHost == null
-          ? TlsSocket.connect(url, context, until)
-          : _connect(proxyHost ?? url.host, proxyPort ?? url.port, until);
+          ? TlsSocket.connect(url.host, port, context, until)
+          : _connect(proxyHost ?? url.host, proxyPort ?? port, until);
       return ConnectionTask.fromSocket(socket..ignore(), () {});
     };
   until.onCancel((_) => http.close(force: true));

@@ -56,9 +56,15 @@ final class Session {
   int _quietTicks = 0;
   int? _ticksSincePing;
   int _wroteMillis = 0;
+  int _heardMillis = 0;
 
   /// Completes when it is time to move to another node, or the session has ended.
   Future<void> get leaving => _leaving.future;
+
+  /// The node has not been heard for longer than pings allow, so the app was suspended.
+  bool get isStale => nowMillis() - _heardMillis > _heartbeatMillis;
+
+  int get _heartbeatMillis => welcome.heartbeatMillis > 0 ? welcome.heartbeatMillis : 30000;
 
   QuorateException get _silent =>
       QuorateException(Code.unavailable, '${nameOf(server)} does not respond');
@@ -90,11 +96,10 @@ final class Session {
   /// [owed] tells whether the node owes a response.
   void start(Duration silence, bool Function() owed, void Function(ServerFrame) onFrame) {
     if (ended != null) return;
-    final heartbeatMillis = welcome.heartbeatMillis > 0 ? welcome.heartbeatMillis : 30000;
-    final tickMillis = max(min(silence.inMilliseconds, heartbeatMillis) ~/ _ticksOfSilence, 1);
+    final tickMillis = max(min(silence.inMilliseconds, _heartbeatMillis) ~/ _ticksOfSilence, 1);
     _ticker = Timer.periodic(
       Duration(milliseconds: tickMillis),
-      (_) => _tick(owed() ? 1 : _ticksWhileIdle, heartbeatMillis),
+      (_) => _tick(owed() ? 1 : _ticksWhileIdle),
     );
     _onFrame = onFrame;
     _early
@@ -143,6 +148,7 @@ final class Session {
   void _fail(Object error) => end(networkError(error, 'connection to ${nameOf(server)}'));
 
   void _read(Object? message) {
+    _heardMillis = nowMillis();
     _quietTicks = 0;
     _ticksSincePing = null;
     try {
@@ -176,11 +182,12 @@ final class Session {
     }
   }
 
-  void _tick(int maxQuietTicks, int heartbeatMillis) {
+  void _tick(int maxQuietTicks) {
     if (_ticksSincePing case final ticks?) {
       _ticksSincePing = ticks + 1;
       if (ticks + 1 >= _ticksOfSilence - 1) end(_silent);
-    } else if (++_quietTicks > maxQuietTicks || nowMillis() - _wroteMillis >= heartbeatMillis / 2) {
+    } else if (++_quietTicks > maxQuietTicks ||
+        nowMillis() - _wroteMillis >= _heartbeatMillis / 2) {
       _ticksSincePing = 0;
       write(const ClientFrame(ping: Ping()));
     }

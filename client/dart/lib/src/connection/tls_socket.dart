@@ -24,15 +24,20 @@ final class TlsSocket extends Stream<Uint8List> implements Socket {
     });
   }
 
-  static Future<Socket> connect(Uri url, SecurityContext? context, Cancellation until) async {
+  static Future<Socket> connect(
+    String host,
+    int port,
+    SecurityContext? context,
+    Cancellation until,
+  ) async {
     final open = until.child();
     try {
-      final task = await RawSocket.startConnect(url.host, url.port);
+      final task = await RawSocket.startConnect(host, port);
       // The socket may open after the cancellation.
       task.socket.then((tcp) => open.onCancel((_) => tcp.close().ignore())).ignore();
       open.onCancel((_) => task.cancel());
       final tcp = await open.race(task.socket);
-      final secure = await open.race(RawSecureSocket.secure(tcp, host: url.host, context: context));
+      final secure = await open.race(RawSecureSocket.secure(tcp, host: host, context: context));
       return TlsSocket._(secure, open);
     } on Object {
       open.cancel();
