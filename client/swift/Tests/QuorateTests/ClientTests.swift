@@ -88,6 +88,20 @@ final class ClientTests: XCTestCase {
       node.urls.value.prefix(3).map(\.absoluteString), ["wss://node.test/", "wss://other.test/", "wss://node.test/"])
   }
 
+  func testReconnectGivesUpASignInOverTheOldNetwork() async throws {
+    node.ignoresHellos.update { $0 = true }
+    let client = try node.client()
+    _ = try await node.hellos.take()
+    node.ignoresHellos.update { $0 = false }
+    client.reconnect()
+    try await client.ready(timeoutMillis: hangMillis)
+  }
+
+  func testOverlongIDFailsOnlyItsOwnSubscription() async throws {
+    let client = try node.client()
+    await expectError(.invalid) { try await client.subscribe(to: String(repeating: "x", count: 20_000)) }
+  }
+
   func testEndedLoginEndsTheClient() async throws {
     let client = try node.client()
     let send = client.conversation("c").startSending("a")

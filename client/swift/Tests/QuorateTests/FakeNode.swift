@@ -33,6 +33,7 @@ final class FakeNode: Transport {
   let urls = Locked<[URL]>([])
   /// What each welcome has beside the user.
   let welcome = Locked(Welcome(maxInFlight: 64, heartbeatMillis: 600_000, chats: true, login: 7))
+  let ignoresHellos = Locked(false)
   private let requests = Inbox<Request>()
   private let socket = Locked<FakeSocket?>(nil)
 
@@ -102,7 +103,9 @@ final class FakeNode: Transport {
     return FakeSocket { [self] from, frame in
       if let hello = frame.hello {
         socket.update { $0 = from }
+        let isIgnored = ignoresHellos.value
         hellos.put(hello)
+        if isIgnored { return }
         var welcome = welcome.value
         (welcome.user, welcome.device, welcome.serverMillis) = (hello.token, hello.device, wallMillis())
         welcome.node = server.host ?? ""

@@ -3,6 +3,35 @@ import XCTest
 
 @testable import Quorate
 
+/// A store whose calls fail on demand. A write fails after it has happened.
+private struct FlakyStore: Store {
+  enum Call { case read, write, remove }
+
+  let inner: FileStore
+  let failing: Locked<Call?>
+
+  func keys() async throws -> [String] { try await inner.keys() }
+
+  func record(forKey key: String) async throws -> Data? {
+    try check(.read)
+    return try await inner.record(forKey: key)
+  }
+
+  func setRecord(_ record: Data, forKey key: String) async throws {
+    try await inner.setRecord(record, forKey: key)
+    try check(.write)
+  }
+
+  func removeRecord(forKey key: String) async throws {
+    try check(.remove)
+    try await inner.removeRecord(forKey: key)
+  }
+
+  private func check(_ call: Call) throws {
+    if failing.value == call { throw POSIXError(.EPERM) }
+  }
+}
+
 final class StoreTests: XCTestCase {
   private let node = FakeNode()
   private let directory = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
@@ -100,6 +129,41 @@ final class StoreTests: XCTestCase {
     expectEqual(try await store.record(forKey: "owner"), Envelope(owner: "app tom").encoded())
     try await store.clear()
     expectEqual(try await store.keys(), [])
+  }
+
+  func testLockedStoreKeepsItsOwnerAndIsReadLater() async throws {
+    try await queue(["private"])
+    let locked = FlakyStore(inner: store, failing: Locked(.read))
+    let stranger = try node.client(as: "jerry", store: locked)
+    try await stranger.ready()
+    await stranger.close()
+    expectEqual(try await store.record(forKey: "owner"), Envelope(owner: "app tom").encoded())
+
+    let client = try node.client(store: locked)
+    try await client.ready()
+    let outcome = await Task { try await client.outbox.ready() }.result
+    XCTAssertThrowsError(try outcome.get())
+    locked.failing.update { $0 = nil }
+    client.reconnect()
+    expectEqual(try await node.answer(SendMessage.self, .sent(Sent())).text, "private")
+    await client.close()
+  }
+
+  func testFailedSendLeavesNoRecord() async throws {
+    let client = try node.client(store: FlakyStore(inner: store, failing: Locked(.write)))
+    let outcome = await Task { try await client.outbox.send("a", to: "c") }.result
+    XCTAssertThrowsError(try outcome.get())
+    await client.close()
+    expectEqual(try await store.keys(), ["owner"])
+  }
+
+  func testFailedDiscardStopsTheSending() async throws {
+    let client = try node.client(as: nil, store: FlakyStore(inner: store, failing: Locked(.remove)))
+    let unsent = try await client.outbox.send("a", to: "c")
+    let outcome = await Task { try await client.outbox.discard(unsent.id) }.result
+    XCTAssertThrowsError(try outcome.get())
+    expectEqual(client.outbox.unsent.map { $0.failure?.code }, [.internal])
+    await client.close()
   }
 
   func testNothingIsSentIfTheStoreFails() async throws {

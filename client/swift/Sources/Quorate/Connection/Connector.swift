@@ -10,6 +10,8 @@ final class Connector {
   var background: Bool
   /// That of the last welcome or refresh, until it is refused.
   var sessionToken = ""
+  /// The session that is signing in.
+  private(set) var attempt: Session?
 
   private let options: ClientOptions
   private let identity: Identity
@@ -51,7 +53,7 @@ final class Connector {
   func replace(_ old: Session) async throws -> Session? {
     var rounds = 0
     while old.ended == nil {
-      for server in order(after: old) where server != old.server {
+      for server in order(after: old) where server != old.server && old.ended == nil {
         guard let next = try? await open(server) else { continue }
         // With a tag, the new session has ended the old one.
         if next.welcome.node != old.welcome.node || !options.tag.isEmpty { return next }
@@ -109,6 +111,8 @@ final class Connector {
       reconnect: last != nil && !options.tag.isEmpty,  // whoever has taken the tag meanwhile keeps it
       will: options.will, platform: options.platform, login: last?.login ?? 0, background: background)
     let session = Session(server: server, transport: transport, parent: scope)
+    attempt = session
+    defer { attempt = nil }
     do {
       try await session.signIn(hello, timeoutMillis: options.attemptMillis)
       try identity.check(user: session.welcome.user)

@@ -69,7 +69,11 @@ final class Engine {
     return context.facts.value.device
   }
 
-  func reconnect() { link.session?.end(QuorateError(.unavailable, "the app has asked for a new connection")) }
+  func reconnect() {
+    let reason = QuorateError(.unavailable, "the app has asked for a new connection")
+    connector.attempt?.end(reason)
+    link.session?.end(reason)
+  }
 
   /// Returns a task that ends when the store's writes are done.
   @discardableResult

@@ -36,6 +36,10 @@ final class Subscriptions {
   /// Follows a log, and waits until a node has agreed. The caller closes the reader.
   func open(_ log: String, after offset: UInt64?) async throws -> LogReader {
     if let ended = link.ended { throw ended }
+    // It would otherwise fail the other logs of its request.
+    guard log.utf8.count <= Link.maxRequestBytes / Self.logsAtOnce else {
+      throw QuorateError(.invalid, "the conversation's id is too long")
+    }
     let life = scope.makeChild()
     let reader = LogReader(log: log, after: offset, link: link, scope: life)
     life.onCancel { self.remove(reader) }

@@ -32,7 +32,11 @@ final class OutboxModel {
       shown.finish()
       changed.notify()
     }
-    context.scope.launch { await context.events.reporting("read the outbox") { try await self.waitUntilLoaded() } }
+    startLoading()
+    // A store that has failed may have recovered.
+    context.events.listen(during: context.scope) { event in
+      if case .connection = event, !self.isLoaded { self.startLoading() }
+    }
   }
 
   func add(_ draft: SendMessage, files: [FileSource]) async throws -> Unsent {
@@ -49,6 +53,8 @@ final class OutboxModel {
         try await contents.save(files, of: key)
         try await write(item)
       } catch {
+        // A store may fail after the write, and the next run must not send the message.
+        try? await context.records.write(nil, forKey: key)
         try? await contents.delete(of: item)  // a full store needs the room
         throw error
       }
@@ -80,9 +86,17 @@ final class OutboxModel {
 
   func discard(_ id: String) async throws {
     try await change { [self] in
-      guard let item = find(id) else { return }
+      guard var item = find(id) else { return }
       if sending[item.conversation]?.key == item.key { sending.removeValue(forKey: item.conversation)?.task.cancel() }
-      try await context.records.write(nil, forKey: item.key)
+      do {
+        try await context.records.write(nil, forKey: item.key)
+      } catch {
+        // This run must not send it. The next one would, so the app must still see it.
+        item.record.failure = QuorateError(wrapping: error, as: .internal, doing: "discard the message").wireError
+        item.progress = nil
+        replace(item)
+        throw error
+      }
       await forget(item)
     }
   }
@@ -90,6 +104,10 @@ final class OutboxModel {
   func files(of id: String) -> [FileSource] { find(id).map { contents.sources(of: $0) } ?? [] }
 
   func waitForChanges() async { await changes.drain() }
+
+  private func startLoading() {
+    context.scope.launch { [self] in await context.events.reporting("read the outbox") { try await waitUntilLoaded() } }
+  }
 
   private func validate(_ draft: SendMessage, files: [FileSource]) throws {
     guard !draft.transient else { throw QuorateError(.invalid, "a transient message cannot be queued") }

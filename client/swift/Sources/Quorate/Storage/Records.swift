@@ -59,7 +59,7 @@ final class Records {
     } catch {
       events.report(error, doing: "read \(key) from the store")
       // A damaged record may hold what the cluster has removed since.
-      if error is QuorateError || error is WireDecodingError, !dirty.keys.contains(key) { cache(nil, forKey: key) }
+      if error.isDamage, !dirty.keys.contains(key) { cache(nil, forKey: key) }
       return nil
     }
   }
@@ -105,19 +105,27 @@ final class Records {
 
   private func checkOwner(of store: any Store) async throws {
     try await identity.waitUntilSettled()
-    var owner = await events.reporting("read the store's owner") { try await Self.owner(of: Self.ownerKey, in: store) }
+    var owner = try await recordedOwner(of: Self.ownerKey, in: store)
     isOwnerRecorded = owner != nil
     if owner == nil {
-      // Whoever needs a damaged record reports it.
-      for key in try await store.keys() where owner == nil { owner = try? await Self.owner(of: key, in: store) }
+      for key in try await store.keys() where owner == nil && key != Self.ownerKey {
+        owner = try await recordedOwner(of: key, in: store)
+      }
     }
     if let owner { try identity.check(storeOwner: owner) }
     isOwnerChecked = true
   }
 
-  private static func owner(of key: String, in store: any Store) async throws -> String? {
-    let owner = try await store.record(forKey: key).map { try Envelope(decoding: $0).owner }
-    return owner == "" ? nil : owner
+  /// A temporary failure is thrown. A store that is locked, as before a phone's first unlock, still has its owner.
+  private func recordedOwner(of key: String, in store: any Store) async throws -> String? {
+    do {
+      let owner = try await store.record(forKey: key).map { try Envelope(decoding: $0).owner }
+      return owner == "" ? nil : owner
+    } catch let error where error.isDamage {
+      // The readers of the other records report those.
+      if key == Self.ownerKey { events.report(error, doing: "read the store's owner") }
+      return nil
+    }
   }
 
   private func open(_ key: String, in store: any Store) async throws -> Envelope? {
@@ -125,4 +133,9 @@ final class Records {
     if !envelope.owner.isEmpty { try identity.check(storeOwner: envelope.owner) }
     return envelope
   }
+}
+
+extension Error {
+  /// Whether the record will never be readable.
+  fileprivate var isDamage: Bool { self is QuorateError || self is WireDecodingError }
 }

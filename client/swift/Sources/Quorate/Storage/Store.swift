@@ -9,6 +9,8 @@ public protocol Store: Sendable {
   func keys() async throws -> [String]
 
   /// Returns a record, or nil if there is none.
+  ///
+  /// - Throws: A ``QuorateError`` if it is damaged. Any other error counts as temporary.
   func record(forKey key: String) async throws -> Data?
 
   /// Replaces a record atomically, and returns when it is durable.
