@@ -4,7 +4,6 @@ package clients
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/base64"
 	"fmt"
 	"io/fs"
@@ -207,11 +206,12 @@ func storeHasOneOwner(t *testing.T, a *actor) step {
 		for i, change := range []func(*login){func(*login) {}, func(l *login) { l.Expected = "" }, func(l *login) { l.Offline = true }} {
 			phone := other.device(fmt.Sprint(i)).on(store)
 			change(&phone.login)
-			refusal := phone.try(t.Context(), command{Op: "connect"}).Error
-			eventually(t, "invalid", func() string { return cmp.Or(refusal, phone.try(t.Context(), command{Op: "status"}).Error) })
-			if refusal == "" {
-				equal(t, nil, phone.try(t.Context(), command{Op: "unsent"}).Texts)
+			if refusal := phone.try(t.Context(), command{Op: "connect"}).Error; refusal != "" {
+				equal(t, "invalid", refusal)
+				continue
 			}
+			eventually(t, "invalid", func() string { return phone.try(t.Context(), command{Op: "status"}).Error })
+			equal(t, nil, phone.try(t.Context(), command{Op: "unsent"}).Texts)
 		}
 		equal(t, nil, a.storedTexts(t))
 		a.online(t, store, func(phone *actor) { phone.flush(t) })
