@@ -68,10 +68,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 
 // checkNodes checks each storage node and edge.
 func (e *examination) checkNodes() {
-	var downZones map[string]string
-	if e.brief {
-		downZones = health.DownZones(&e.status)
-	}
+	downZones := health.DownZones(&e.status)
 	for _, zone := range slices.Sorted(maps.Keys(downZones)) {
 		e.problem("nodes", "", downZones[zone], `check the zone's power and network; its nodes catch up when they return, `+
 			`and after the time in the cluster setting lost.after their replicas are rebuilt in the other zones`)
@@ -79,7 +76,7 @@ func (e *examination) checkNodes() {
 	nodes := e.nodes()
 	for i := range nodes {
 		switch {
-		case downZones[nodes[i].Zone] != "":
+		case e.brief && downZones[nodes[i].Zone] != "":
 			e.checkCertificates(&nodes[i])
 		case i < len(e.status.Nodes) || nodes[i].Up:
 			e.checkNode(&nodes[i])

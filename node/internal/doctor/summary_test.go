@@ -101,3 +101,18 @@ func TestSummaries(t *testing.T) {
 	}
 	golden.Check(t, "summaries", out.String())
 }
+
+// A small cluster has no summary, so its findings must name the zone as well as its nodes.
+func TestSmallClusterWithADownZone(t *testing.T) {
+	e := largeCluster(func(_ int, n *adminapi.ProcessStatus, _ *Vitals) { n.Up = n.Zone != "b" })
+	e.status.Nodes, e.vitals, e.status.Edges, e.status.Shards = e.status.Nodes[:6], e.vitals[:6], nil, nil
+	var got []adminapi.Finding
+	for _, f := range e.report().Findings {
+		if f.Check == "nodes" {
+			got = append(got, f)
+		}
+	}
+	if len(got) != 3 || !strings.HasPrefix(got[0].Text, `zone "b" is down`) || got[1].Node != "n2" || got[2].Node != "n5" {
+		t.Errorf("got %+v, want findings for zone b, n2 and n5", got)
+	}
+}
