@@ -121,7 +121,12 @@ test("the program of client-ts.md runs", async () => {
 describe("in a mini program", () => {
   test("the program of client-miniprogram.md runs, and defines no globals", async () => {
     const token = await tokenOf("tom");
-    const backEnd = createServer((_, response) => response.end(token));
+    let requests = 0;
+    const backEnd = createServer((_, response) =>
+      requests++ === 0
+        ? response.writeHead(502).end("Bad Gateway")
+        : response.end(token),
+    );
     await once(backEnd.listen(0, "127.0.0.1"), "listening");
     onTestFinished(() => void backEnd.close());
     const tokenUrl = `http://127.0.0.1:${(backEnd.address() as AddressInfo).port}`;
