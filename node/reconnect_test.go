@@ -12,40 +12,57 @@ import (
 
 // A session that returns at another node with an unchanged list costs one query and no command.
 func TestReturnCosts(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) { checkReturn(t, c, 1) })
+}
+
+// Nodes of format level 19 know neither the query of a sign-in nor the registration that asks for a list.
+func TestReturnWaitsForTheUpgrade(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
-		var list client.ChatList
-		from, to := c.nodes[0], c.nodes[1]
-		tom := c.dial("tom", from, func(o *client.Options) {
-			o.Servers, o.Device, o.Handlers.Chats = append(o.Servers, "ws://"+string(to.id)+":2"), "phone", list.Apply
-		})
-		for i := range 12 {
-			mustSend(t, tom.Conversation(sure(tom.People().Pair(t.Context(), wire.UserID(fmt.Sprint("peer", i))))), "hi")
-		}
-		sure(tom.Chats().List(t.Context(), client.ChatQuery{})) // which creates the list's rows
-		time.Sleep(20 * time.Second)
-		if err := tom.Chats().Watch(t.Context(), 20); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(20 * time.Second)
-		before := to.node.router.Took()
-		from.node.sessions.CloseAll(wire.Errorf(wire.CodeUnavailable, "", "connect again"))
-		time.Sleep(10 * time.Second)
-		after := to.node.router.Took()
-		queries, commands := after.Queries.Since(before.Queries).Total(), after.Commands.Since(before.Commands).Total()
-		if _, subscriptions := to.node.edge.Follows(); tom.Node() != to.id || queries != 1 || commands != 0 || subscriptions != 2+12 {
-			t.Errorf("at %s after %d queries and %d commands, with %d subscriptions", tom.Node(), queries, commands, subscriptions)
-		}
-		if chats, _ := list.All(); len(chats) != 12 {
-			t.Errorf("the list has %d chats", len(chats))
-		}
-		c.shut(tom)
-		time.Sleep(time.Second)
-		for _, n := range c.nodes {
-			if logs, _ := n.node.edge.Follows(); logs != 0 {
-				t.Errorf("%s still follows %d logs", n.id, logs)
-			}
-		}
+		c.setHold("on")
+		c.recordLevel(19, c.nodes...)
+		c.wantLevel(19, true)
+		checkReturn(t, c, 3) // the user twice, and the list
 	})
+}
+
+// checkReturn has a session with 12 direct chats return at another node.
+func checkReturn(t *testing.T, c *testCluster, wantQueries uint64) {
+	t.Helper()
+	var list client.ChatList
+	from, to := c.nodes[0], c.nodes[1]
+	if home, _ := to.node.table().Route(wire.SlotOf(testApp, "tom")); to.node.shards.Get(home.Shard).Leads() {
+		from, to = to, from // a local query has no format
+	}
+	tom := c.dial("tom", from, func(o *client.Options) {
+		o.Servers, o.Device, o.Handlers.Chats = append(o.Servers, "ws://"+string(to.id)+":2"), "phone", list.Apply
+	})
+	for i := range 12 {
+		mustSend(t, tom.Conversation(sure(tom.People().Pair(t.Context(), wire.UserID(fmt.Sprint("peer", i))))), "hi")
+	}
+	sure(tom.Chats().List(t.Context(), client.ChatQuery{})) // which creates the list's rows
+	time.Sleep(20 * time.Second)
+	if err := tom.Chats().Watch(t.Context(), 20); err != nil {
+		t.Fatal(err)
+	}
+	time.Sleep(20 * time.Second)
+	before := to.node.router.Took()
+	from.node.sessions.CloseAll(wire.Errorf(wire.CodeUnavailable, "", "connect again"))
+	time.Sleep(10 * time.Second)
+	after := to.node.router.Took()
+	queries, commands := after.Queries.Since(before.Queries).Total(), after.Commands.Since(before.Commands).Total()
+	if _, subscriptions := to.node.edge.Follows(); tom.Node() != to.id || queries != wantQueries || commands != 0 || subscriptions != 2+12 {
+		t.Errorf("at %s after %d queries and %d commands, with %d subscriptions", tom.Node(), queries, commands, subscriptions)
+	}
+	if chats, _ := list.All(); len(chats) != 12 {
+		t.Errorf("the list has %d chats", len(chats))
+	}
+	c.shut(tom)
+	time.Sleep(time.Second)
+	for _, n := range c.nodes {
+		if logs, _ := n.node.edge.Follows(); logs != 0 {
+			t.Errorf("%s still follows %d logs", n.id, logs)
+		}
+	}
 }
 
 // keepSigningIn takes the node's permits for three seconds, with sign-ins that never end by themselves.

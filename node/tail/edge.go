@@ -104,7 +104,7 @@ type Request struct {
 	Sink    Sink
 	Set     *Set          // the session's subscriptions, all with the same User and Sink
 	Into    *Subscription // where to make it, if many are made at once; nil: anywhere
-	// WithList asks for the head of the user's chat list with the grant of its feed. It needs format level 19.
+	// WithList asks for the head of the user's chat list with the grant of its feed. It needs format level 20.
 	WithList bool
 	// Done is told once whether the user may follow the log. It is called with a
 	// lock of the edge held: it queues and returns. The error is a

@@ -21,7 +21,7 @@ const openVersion = 4
 //	drop     | 2 | log |                 do not tell me any more
 //	arrive   | 3 | log | user |          a session of the user follows the log here now
 //	leave    | 4 | log | user |          no session of the user follows it any more
-//	list     | 5 | id | log | user |     as register, and send the chat list's head; since format level 19
+//	list     | 5 | id | log | user |     as register, and send the chat list's head; since format level 20
 const (
 	recordRegister byte = 1
 	recordDrop     byte = 2

@@ -8,7 +8,7 @@ import (
 )
 
 // GrantedListLevel is the format level from which hubs know [tail.Request.WithList].
-const GrantedListLevel = 19
+const GrantedListLevel = 20
 
 // maxGrantedRows bounds the rows that a grant carries. A list with more unsettled chats is queried.
 const maxGrantedRows = 32

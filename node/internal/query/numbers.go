@@ -13,7 +13,7 @@ const (
 	FilesJSON         byte = 9  // the files that a user may see
 	Viewers           byte = 13 // the viewers of a room
 	Audit             byte = 16 // a page of the audit log
-	SignIn            byte = 48 // as UserDevices, and the end of the user's log; from format level 19
+	SignIn            byte = 48 // as UserDevices, and the end of the user's log; from format level 20
 
 	// The binary formats of 3, 9 and 5.
 	Ask           byte = 20

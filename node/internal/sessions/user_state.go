@@ -55,7 +55,7 @@ func decodeUserState(b []byte) (userState, error) {
 }
 
 // signInLevel is the format level from which nodes know [query.SignIn].
-const signInLevel = 19
+const signInLevel = 20
 
 // SignInQuery reads what a sign-in needs of a user. Its predecessors are UserDevicesQuery, without the end
 // of the user's log, and UserQuery, also without the devices.
