@@ -136,16 +136,19 @@ func (t *Users) Charge(use Use) time.Duration {
 	return u.wait(use.Class, 0)
 }
 
-// Join notes that a node uses a budget, until the budget has drained. It returns the other such nodes,
-// and the budget's level if the node is new to it.
-func (t *Users) Join(use Use, node string) (others []string, level int64) {
+// Join notes that nodes need to know of a budget, until it has drained. It returns the nodes that
+// had joined before, those that are new, and the budget's level, rounded up.
+func (t *Users) Join(use Use, nodes ...string) (before, added []string, level int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	u := t.usageLocked(use, t.millis())
-	if !slices.Contains(u.nodes, node) {
-		u.nodes, level = append(u.nodes, node), int64(u.level)
+	before = slices.Clone(u.nodes)
+	for _, node := range nodes {
+		if !slices.Contains(u.nodes, node) {
+			u.nodes, added = append(u.nodes, node), append(added, node)
+		}
 	}
-	return slices.DeleteFunc(slices.Clone(u.nodes), func(o string) bool { return o == node }), level
+	return before, added, int64(math.Ceil(u.level))
 }
 
 // Raise counts a budget as used by at least use.Amount, on this node only.

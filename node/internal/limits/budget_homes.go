@@ -3,6 +3,7 @@ package limits
 import (
 	"hash/fnv"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
@@ -49,7 +50,7 @@ func (l *Limiter) share(c *config, uses []ratelimit.Use) {
 		for home, uses := range byHome {
 			for part := range slices.Chunk(uses, usesPerReport) {
 				if home == l.opts.Self {
-					l.collect(home, part)
+					l.collect(c, home, part)
 				} else {
 					l.send([]wire.NodeID{home}, report{ForHome: part})
 				}
@@ -61,27 +62,49 @@ func (l *Limiter) share(c *config, uses []ratelimit.Use) {
 	}
 }
 
-// collect counts uses at their home. It passes them on, and tells their node the level of each budget that is new to it.
-func (l *Limiter) collect(from wire.NodeID, uses []ratelimit.Use) {
-	reports := map[wire.NodeID]report{}
+// isScarce reports whether all nodes must know a budget. A node that does not know it accepts one use of
+// any size, so a user could otherwise spend an hour's budget again at each node.
+func isScarce(use ratelimit.Use, level int64) bool {
+	return use.Class.Period() >= time.Hour && 2*level >= use.Limit
+}
+
+// collect counts uses at their home. It passes them on, and tells nodes the level of each budget that is new to them.
+func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
+	passed, levels := map[string][]ratelimit.Use{}, map[string][]ratelimit.Use{}
 	for _, use := range uses {
 		if from != l.opts.Self {
 			l.users.Charge(use)
 		}
-		others, level := l.users.Join(use, string(from))
-		for _, id := range others {
-			r := reports[wire.NodeID(id)]
-			r.Uses = append(r.Uses, use)
-			reports[wire.NodeID(id)] = r
+		before, added, level := l.users.Join(use, string(from))
+		if level <= max(use.Amount, 0) {
+			added = nil // its node knows that much
 		}
-		if level > max(use.Amount, 0) {
-			r := reports[from]
-			r.Levels = append(r.Levels, ratelimit.Use{Budget: use.Budget, Limit: use.Limit, Amount: level})
-			reports[from] = r
+		if isScarce(use, level) {
+			_, rest, _ := l.users.Join(use, l.homeClients(c)...)
+			added = append(added, rest...)
+		}
+		for _, id := range before {
+			if id != string(from) {
+				passed[id] = append(passed[id], use)
+			}
+		}
+		for _, id := range added {
+			levels[id] = append(levels[id], ratelimit.Use{Budget: use.Budget, Limit: use.Limit, Amount: level})
 		}
 	}
-	delete(reports, l.opts.Self)
-	for id, r := range reports {
-		l.send([]wire.NodeID{id}, r)
+	for _, id := range c.others {
+		if r := (report{Uses: passed[string(id)], Levels: levels[string(id)]}); len(r.Uses)+len(r.Levels) > 0 {
+			l.send([]wire.NodeID{id}, r)
+		}
 	}
+}
+
+// homeClients returns the other nodes that learn of uses from homes.
+func (l *Limiter) homeClients(c *config) (nodes []string) {
+	for _, id := range c.others {
+		if l.opts.Link(id).CanIdle() {
+			nodes = append(nodes, string(id))
+		}
+	}
+	return nodes
 }

@@ -73,13 +73,13 @@ func (l *Limiter) Receive(from wire.NodeID, body []byte) error {
 		return fmt.Errorf("decode the limit report of node %s: %w", from, err)
 	}
 	unknown := func(use ratelimit.Use) bool { return use.Class >= ratelimit.Classes || use.Limit <= 0 } // a newer node may know more classes
-	for _, use := range slices.DeleteFunc(r.Uses, unknown) {
-		l.users.Charge(use)
-	}
 	for _, level := range slices.DeleteFunc(r.Levels, unknown) {
 		l.users.Raise(level)
 	}
-	l.collect(from, slices.DeleteFunc(r.ForHome, unknown))
+	for _, use := range slices.DeleteFunc(r.Uses, unknown) {
+		l.users.Charge(use)
+	}
+	l.collect(l.current(), from, slices.DeleteFunc(r.ForHome, unknown))
 	if r.Quotas != nil {
 		l.sessions.reported(from, r.Quotas)
 		l.storage.record(r.Quotas.Storage...)
