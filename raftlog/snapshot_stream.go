@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync/atomic"
 	"time"
 
 	"github.com/cespare/xxhash/v2"
@@ -136,6 +137,7 @@ type liveStream struct {
 	paced   uint64 // rows that the pacer has counted
 	ended   bool
 	pacer   *throttle.Limiter
+	sent    *atomic.Uint64 // bytes of whole blocks
 	release func(whole bool)
 }
 
@@ -148,6 +150,7 @@ func (s *liveStream) Read(p []byte) (int, error) {
 		if s.ended {
 			return 0, io.EOF
 		}
+		s.sent.Add(uint64(len(s.encoder.out)))
 		time.Sleep(s.pacer.Reserve(throttle.Streaming(int(s.encoder.rows-s.paced), s.taken))) //nolint:gosec // the rows of one block
 		s.encoder.out, s.taken, s.paced = s.encoder.out[:0], 0, s.encoder.rows
 	}

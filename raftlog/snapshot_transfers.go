@@ -2,6 +2,7 @@ package raftlog
 
 import (
 	"slices"
+	"sync/atomic"
 	"time"
 )
 
@@ -9,6 +10,7 @@ import (
 // meanwhile, it would need another snapshot, and a large and busy shard could never move.
 type transfer struct {
 	index   uint64
+	sent    atomic.Uint64 // bytes
 	began   time.Time
 	expires time.Time // zero while it is sent
 }
@@ -35,12 +37,14 @@ func (p *Snapshots) transfersLocked() []*transfer {
 	return p.mu.transfers
 }
 
-// OldestTransfer returns the index of the oldest snapshot whose receiver may still need the log from there on, or 0.
-func (p *Snapshots) OldestTransfer() (index uint64) {
+// OldestTransfer returns the index of the oldest snapshot whose receiver may still need the log from
+// there on, or 0. It skips those that keep refuses, given their index and the bytes sent so far.
+func (p *Snapshots) OldestTransfer(keep func(index, sent uint64) bool) (index uint64) {
 	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, t := range p.transfersLocked() {
-		if index == 0 || t.index < index {
+	transfers := slices.Clone(p.transfersLocked())
+	p.mu.Unlock()
+	for _, t := range transfers {
+		if (index == 0 || t.index < index) && keep(t.index, t.sent.Load()) {
 			index = t.index
 		}
 	}

@@ -266,6 +266,7 @@ func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
 		rows:    it,
 		encoder: newEncoder(streamHead{Index: meta.Index, Term: meta.Term, Range: p.bounds}),
 		pacer:   p.stores.pacer,
+		sent:    &sending.sent,
 		release: func(whole bool) {
 			p.endTransfer(sending, whole)
 			p.stores.watch.end(slot)

@@ -47,7 +47,7 @@ func (r *Replica) takeSnapshot(before uint64) error {
 	// What raft counts in entries, we bound in bytes.
 	config := instance.ReloadableConfig()
 	config.TrailingLogs = trailing(r.opts, r.progress.mean())
-	if index := r.oldestTransfer(); index > 0 {
+	if index := r.oldestTransfer(instance.LastIndex()); index > 0 {
 		config.TrailingLogs = max(config.TrailingLogs, instance.LastIndex()-min(index, instance.LastIndex())+1+transferMargin)
 	}
 	if before > 0 {
@@ -65,16 +65,31 @@ func (r *Replica) takeSnapshot(before uint64) error {
 	return nil
 }
 
-// transferMargin allows for the entries that are appended while a snapshot is taken.
-const transferMargin = 4096
+const (
+	// transferMargin allows for the entries that are appended while a snapshot is taken.
+	transferMargin = 4096
+
+	// The log that is kept for a transfer is at most transferTrailing times Options.TrailingBytes, plus
+	// transferRatio times what was sent. A slower receiver would fill the disk and never catch up.
+	transferTrailing, transferRatio = 32, 4
+)
+
+// transfers is a snapshot store that tracks its outgoing snapshots.
+type transfers interface {
+	OldestTransfer(keep func(index, sent uint64) bool) uint64
+}
 
 // oldestTransfer returns the index after which the receiver of a snapshot needs the log, or 0. A full
 // disk keeps nothing for it.
-func (r *Replica) oldestTransfer() uint64 {
-	if s, ok := r.group.stores.Snapshots.(interface{ OldestTransfer() uint64 }); ok && !r.opts.Full() {
-		return s.OldestTransfer()
+func (r *Replica) oldestTransfer(last uint64) uint64 {
+	store, ok := r.group.stores.Snapshots.(transfers)
+	if !ok || r.opts.Full() {
+		return 0
 	}
-	return 0
+	return store.OldestTransfer(func(index, sent uint64) bool {
+		logBytes := float64(last-min(index, last)) * r.progress.mean()
+		return logBytes <= transferTrailing*float64(r.opts.TrailingBytes)+transferRatio*float64(sent)
+	})
 }
 
 // trailing returns how many entries stay behind a snapshot.

@@ -385,3 +385,28 @@ func TestLogIsKeptForATransfer(t *testing.T) {
 		}
 	})
 }
+
+// TestLogForATransferIsBounded: a receiver that takes nothing does not fill the leader's disk.
+func TestLogForATransferIsBounded(t *testing.T) {
+	opts := shard.Options{SnapshotBytes: 16 << 10, TrailingBytes: 1 << 10, TrailingEntries: 4}
+	inRealBubble(t, opts, func(t *testing.T, g *realGroup) {
+		g.create()
+		leader := g.leader()
+		if err := leader.state.Settle(); err != nil {
+			t.Fatal(err)
+		}
+		meta, stream, err := leader.snapshots.Open("live")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = stream.Close() }()
+		for token := range uint64(100) {
+			g.send(strings.Repeat("x", 1000), token+2)
+		}
+		time.Sleep(time.Second)
+		log, _ := leader.stores.Group(7)
+		if first, _ := log.FirstIndex(); first <= meta.Index {
+			t.Errorf("the log begins at %d, and is still kept for the snapshot at %d", first, meta.Index)
+		}
+	})
+}
