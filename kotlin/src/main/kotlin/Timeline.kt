@@ -32,7 +32,7 @@ private const val STEADY_MILLIS = 1000
  * @property error Why it is not kept current. If the user has lost access, it is empty, and resumes when they join again.
  * @property moreNewer Whether [Timeline.loadNewer] has anything to load. While it has, new messages are not added.
  */
-public data class TimelineState(
+public data class TimelineState @JvmOverloads constructor(
     val messages: List<Message> = emptyList(),
     val more: Boolean = false,
     val loaded: Boolean = false,
