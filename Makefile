@@ -122,6 +122,11 @@ live-room: build
 stream-load: build
 	QUORATE_COSTS=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestStreamLoad ./e2e
 
+# All measurements of docs/operations/sizing.md, one after another. A missed target stops none of the others.
+.PHONY: scale
+scale:
+	$(MAKE) -j1 --keep-going scale-counts scale-life scale-processes scale-shard scale-reconnect scale-quic
+
 # The cost of a returning session compared with b89b61ff, and a storm after an edge is killed. It needs the git history.
 .PHONY: scale-reconnect
 scale-reconnect: build $(BIN)/quorate-b89b61ff

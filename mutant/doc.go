@@ -17,7 +17,7 @@
 //	QUORATE_MUTANT=M1 go test -tags mutants ./raftlog
 //
 // e2e/sim/mutants runs all of them ("make mutants") and fails if one is not
-// found. docs/design/mutants.md says what finds each.
+// found. e2e/sim/mutants/proof.go says what finds each.
 //
 // What always holds:
 //
