@@ -22,6 +22,7 @@ type options struct {
 // results are the figures of one build.
 type results struct {
 	returns []returnCost
+	bare    []returnCost // connections without a sign-in
 	storms  []stormResult
 	// leftBehind is by how many bytes the live heaps of all nodes grow for each return.
 	leftBehind float64

@@ -36,6 +36,9 @@ func report(o *options, before, now *results) (text string, missed error) {
 				u.Name, names[k], 100*u.Resumed, u.Queries, u.Entries, u.PeerMessages, u.CPU, verdict)
 		}
 	}
+	for _, u := range now.bare {
+		fmt.Fprintf(&b, "| Only a connection, without a sign-in, %s | this build | %.0f%% | | | | %.2f ms | | |\n", u.Name, 100*u.Resumed, u.CPU)
+	}
 	if o.returns {
 		fmt.Fprintf(&b, "\nWith this build, the live heaps of all nodes together changed by %+.0f bytes for each return.\n\n", now.leftBehind)
 	}

@@ -62,6 +62,13 @@ func measureReturns(ctx context.Context, c *cluster, o *options, r *results) err
 		r.returns = append(r.returns, returnCost{m.name, used})
 		say("%s: %.2f", m.name, used)
 	}
+	for _, scheme := range []string{"wss", "quic"} {
+		used, err := f.measureBare(ctx, e2.url(scheme))
+		if err != nil {
+			return fmt.Errorf("bare connections over %s: %w", scheme, err)
+		}
+		r.bare = append(r.bare, returnCost{scheme, used})
+	}
 	if r.leftBehind, err = f.measureHeap(ctx, e1.url("wss"), e2.url("wss")); err != nil {
 		return err
 	}
