@@ -29,6 +29,8 @@ func (c fanOutCluster) Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool) 
 	return c.router.Leader(slot)
 }
 
+func (c fanOutCluster) Elected(slot wire.Slot, leader wire.NodeID) { c.router.Elected(slot, leader) }
+
 func (c fanOutCluster) Local(id wire.ShardID) *fanout.Shard {
 	if r := c.shards.Current(c.table(), id); r != nil {
 		return r.FanOut

@@ -100,8 +100,8 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 		route.MethodChatUpdates: {Handle: func(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return nil, n.fanOut.ServeUpdates(body)
 		}},
-		route.MethodChatRecovery: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
-			return n.fanOut.ServeRecovery(ctx, body)
+		route.MethodChatRecovery: {Handle: func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+			return n.fanOut.ServeRecovery(ctx, from, body)
 		}},
 		route.MethodIsThere: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return n.sessions.ServeProbe(ctx, body)

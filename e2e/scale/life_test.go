@@ -49,6 +49,25 @@ func TestSmallLife(t *testing.T) {
 	inBubble(t, func(t *testing.T) { live(t, 6, 6, "") })
 }
 
+// TestMovesDelayNoDelivery replaces all replicas and leaders. An update that was lost on the way would reach
+// the chat list only with its stored row.
+func TestMovesDelayNoDelivery(t *testing.T) {
+	const storeDelay = 1500 * time.Millisecond
+	inBubble(t, func(t *testing.T) {
+		w := newWorld(t, options{nodes: 6, zones: lifeZones})
+		o := &operator{world: w, chat: w.newChat(12)}
+		stop := o.chat.run(busyInterval / 2)
+		o.remove(w.nodes[:len(w.nodes)-lifeZones])
+		stop()
+		o.chat.awaitDeliveries()
+		for _, s := range o.chat.sends() {
+			if late := s.delivered.Sub(s.acked); s.err != nil || late >= storeDelay {
+				t.Errorf("a message of %s to %s is delivered %v after its acknowledgement, error %v", s.began.UTC().Format("04:05.000"), s.to.user, late, s.err)
+			}
+		}
+	})
+}
+
 // findings is a table of figures. A figure that misses its target fails the test.
 type findings struct {
 	t    *testing.T

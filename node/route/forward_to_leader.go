@@ -344,6 +344,13 @@ func (r *Router) Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool) {
 	return route.Shard, r.leader(route, 0), true
 }
 
+// Elected records that a node has announced itself as the new leader of a slot's shard.
+func (r *Router) Elected(slot wire.Slot, leader wire.NodeID) {
+	if route, ok := r.routes(slot); ok {
+		r.hints.Store(route.Shard, leader)
+	}
+}
+
 // Redirected takes what a node has answered that was asked as the leader of a
 // shard, and tells whom to ask instead; false: the answer was another one, or
 // names nobody.

@@ -43,6 +43,7 @@ func (h *Hub) SendChatUpdates(updates []EncodedChatUpdate) {
 	for i := range updates {
 		u := &updates[i]
 		h.mu.scratch = appendChatUpdate(h.mu.scratch[:0], u)
+		h.mu.early.keep(u.Log, h.mu.scratch)
 		for _, f := range h.feedsLocked(u.Log) {
 			f.add(h.mu.scratch)
 		}

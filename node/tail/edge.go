@@ -171,7 +171,7 @@ func (t *shardTail) run(ctx context.Context) {
 			opened := time.Now()
 			var heard bool
 			heard, err = t.serve(ctx, stream)
-			if heard && time.Since(opened) > opts.Silence {
+			if heard && time.Since(opened) > opts.MaxPause {
 				try, pause = -1, retry.First // the hub was there: a new row
 			}
 		}

@@ -54,6 +54,7 @@ type Hub struct {
 		online    map[wire.AppID]int // in how many user logs there is interest
 		visited   map[string]bool    // places that had a stream since Places was called
 		wills     keptWills
+		early     *earlyChatUpdates // nil unless it has just begun to lead
 		scratch   []byte
 		moved     map[state.LogKey]time.Time // users who may have come or gone, and when last: online_offline.go
 	}
@@ -82,11 +83,13 @@ func (h *Hub) Lead(leading bool) {
 	h.mu.Lock()
 	if leading && !h.mu.leading {
 		h.mu.since = time.Now()
+		h.keepChatUpdatesLocked()
 	}
 	h.mu.leading, h.mu.moved = leading, nil
 	h.signalMoves()
 	var ended []*feed
 	if !leading {
+		h.mu.early = nil
 		for f := range h.mu.feeds {
 			ended = append(ended, f)
 		}
@@ -306,6 +309,9 @@ func (h *Hub) note(f *feed, g *register) {
 			f.logs[i] = new(wanted)
 		}
 		if missed := h.mu.wills.appendTo(nil, func(o state.LogKey) bool { return o == g.log }); len(missed) > 0 {
+			f.add(missed)
+		}
+		if missed := h.mu.early.of(g.log); len(missed) > 0 {
 			f.add(missed)
 		}
 	}

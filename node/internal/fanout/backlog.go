@@ -42,7 +42,8 @@ type backlog struct {
 	unpublished map[chatKey]*state.DirtyChat
 	order       []*state.DirtyChat // the same, oldest first
 	unstored    map[chatKey]*unstored
-	bytes       int // of the unstored
+	bytes       int       // of the unstored
+	repeats     []chatKey // those of them that are to be published again
 
 	// While these differ, the store may have marks that are not here. A change for one member then counts
 	// for all, because clearing its mark would also clear that of an unknown change.
@@ -56,6 +57,7 @@ type unstored struct {
 	since  time.Time
 	paidAt time.Time // when its publications so far would end, at one for each publishInterval
 	failed bool
+	repeat bool // it is among the backlog's repeats
 }
 
 func (u *unstored) size() int { return chatBytes + len(u.notes)*noteBytes }
@@ -133,13 +135,39 @@ func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, m := range marks {
-		if had := b.unpublished[keyOf(m)]; had != nil {
-			had.Users = nil // it keeps its nonce, which may be the newer one
-		} else {
-			b.insertLocked(state.DirtyChat{DirtyMark: m})
-		}
+		b.addForAllLocked(m)
 	}
 	b.scannedLosses = max(b.scannedLosses, repaired)
+}
+
+// addForAllLocked has a chat published for all its members.
+func (b *backlog) addForAllLocked(m state.DirtyMark) {
+	if had := b.unpublished[keyOf(m)]; had != nil {
+		had.Users = nil // it keeps its nonce, which may be the newer one
+	} else {
+		b.insertLocked(state.DirtyChat{DirtyMark: m})
+	}
+}
+
+// repeat has an unstored chat published again. Only take queues it, because until then a newer mark may be on
+// its way to published, and this one would replace it.
+func (b *backlog) repeat(key chatKey) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if u := b.unstored[key]; u != nil && !u.repeat {
+		u.repeat, b.repeats = true, append(b.repeats, key)
+		tasks.Signal(b.changed)
+	}
+}
+
+func (b *backlog) queueRepeatsLocked() {
+	for _, key := range b.repeats {
+		if u := b.unstored[key]; u != nil {
+			u.repeat = false
+			b.addForAllLocked(u.mark)
+		}
+	}
+	b.repeats = nil
 }
 
 // take appends the next chats to publish, up to the capacity of batch, and reports whether more work
@@ -147,7 +175,7 @@ func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 func (b *backlog) take(batch []state.DirtyChat) (_ []state.DirtyChat, waiting bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.bytes > maxBacklogBytes {
+	if b.queueRepeatsLocked(); b.bytes > maxBacklogBytes {
 		b.dropFailedLocked()
 		return batch, true
 	}

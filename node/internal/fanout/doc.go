@@ -9,6 +9,7 @@
 //
 //   - A mark is cleared only when every change up to it is stored in the members' slots. All else here
 //     is soft state, which a new leader rebuilds from the marks.
-//   - Any update may be lost. A watch notices that when the row is stored.
+//   - Any update may be lost. A watch notices that when the row is stored. A change of either leader
+//     repeats the updates that are not stored yet.
 //   - Apply never waits for this package, and each queue has a bound in bytes.
 package fanout

@@ -1,11 +1,13 @@
 package fanout
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"reflect"
+	"slices"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -18,27 +20,32 @@ import (
 	"github.com/quorate/quorate/shard/state/statetest"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
 )
 
 // world is one shard without Raft, with Ann's and Tom's direct chat.
 type world struct {
 	Cluster
 	t     *testing.T
+	node  *Service
 	shard *Shard
 	chat  wire.ConversationID
 
 	mu     sync.Mutex
 	st     *statetest.State
 	before func(kernel.Command) error // a proposal
+	leader wire.NodeID                // of the users
+	sent   []record                   // to another node
 }
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	w := &world{t: t, chat: state.PairOf("ann", "tom")}
+	w := &world{t: t, chat: state.PairOf("ann", "tom"), leader: "n1"}
 	w.st = statetest.Open(t, state.Options{Applied: func(a state.Applied) { w.shard.Applied(a.Dirty) }})
 	w.shard = NewShard(w.st.State, tail.NewHub(nil))
 	var job sync.WaitGroup
-	job.Go(func() { New("n1", w, slog.New(slog.DiscardHandler)).Run(t.Context(), w.shard) })
+	w.node = New("n1", w, slog.New(slog.DiscardHandler))
+	job.Go(func() { w.node.Run(t.Context(), w.shard) })
 	t.Cleanup(job.Wait)
 	w.shard.Lead(true)
 	w.do("ann", &state.OpenPair{User: "ann", Other: "tom"})
@@ -50,9 +57,29 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-func (*world) Leader(wire.Slot) (wire.ShardID, wire.NodeID, bool) { return 1, "n1", true }
-func (w *world) Local(wire.ShardID) *Shard                        { return w.shard }
-func (*world) Publishers() []wire.NodeID                          { return nil }
+func (w *world) Local(wire.ShardID) *Shard { return w.shard }
+func (w *world) AllLocal() []*Shard        { return []*Shard{w.shard} }
+func (*world) Publishers() []wire.NodeID   { return nil }
+
+func (w *world) Leader(wire.Slot) (wire.ShardID, wire.NodeID, bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return 1, w.leader, true
+}
+
+func (w *world) Elected(_ wire.Slot, leader wire.NodeID) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.leader = leader
+}
+
+func (w *world) CallAsync(_ wire.NodeID, _ uint8, frame []byte, done func([]byte, error)) {
+	records, err := decodeFrame(bytes.Clone(frame))
+	w.mu.Lock()
+	w.sent = append(w.sent, records...)
+	w.mu.Unlock()
+	done(nil, err)
+}
 
 func (w *world) intercept(before func(kernel.Command) error) {
 	w.mu.Lock()
@@ -117,6 +144,23 @@ func TestNewLeaderStoresWhatWasDirty(t *testing.T) {
 		w.send()
 		w.shard.Lead(false)
 		w.shard.Lead(true)
+		w.wantStored(1)
+	})
+}
+
+func TestUpdatesAreRepeatedForTheUsersNewLeader(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.send()
+		synctest.Wait()
+		slot := uint64(wire.SlotOf("app", "tom"))
+		if _, err := w.node.ServeRecovery(t.Context(), "n2", bin.AppendUvarint(bin.AppendUvarint([]byte{frameVersion}, slot), slot)); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		if !slices.ContainsFunc(w.sent, func(r record) bool { return r.User == "tom" && len(r.update) > 0 }) {
+			t.Errorf("the new leader gets %+v, want Tom's update", w.sent)
+		}
 		w.wantStored(1)
 	})
 }

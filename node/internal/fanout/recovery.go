@@ -31,7 +31,7 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 	s.logLoss(tasks.All(s.cluster.Publishers(), func(_ int, node wire.NodeID) (err error) {
 		var frame []byte
 		if node == s.self { // it may not serve RPCs yet
-			frame, err = s.ServeRecovery(ctx, request)
+			frame, err = s.ServeRecovery(ctx, node, request)
 		} else {
 			frame, err = s.cluster.Call(ctx, node, route.MethodChatRecovery, request)
 		}
@@ -45,13 +45,15 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 }
 
 // ServeRecovery answers a new leader with a frame of the unstored updates for its slots, without their content.
-func (s *Service) ServeRecovery(ctx context.Context, request []byte) (frame []byte, _ error) {
+// It also publishes them again, because the previous leader may not have passed them on.
+func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request []byte) (frame []byte, _ error) {
 	in := bin.NewReader(request)
 	kernel.CheckVersion(in, frameVersion)
 	slots := wire.SlotRange{First: kernel.ReadSlot(in), Last: kernel.ReadSlot(in)}
 	if err := in.Close(); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a request for chat updates: %v", err)
 	}
+	s.cluster.Elected(slots.First, leader) // first, so that each update either goes there or is found below
 	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout/2)
 	defer cancel()
 	for _, sh := range s.cluster.AllLocal() {
@@ -63,7 +65,10 @@ func (s *Service) ServeRecovery(ctx context.Context, request []byte) (frame []by
 		for _, c := range t.backlog.copies(func(*unstored) bool { return true }) {
 			for _, n := range c.notes {
 				r := record{ChatRef: state.ChatRef{App: c.mark.App, User: n.User, Conversation: c.mark.Conversation}, revision: n.Revision}
-				if slots.Contains(r.slot()) && len(frame) < maxFrameBytes {
+				if !slots.Contains(r.slot()) {
+					continue
+				}
+				if t.backlog.repeat(keyOf(c.mark)); len(frame) < maxFrameBytes {
 					frame = r.appendTo(frame)
 				}
 			}

@@ -17,6 +17,8 @@ type Cluster interface {
 	peer.Caller
 	// Leader returns the shard of a slot, and the node that most likely leads it.
 	Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool)
+	// Elected tells Leader of a new one.
+	Elected(slot wire.Slot, leader wire.NodeID)
 	// Local returns this node's part of a shard, or nil. AllLocal returns those of all shards.
 	Local(id wire.ShardID) *Shard
 	AllLocal() []*Shard

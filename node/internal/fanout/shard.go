@@ -114,9 +114,10 @@ func (s *Shard) deliver(records []record) error {
 	t.recent.add(records) // first, so that a new watch either gets an update or reads its chat
 	var refs []state.ChatRef
 	var updates []tail.EncodedChatUpdate
+	keeps := s.hub.KeepsChatUpdates()
 	for i := range records {
 		r := &records[i]
-		if log := (state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}); s.hub.HasSubscribers(log) {
+		if log := (state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}); keeps || s.hub.HasSubscribers(log) {
 			refs, updates = append(refs, r.ChatRef), append(updates, tail.EncodedChatUpdate{Log: log, Update: r.update})
 		}
 	}

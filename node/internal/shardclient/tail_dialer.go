@@ -58,8 +58,8 @@ func (d *TailDialer) Open(ctx context.Context, s wire.ShardID, try int) (tail.St
 }
 
 // hubAt returns the node that an attempt dials: the known leader, and every other time the next
-// voter. On a node without a replica of the shard, only a command corrects the known leader, and
-// there may be none for a long time.
+// voter. On an edge, or a node that has missed the new leader's announcement, only a command
+// corrects the known leader, and there may be none for a long time.
 func hubAt(known wire.NodeID, voters []wire.NodeID, try int) wire.NodeID {
 	switch {
 	case known == "":
