@@ -31,6 +31,8 @@ type sharer struct {
 
 	// What earlier steps have returned.
 	message, link, original, forwarded, merged string
+
+	filled int // messages that fill has sent
 }
 
 type shareStep struct {

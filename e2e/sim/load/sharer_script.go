@@ -7,12 +7,16 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"time"
 
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire/pb"
 )
 
 // script has one user send a file, and another find it and forward it twice. Then the original is
-// edited and recalled, which the forwards must not notice.
+// edited and recalled, which the forwards must not notice. The later searches use the stored filter of
+// the original's block, unless a fault has delayed it.
 func (s *sharer) script() []shareStep {
 	return append([]shareStep{
 		{"create the conversations", "", s.create},
@@ -21,12 +25,15 @@ func (s *sharer) script() []shareStep {
 		{"send", "1", s.send},
 		{"download", "intact", s.downloadOriginal},
 		{"search", "[1]", s.search("绿")},
+		{"fill the block", "", thenAwaitFilter(s.fill)},
+		{"search the full block", "[1]", s.search("绿")},
 		{"forward", "1", s.forward},
 		{"merge", "2", s.merge},
-		{"edit", "", s.edit},
+		{"edit", "", thenAwaitFilter(s.edit)},
 		{"search for the old text", "[]", s.search("绿")},
 		{"search for the new text", "[1]", s.search("oolong")},
-		{"recall", "", s.recall},
+		{"recall", "", thenAwaitFilter(s.recall)},
+		{"search for a neighbour of the recalled message", "[32]", s.search("filler31")},
 	}, s.lastReads()...)
 }
 
@@ -71,6 +78,28 @@ func (s *sharer) withFile(text string) string {
 func (s *sharer) send(ctx context.Context) (seq string) {
 	s.message, seq = s.post(ctx, s.sender, s.source, s.withFile("绿茶"))
 	return seq
+}
+
+// fill sends the rest of the original's block. It retries by itself, since one of so many requests often meets a fault.
+func (s *sharer) fill(ctx context.Context) string {
+	for s.filled < state.SearchBlockMessages-1 {
+		s.err = nil
+		if s.post(ctx, s.sender, s.source, fmt.Sprintf(`"elements":[{"text":"filler%d"}]`, s.filled+1)); s.err == nil {
+			s.filled++
+		} else if clock.Sleep(ctx, 100*time.Millisecond) != nil {
+			break
+		}
+	}
+	return ""
+}
+
+// thenAwaitFilter gives the leader time to store a block's filter. An earlier search would build its own, and cache that.
+func thenAwaitFilter(step func(context.Context) string) func(context.Context) string {
+	return func(ctx context.Context) string {
+		result := step(ctx)
+		_ = clock.Sleep(ctx, 1500*time.Millisecond) // the results are the same without the filter
+		return result
+	}
 }
 
 func (s *sharer) edit(ctx context.Context) string {
