@@ -63,7 +63,7 @@ func TestScaleShard(t *testing.T) {
 		return
 	}
 	table, missed := report.markdown()
-	fmt.Println(table)
+	t.Log("\n" + table)
 	sure(0, os.WriteFile(os.Getenv("SCALE_SHARD_REPORT"), []byte(table), 0o644))
 	for _, name := range missed {
 		t.Errorf("target missed: %s", name)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/certs/certstest"
 	"github.com/quorate/quorate/node/internal/oslimit"
@@ -42,7 +43,7 @@ func TestPortsBeforeTheNodeServes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &sockets{cfg: tlsConfig(w), certs: manager, logger: slog.New(slog.DiscardHandler)}
+	s := &sockets{cfg: tlsConfig(w), certs: manager, logger: slog.New(slog.DiscardHandler), handshakes: admission.NewHandshakes(1)}
 	n := &Node{cfg: tlsConfig(w)}
 	ports, err := s.listen(t.Context(), n.startupHandler())
 	if err != nil {
@@ -132,7 +133,7 @@ func TestPerAddress(t *testing.T) {
 	} {
 		cfg := tlsConfig(w)
 		tc.change(&cfg)
-		s := &sockets{cfg: cfg, certs: manager, logger: slog.New(slog.DiscardHandler)}
+		s := &sockets{cfg: cfg, certs: manager, logger: slog.New(slog.DiscardHandler), handshakes: admission.NewHandshakes(1)}
 		ports, err := s.listen(t.Context(), http.NotFoundHandler())
 		if err != nil {
 			t.Fatal(err)

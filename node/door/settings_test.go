@@ -41,7 +41,7 @@ func TestSettingsList(t *testing.T) {
 	}
 	seen := map[Settings]string{}
 	for _, s := range list {
-		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", "livekit.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, settingMaxDevices, settingExpire, "pair.", "key.", "rate.", "quota.", "conversation.ids", "profile.writers", settingClasses, settingAdders}
+		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", "livekit.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, settingMaxDevices, settingExpire, "pair.", "key.", "rate.", "quota.", "conversation.ids", "profile.writers", settingClasses, settingAdders, SettingSearchIndex}
 		if s.Help == "" || s.Values == "" || !slices.ContainsFunc(known, func(p string) bool { return strings.HasPrefix(s.Name, p) }) {
 			t.Errorf("%+v lacks something", s)
 		}

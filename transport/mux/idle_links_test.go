@@ -49,6 +49,7 @@ func (w *world) wantNoLosses() {
 func TestIdleLinksArePingedSeldom(t *testing.T) {
 	bubble(t, func(t *testing.T, w *world) {
 		w.startMesh(1, &handler{})
+		time.Sleep(time.Millisecond) // so that no ping is due at the very moment of a count
 		rate := func(i int) uint64 {
 			before := w.nodes[meshID(i)].Metrics().Writes
 			time.Sleep(5 * time.Second)

@@ -51,7 +51,7 @@ func main() {
 	}
 	if stop(); err != nil {
 		fmt.Fprintln(os.Stderr, "reconnect:", err)
-		os.Exit(1)
+		os.Exit(1) //nolint:forbidigo // this is main
 	}
 }
 
@@ -70,7 +70,7 @@ func run(ctx context.Context, o *options) (err error) {
 		return fmt.Errorf("%s: %w", o.binary, err)
 	}
 	text, missed := report(o, before, now)
-	fmt.Print(text)
+	_, _ = os.Stdout.WriteString(text)
 	if o.out != "" {
 		err = os.WriteFile(o.out, []byte(text), 0o600)
 	}

@@ -112,10 +112,10 @@ func runCrowd(ctx context.Context) error {
 	if err := each(ctx, c.Sessions, func(ctx context.Context, i int) error { return c.open(ctx, i, sync.OnceFunc(back.Done)) }); err != nil {
 		return err
 	}
-	fmt.Println("open")
+	_, _ = os.Stdout.WriteString("open\n")
 	go func() { // it ends with the process
 		back.Wait()
-		fmt.Println("back")
+		_, _ = os.Stdout.WriteString("back\n")
 	}()
 	_ = input.Decode(&c) // until the end of the input
 	return nil

@@ -63,19 +63,24 @@ func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
 		sweep.Budget = budget
 	}
 	result, err := s.propose(ctx, sweep)
-	backlog := sweep.more || result.More
 	if resting <= 0 {
-		var delay time.Duration
-		if backlog && !full {
-			delay = r.stores.Pacer().Reserve(throttle.Replicated(cleanupBudget))
-		}
-		if result.More && !sweep.more {
-			delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond
-		}
-		s.cleanups.done(r.Raft.Metrics().Commands, int(result.Count), backlog, delay) //nolint:gosec // at most TimersPerSweep
+		s.paceCleanups(sweep, result, full)
 	}
 	// If none of the timers was swept, they wait for the next interval.
 	return result.Count > 0 || resting > 0 || sweep.more && len(sweep.Timers) == 0, err
+}
+
+// paceCleanups records a sweep's work, and sets the delay until the next cleanups.
+func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) {
+	backlog := sweep.more || result.More
+	var delay time.Duration
+	if backlog && !full {
+		delay = s.replica.stores.Pacer().Reserve(throttle.Replicated(cleanupBudget))
+	}
+	if result.More && !sweep.more {
+		delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond
+	}
+	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) //nolint:gosec // at most TimersPerSweep
 }
 
 func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, error) {

@@ -50,7 +50,7 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 		if err == nil {
 			err = s.openSession(ctx, in)
 		}
-		switch busy, _ := errors.AsType[*wire.Error](err); {
+		switch {
 		case err == nil:
 		case errors.Is(err, errNoApp):
 			s.fatal(in, CodeAppNotAvailable)
@@ -58,17 +58,22 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 			s.fatal(in, CodeInvalidOrigin)
 		case errors.Is(err, errRestless):
 			s.closeLater("the user comes back too often", restlessPause+time.Duration(mathrand.Int64N(int64(2*restlessPause))))
-		case isOut(err) && busy != nil && busy.RetryAfter > 0 && in.GetSessionMessage().GetR():
-			// The protocol has no retry-after, so the socket is held instead.
-			s.closeLater(busy.Text, min(busy.RetryAfter, restlessPause+time.Duration(mathrand.Int64N(int64(restlessPause/2)))))
 		case isOut(err) && in.GetSessionMessage().GetR():
-			// Who comes back waits and tries again when his socket is closed, and
-			// takes an error for the end of the session.
-			s.close(CodeInternalError, "the shard of the user does not answer")
+			s.closeForRetry(err)
 		default:
 			s.refuse(in, sessionCodes.failed(err))
 		}
 	})
+}
+
+// closeForRetry ends the socket of a returning client, which then tries again. It would take an error for the end of its session.
+func (s *socket) closeForRetry(err error) {
+	if busy, ok := errors.AsType[*wire.Error](err); ok && busy.RetryAfter > 0 {
+		// The protocol has no retry-after, so the socket is held instead.
+		s.closeLater(busy.Text, min(busy.RetryAfter, restlessPause+time.Duration(mathrand.Int64N(int64(restlessPause/2)))))
+		return
+	}
+	s.close(CodeInternalError, "the shard of the user does not answer")
 }
 
 // closeLater closes the socket after a pause in which the open has no answer:
