@@ -90,7 +90,7 @@ func (f *findings) took(what string, took, limit time.Duration) {
 // writeReport prints a report, and saves it unless the path is empty.
 func writeReport(t *testing.T, path, text string) {
 	t.Helper()
-	fmt.Println(text)
+	t.Log("\n" + text)
 	if path == "" {
 		return
 	}
