@@ -103,6 +103,8 @@ func (h *testHost) setLevel(level uint32) {
 	h.st.Level = level
 }
 
+func (*testHost) Elected(wire.Slot, wire.NodeID) {}
+
 func (*testHost) Leader(wire.Slot) (wire.ShardID, wire.NodeID, bool) { return 1, "n1", true }
 func (*testHost) Publishers() []wire.NodeID                          { return []wire.NodeID{"n1"} }
 func (h *testHost) AllLocal() []*fanout.Shard                        { return []*fanout.Shard{h.fanOut} }

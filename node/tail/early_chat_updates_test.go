@@ -43,6 +43,7 @@ func TestNewLeaderKeepsChatUpdates(t *testing.T) {
 		reconnected()
 		update("third")
 		time.Sleep(keepEarlyUpdates)
+		synctest.Wait()
 		if want := []wire.ConversationID{"first", "second", "third"}; !slices.Equal(ann.updated, want) {
 			t.Errorf("updates %v, want %v", ann.updated, want)
 		}

@@ -4,13 +4,30 @@ import {
   toBinary,
   type MessageInitShape,
 } from "@bufbuild/protobuf";
-import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import {
+  BinaryReader,
+  BinaryWriter,
+  WireType,
+  configureTextEncoding,
+  getTextEncoding,
+} from "@bufbuild/protobuf/wire";
 import {
   ClientFrameSchema,
   RequestSchema,
   ServerFrameSchema,
   type ServerFrame,
 } from "./gen/quorate_pb.js";
+import { decodeUtf8 } from "./utf8.js";
+
+// TextDecoder drops a leading U+FEFF, which would change an id or shift a stream's text.
+const usual = getTextEncoding();
+configureTextEncoding({
+  ...usual,
+  decodeUtf8: (bytes, strict) =>
+    bytes[0] === 0xef
+      ? decodeUtf8(bytes, strict)
+      : usual.decodeUtf8(bytes, strict),
+});
 
 /** The most that a node takes in one frame, less what `requestFrame` adds to a payload. */
 export const maxPayloadBytes = 16 * 1024 - 34;
