@@ -66,7 +66,7 @@ func newPeer(m *Mux, id wire.NodeID) *peer {
 	p := &peer{m: m, id: id, wake: make(chan struct{}, 1), turn: make(chan struct{}, 1), linkable: make(chan struct{})}
 	p.relayTurn = make(chan struct{}, 1)
 	p.ride = time.NewTimer(m.opts.Hold) // the first one is for nobody
-	p.mu.Lock() // the grace timer may fire at once
+	p.mu.Lock()                         // the grace timer may fire at once
 	defer p.mu.Unlock()
 	p.mu.since = time.Now()
 	p.mu.wanted = p.mu.since
