@@ -12,6 +12,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/netprefix"
 )
 
 // door is an edge on loopback with all that can lead to it.
@@ -499,8 +501,8 @@ func TestPrefixes(t *testing.T) {
 		{"[fe80::1%eth0]:1", "fe80::/64"},
 		{"client-1", "invalid Prefix"},
 	} {
-		if got := prefixOf(tc.remote).String(); got != tc.want {
-			t.Errorf("prefixOf(%s) = %s, want %s", tc.remote, got, tc.want)
+		if got := netprefix.Of(tc.remote).String(); got != tc.want {
+			t.Errorf("netprefix.Of(%s) = %s, want %s", tc.remote, got, tc.want)
 		}
 	}
 }

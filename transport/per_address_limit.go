@@ -5,6 +5,8 @@ import (
 	"net/netip"
 	"sync"
 	"sync/atomic"
+
+	"github.com/quorate/quorate/internal/netprefix"
 )
 
 // gate bounds the connections of those who have not signed in: in all, and
@@ -38,7 +40,7 @@ type ticket struct {
 // enter takes a place for a connection from the address, or says that there is
 // none, which is ErrRefused.
 func (g *gate) enter(remote string) (*ticket, error) {
-	prefix, exempt := prefixOf(remote), g.proxies != nil && g.proxies.IsProxy(remote)
+	prefix, exempt := netprefix.Of(remote), g.proxies != nil && g.proxies.IsProxy(remote)
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	switch {
@@ -84,22 +86,3 @@ func (g *gate) pending() int {
 
 // busy tells that more than half of the places are taken.
 func (g *gate) busy() bool { return g.pending() > g.max/2 }
-
-// prefixOf returns the network that an address is counted with: itself for
-// IPv4, its /64 for IPv6, and nothing, which is one network too, for what is no
-// IP address.
-func prefixOf(remote string) netip.Prefix {
-	ap, err := netip.ParseAddrPort(remote)
-	if err != nil {
-		return netip.Prefix{}
-	}
-	addr, bits := ap.Addr().Unmap().WithZone(""), 64
-	if addr.Is4() {
-		bits = 32
-	}
-	prefix, err := addr.Prefix(bits)
-	if err != nil {
-		return netip.Prefix{}
-	}
-	return prefix
-}

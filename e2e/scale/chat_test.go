@@ -104,7 +104,7 @@ func (c *chat) each(step func(*user) error) {
 	errs := make([]error, len(c.users))
 	for i, u := range c.users {
 		all.Go(func() {
-			time.Sleep(time.Second * time.Duration(i) / time.Duration(len(c.users)))
+			time.Sleep(time.Second * time.Duration(i) / time.Duration(len(c.users))) // spreads the load; virtual time, except in TestProcesses
 			errs[i] = step(u)
 		})
 	}

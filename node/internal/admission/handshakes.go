@@ -4,9 +4,10 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"net/netip"
 	"runtime"
 	"time"
+
+	"github.com/quorate/quorate/internal/netprefix"
 )
 
 const (
@@ -56,7 +57,7 @@ func (h *Handshakes) Limit(conf *tls.Config) *tls.Config {
 }
 
 func (h *Handshakes) admit(ctx context.Context, remote string) error {
-	network := networkOf(remote)
+	network := netprefix.Of(remote).String()
 	if h.probers.allow(network) {
 		return nil
 	}
@@ -77,12 +78,3 @@ func (h *Handshakes) admit(ctx context.Context, remote string) error {
 
 // Metrics returns the current counts.
 func (h *Handshakes) Metrics() Metrics { return h.queue.metrics() }
-
-// networkOf returns the IPv4 address or the IPv6 /64 of a host and port.
-func networkOf(remote string) string {
-	const ipv6Bits = 64
-	at, _ := netip.ParseAddrPort(remote) // all that are invalid count as one
-	address := at.Addr().Unmap().WithZone("")
-	network, _ := address.Prefix(min(address.BitLen(), ipv6Bits))
-	return network.String()
-}

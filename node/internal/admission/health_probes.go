@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
+
+	"github.com/quorate/quorate/internal/netprefix"
 )
 
 const (
@@ -32,7 +34,7 @@ type prober struct {
 func (h *Handshakes) NoteProbes(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		if path := r.URL.Path; path == "/readyz" || path == "/livez" || path == "/healthz" {
-			h.probers.note(networkOf(r.RemoteAddr))
+			h.probers.note(netprefix.Of(r.RemoteAddr).String())
 		}
 		next.ServeHTTP(rw, r)
 	})
