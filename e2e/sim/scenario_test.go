@@ -454,6 +454,6 @@ func install(s *stage) {
 	time.Sleep(time.Second)
 	s.links.cut(cut, false)
 	time.Sleep(8 * time.Second)
-	s.say(writer, id, 10, 100)
+	s.say(writer, id, 40, 100) // a send reads its idempotency rows only when the head's journal is full
 	time.Sleep(time.Second)
 }
