@@ -280,6 +280,12 @@ describe.runIf(runs)("the tutorial", () => {
     await setOffline(ann, true);
     await ann.goto(`${reader.url}?chat=${encodeURIComponent(id)}`);
     await say(ann, "Ann wrote this");
+    await ann.locator("details.qr-banner").waitFor();
+    await ann.locator(".qr-root > [role=status]").evaluate((status) => {
+      new MutationObserver(() => {
+        if (status.children.length > 1) document.title = "Two banners";
+      }).observe(status, { childList: true });
+    });
 
     const second = await ann.context().newPage();
     await second.goto(`${reader.url}sw.js`);
@@ -293,6 +299,7 @@ describe.runIf(runs)("the tutorial", () => {
     await ann
       .locator(".qr-banner", { hasText: 'the token is for "bob"' })
       .waitFor();
+    expect(await ann.title()).toBe("My chat");
     await second.locator(".qr-chat-row").waitFor();
     expect(await senders()).toEqual(before);
     expect(await ann.locator(".qr-chat-row, .qr-message").count()).toBe(0);

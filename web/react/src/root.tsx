@@ -252,7 +252,7 @@ function ConnectionBanner(): ReactNode {
         </p>
       )}
       {overdue && lost && <p className="qr-banner">{strings.reconnecting}</p>}
-      {overdue && error && (
+      {overdue && waiting && error && (
         <details className="qr-banner">
           <summary>{strings.reconnecting}</summary>
           {error.message}
