@@ -8,39 +8,77 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/internal/throttle"
 )
 
 func TestCompactionPacing(t *testing.T) {
-	const work = 100 * compactionSlice
+	const work = time.Second
 	for _, c := range []struct {
-		name    string
-		appends uint64 // in a millisecond
-		urgent  bool
-		l0Depth int
-		want    time.Duration
+		name       string
+		idle       bool
+		urgent     bool
+		level0     level0
+		flushEvery time.Duration // 0: never
+		want       time.Duration
 	}{
-		{"busy", 1, false, stateL0Depth, 8 * work},
-		{"behind", 1, false, stateL0Depth + 6, 2 * work},
-		{"far behind", 1, false, 2 * stateL0Depth, work},
-		{"idle", 0, false, 0, work},
-		{"awaited", 1, true, 0, work},
+		{name: "busy", level0: level0{sublevels: stateL0Depth}, want: 8 * work},
+		{name: "after an import", level0: level0{sublevels: 50, waiting: 3, flushes: 500}, want: 8 * work},
+		{name: "behind quick flushes", level0: level0{sublevels: stateL0Depth + 6}, flushEvery: time.Second / 10, want: 2 * work},
+		{name: "far behind quick flushes", level0: level0{sublevels: 2 * stateL0Depth}, flushEvery: time.Second / 10, want: work},
+		{name: "behind slow flushes", level0: level0{sublevels: 20, waiting: 20}, want: 4 * work},
+		{name: "near a stall", level0: level0{sublevels: 28, waiting: 28}, want: work},
+		{name: "idle", idle: true, want: work},
+		{name: "awaited", urgent: true, want: work},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			var appends uint64
-			store := compactor{pacing: &pacing{
-				appends: func() uint64 { return appends }, urgent: func() bool { return c.urgent }, l0Depth: func() int { return c.l0Depth },
-			}}
-			handle, began := store.handle(), time.Now()
-			for range work / time.Millisecond {
-				time.Sleep(time.Millisecond)
-				appends += c.appends
-				handle.MeasureCPU(pebble.CompactionGoroutinePrimary)
+			opened := time.Now()
+			limiter := throttle.NewLimiter(2, func() uint64 {
+				if c.idle {
+					return 0
+				}
+				return uint64(time.Since(opened) / time.Millisecond)
+			})
+			store := compactor{pacing: &pacing{reserve: limiter.Reserve, urgent: func() bool { return c.urgent }, level0: func() level0 {
+				l := c.level0
+				if c.flushEvery > 0 {
+					l.flushes += int64(time.Since(opened) / c.flushEvery)
+				}
+				return l
+			}}}
+			compact := func() time.Duration {
+				handle, began := store.handle(), time.Now()
+				for range work / time.Millisecond {
+					time.Sleep(time.Millisecond)
+					handle.MeasureCPU(pebble.CompactionGoroutineSSTableSecondary)
+				}
+				return time.Since(began)
 			}
-			if got := time.Since(began); got != c.want {
+			compact() // the rates are not known yet
+			if got := compact(); (got - c.want).Abs() > c.want/20 {
 				t.Errorf("%s: %v of work took %v, want %v", c.name, work, got, c.want)
 			}
 		})
 	}
+}
+
+// Both goroutines of a compaction rest at the same time, and count that rest once.
+func TestCompactionRestsAsAWhole(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		reserved := 0
+		store := compactor{pacing: &pacing{
+			reserve: func(time.Duration) time.Duration { reserved++; return time.Second },
+			urgent:  func() bool { return false }, level0: func() level0 { return level0{} },
+		}}
+		handle := store.handle()
+		time.Sleep(compactionSlice)
+		go handle.MeasureCPU(pebble.CompactionGoroutinePrimary)
+		began := time.Now()
+		time.Sleep(time.Millisecond)
+		if handle.MeasureCPU(pebble.CompactionGoroutineSSTableSecondary); time.Since(began) != time.Second || reserved != 1 {
+			t.Errorf("it goes on after %v and %d rests", time.Since(began), reserved)
+		}
+	})
 }
 
 func TestSnapshotIsPacedOnABusyNode(t *testing.T) {
