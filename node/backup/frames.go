@@ -24,7 +24,10 @@ const MaxFrameBytes = 4 << 20
 
 // WriteFrame writes a frame, whose first byte is its kind.
 func WriteFrame(w io.Writer, frame []byte) error {
-	_, err := w.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(frame))), frame...))
+	_, err := w.Write(binary.BigEndian.AppendUint32(nil, uint32(len(frame))))
+	if err == nil {
+		_, err = w.Write(frame)
+	}
 	return err
 }
 

@@ -186,13 +186,22 @@ func isDeleted(row []byte) bool { return len(row) > 1 && row[1]&messageDeleted !
 
 // decodeMessage reads what appendMessage wrote. The result shares nothing with b.
 func decodeMessage(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
+	return decodeMessageWith(conversation, seq, b, bytes.Clone)
+}
+
+// decodeWithoutBody is decodeMessage for a message that is about to be deleted. It saves the garbage of a copy.
+func decodeWithoutBody(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
+	return decodeMessageWith(conversation, seq, b, func([]byte) []byte { return nil })
+}
+
+func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte, body func([]byte) []byte) (*Message, error) {
 	in := bin.NewReader(b)
 	version := kernel.ReadVersion(in, messageDated)
 	flags := in.Byte()
 	m := &Message{
 		Seq: seq, MentionAll: flags&messageMentionAll != 0, Recalled: flags&messageRecalled != 0,
 		Counted: flags&messageCounted != 0, Receipt: flags&messageReceipt != 0, Deleted: flags&messageDeleted != 0, Offset: wire.Offset(in.Uvarint()), Timestamp: int64(in.Uvarint()),
-		Count: in.Uvarint(), From: kernel.ReadID[wire.UserID](in), ContentType: in.String(), Body: bytes.Clone(in.Bytes()),
+		Count: in.Uvarint(), From: kernel.ReadID[wire.UserID](in), ContentType: in.String(), Body: body(in.Bytes()),
 	}
 	if flags&messageLists != 0 {
 		m.Mentions = kernel.ReadIDs[wire.UserID](in, MaxMentions)

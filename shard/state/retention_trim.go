@@ -100,7 +100,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(floor)+1), c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	var trimmed []*Message
 	t.Scan(lo, hi, func(key, value []byte) bool {
-		m, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
+		m, err := decodeWithoutBody(c.id(), wire.Seq(kernel.LastNumber(key)), value)
 		if err != nil {
 			t.Fail(err)
 			return false
@@ -219,7 +219,7 @@ func sweepRetention(t *txn, headKey []byte) {
 	upto := c.head.floorSeq
 	lo := c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	t.Scan(lo, kernel.PrefixEnd(c.scope.Key(nil, tableMessage)), func(key, value []byte) bool {
-		m, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
+		m, err := decodeWithoutBody(c.id(), wire.Seq(kernel.LastNumber(key)), value)
 		if err != nil {
 			t.Fail(err)
 			return false

@@ -17,8 +17,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// frameBytes is the size past which a frame takes no more rows.
-const frameBytes = 256 << 10
+// frameBytes is the size past which a frame takes no more rows. Each frame is one burst of work on its
+// whole way, and a link reuses its buffer only for small ones.
+const frameBytes = 64 << 10
 
 // ServeShard is a shard leader's side of [Source.Copy].
 func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux.Stream) {
@@ -109,7 +110,7 @@ type frameWriter struct {
 func (w *frameWriter) add(kind byte, key, value []byte) (err error) {
 	if len(w.frame) == 0 || w.frame[0] != kind || len(w.frame) > frameBytes {
 		err = w.flush()
-		w.frame, w.rows = append(make([]byte, 0, len(w.frame)+len(w.frame)/8+1), kind), 0
+		w.frame, w.rows = append(w.frame[:0], kind), 0
 	}
 	w.frame, w.rows = backup.AppendRow(w.frame, key, value), w.rows+1
 	return err

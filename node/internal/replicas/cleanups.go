@@ -8,7 +8,10 @@ import (
 
 const (
 	// cleanupBudget is the work of a sweep for retention and old idempotency keys. Commands wait for that long at most.
-	cleanupBudget = time.Millisecond
+	cleanupBudget = 500 * time.Microsecond
+	// pacedSweepWork is what a sweep of a backlog counts for as bulk work. Its last cleanup goes past the budget,
+	// old rows come from the disk, and it takes a Raft round.
+	pacedSweepWork = 5 * cleanupBudget
 	// commandBudget is added for each other command since the last sweep, and is not paced. So cleanups
 	// keep up with any load, although the node's pacer would not let them.
 	commandBudget = 2 * kernel.CleanupWork

@@ -100,7 +100,7 @@ func TestCleanupsKeepUpWithTheLoad(t *testing.T) {
 			budget, limit := p.plan(p.commands+commands, false)
 			p.done(p.commands+commands, min(limit, int(budget/kernel.CleanupWork)), true, 0)
 		}
-		if want := min(20+2*int(commands), TimersPerSweep); p.swept != want {
+		if want := min(10+2*int(commands), TimersPerSweep); p.swept != want {
 			t.Errorf("a sweep after %d commands takes %d timers, want %d", commands, p.swept, want)
 		}
 	}
