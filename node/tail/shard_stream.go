@@ -51,7 +51,7 @@ const doubtFor = 1500 * time.Millisecond
 
 func newShardTail(e *Edge, s wire.ShardID) *shardTail {
 	return &shardTail{
-		edge: e, shard: s, wake: make(chan struct{}, 1),
+		edge: e, shard: s, wake: make(chan struct{}, 1), batching: newWishBatching(),
 		logs: map[state.LogKey]*follow{}, waiting: map[uint64]*Subscription{},
 	}
 }
@@ -105,11 +105,7 @@ func (t *shardTail) removeLocked(sub *Subscription) {
 	f.remove(sub)
 	if len(f.subs) == 0 && t.logs[f.log] == f {
 		delete(t.logs, f.log)
-		if drop := appendDrop(nil, f.log); f.log.Pulse != 0 {
-			t.wishSoonLocked(drop)
-		} else {
-			t.wishLocked(drop)
-		}
+		t.wishSoonLocked(t.batching.ofDrop(f.log), appendDrop(nil, f.log))
 	}
 }
 
@@ -133,7 +129,7 @@ func (t *shardTail) awaitLocked(sub *Subscription) {
 func (t *shardTail) sendRegistrationLocked(sub *Subscription) {
 	g := register{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user, withList: sub.waiting.list}
 	if g.wantsFace() && sub.status == starting {
-		t.wishSoonLocked(g.append(nil))
+		t.wishSoonLocked(&t.batching.feeds, g.append(nil))
 	} else {
 		t.wishLocked(g.append(nil))
 	}

@@ -1,31 +1,57 @@
 package tail
 
-import "time"
+import (
+	"time"
 
-// A chat list follows the profile feed of each peer that it shows, so a session that starts or ends sends
-// registrations or drops to many shards. Nobody waits for those, nor for the drop of any change feed. So a
-// busy edge sends them to each hub in batches.
-const (
-	// gatherWishesFor is how long such a wish waits for others, unless an urgent one takes it along.
-	gatherWishesFor = 200 * time.Millisecond
-	// ungatheredWishes is the burst that is sent at once. One more is allowed for each gatherWishesFor.
-	ungatheredWishes = 32
+	"golang.org/x/time/rate"
+
+	"github.com/quorate/quorate/shard/state"
 )
 
-// wishBatching is a shard tail's rate limit for wishes that can wait.
-type wishBatching struct {
-	paidAt time.Time // when the burst is whole again
-	timer  bool      // one is running
+// A session that starts or ends sends registrations or drops to many shards. A busy edge sends them to each
+// hub in batches. A wish that waits is taken along by any that is sent.
+const (
+	// Nobody waits for the profile feeds of a chat list's peers, nor for the drop of any change feed.
+	gatherFeedsFor              = 200 * time.Millisecond
+	loneFeedRate, loneFeedBurst = 5, 32
+
+	// A user gets no push notifications until their log is dropped.
+	gatherUsersFor              = 25 * time.Millisecond
+	loneUserRate, loneUserBurst = 20, 64
+)
+
+// wishBatch is one kind of wishes that can wait.
+type wishBatch struct {
+	gatherFor time.Duration
+	lone      *rate.Limiter // of those that are sent at once
+	timer     bool          // one is running
 }
 
-// wishSoonLocked queues a wish that can wait.
-func (t *shardTail) wishSoonLocked(wish []byte) {
-	if !t.online { // nothing is sent, so nothing counts against the limit
-		return
+// wishBatching is a shard tail's kinds.
+type wishBatching struct{ feeds, users wishBatch }
+
+func newWishBatching() wishBatching {
+	return wishBatching{
+		feeds: wishBatch{gatherFor: gatherFeedsFor, lone: rate.NewLimiter(loneFeedRate, loneFeedBurst)},
+		users: wishBatch{gatherFor: gatherUsersFor, lone: rate.NewLimiter(loneUserRate, loneUserBurst)},
 	}
-	b, now := &t.batching, time.Now()
-	if owed := max(b.paidAt.Sub(now), 0); owed < ungatheredWishes*gatherWishesFor {
-		b.paidAt = now.Add(owed + gatherWishesFor)
+}
+
+// ofDrop returns the kind of a log's drop, or nil if it cannot wait.
+func (b *wishBatching) ofDrop(log state.LogKey) *wishBatch {
+	switch {
+	case log.Pulse != 0:
+		return &b.feeds
+	case isUserLog(log):
+		return &b.users
+	default:
+		return nil
+	}
+}
+
+// wishSoonLocked queues a wish of a kind. Without one it is sent at once.
+func (t *shardTail) wishSoonLocked(b *wishBatch, wish []byte) {
+	if b == nil || !t.online || b.lone.Allow() { // while nothing is sent, nothing counts against the limit
 		t.wishLocked(wish)
 		return
 	}
@@ -33,7 +59,7 @@ func (t *shardTail) wishSoonLocked(wish []byte) {
 		return
 	}
 	b.timer = true
-	time.AfterFunc(gatherWishesFor, func() {
+	time.AfterFunc(b.gatherFor, func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		b.timer = false

@@ -2,7 +2,9 @@ package tail
 
 import (
 	"testing"
+	"time"
 
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/virtual"
 )
 
@@ -12,15 +14,37 @@ func TestAnOutageLeavesTheBurstWhole(t *testing.T) {
 		tail := newShardTail(nil, 1)
 		tail.mu.Lock()
 		defer tail.mu.Unlock()
-		for range 100 * ungatheredWishes {
-			tail.wishSoonLocked([]byte{recordDrop})
+		for range 100 * loneFeedBurst {
+			tail.wishSoonLocked(&tail.batching.feeds, []byte{recordDrop})
 		}
 		tail.online = true
-		for range ungatheredWishes {
-			tail.wishSoonLocked([]byte{recordDrop})
+		for range loneFeedBurst {
+			tail.wishSoonLocked(&tail.batching.feeds, []byte{recordDrop})
 		}
-		if tail.batching.timer || len(tail.wishes) != ungatheredWishes {
-			t.Errorf("%d records are queued, and wait for a timer: %v", len(tail.wishes), tail.batching.timer)
+		if tail.batching.feeds.timer || len(tail.wishes) != loneFeedBurst {
+			t.Errorf("%d records are queued, and wait for a timer: %v", len(tail.wishes), tail.batching.feeds.timer)
 		}
 	})
+}
+
+func TestBusyTailGathersDrops(t *testing.T) {
+	for log, want := range map[state.LogKey]time.Duration{
+		{App: "app", Conversation: "c"}:                   0,
+		{App: "app", User: "ann"}:                         gatherUsersFor,
+		{App: "app", User: "ann", Pulse: state.FeedChats}: gatherFeedsFor,
+	} {
+		virtual.Test(t, func(t *testing.T) {
+			tail, began := newShardTail(nil, 1), time.Now()
+			tail.online = true
+			for i := 0; i <= loneUserBurst && time.Since(began) == 0; i++ {
+				tail.mu.Lock()
+				tail.wishSoonLocked(tail.batching.ofDrop(log), appendDrop(nil, log))
+				tail.mu.Unlock()
+				<-tail.wake
+			}
+			if got := time.Since(began); got != want {
+				t.Errorf("the drop of %+v waits %v, want %v", log, got, want)
+			}
+		})
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -53,12 +54,57 @@ func TestHandshakeRateFollowsLag(t *testing.T) {
 	}
 }
 
+func TestFrequentSignInsStartInWaves(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := NewSignIns(2)
+		var all sync.WaitGroup
+		starts := make([]time.Time, 1000) // 200 a second
+		for i := range starts {
+			time.Sleep(5 * time.Millisecond)
+			all.Go(func() {
+				began := time.Now()
+				done, err := s.Admit(t.Context(), "app")
+				if starts[i] = time.Now(); err != nil || time.Since(began) > waveEvery {
+					t.Errorf("a sign-in waits %v: %v", time.Since(began), err)
+					return
+				}
+				done()
+			})
+		}
+		all.Wait()
+		slices.SortFunc(starts, time.Time.Compare)
+		if moments := len(slices.CompactFunc(starts, time.Time.Equal)); moments > len(starts)/4 {
+			t.Errorf("%d sign-ins start at %d moments", len(starts), moments)
+		}
+	})
+}
+
+func TestWavesHardlySlowOneProgram(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const signIns, each = 2000, 2 * time.Millisecond
+		s, began := NewSignIns(2), time.Now()
+		for range signIns {
+			done, err := s.Admit(t.Context(), "app")
+			if err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(each)
+			done()
+		}
+		if took := time.Since(began); took > signIns*each*11/10 {
+			t.Errorf("%d sign-ins of %v, one after another, take %v", signIns, each, took)
+		}
+	})
+}
+
 func TestQuietNodeDelaysNobody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h, s := NewHandshakes(2), NewSignIns(2)
-		for range 500 {
-			began := time.Now()
-			done, err := s.Admit(t.Context(), "app")
+		for i := range 2000 { // 500 handshakes a second, and as many sign-ins as start without a wave
+			began, done, err := time.Now(), func() {}, error(nil)
+			if i%(500/loneRate) == 0 {
+				done, err = s.Admit(t.Context(), "app")
+			}
 			if err = errors.Join(err, h.admit(t.Context(), "10.0.0.1:1")); err != nil || time.Since(began) != 0 {
 				t.Fatalf("waited %v: %v", time.Since(began), err)
 			}

@@ -25,6 +25,7 @@ const (
 type SignIns struct {
 	queue   *queue
 	permits int
+	waves   *waves
 
 	mu       sync.Mutex
 	meanHold time.Duration
@@ -34,7 +35,7 @@ type SignIns struct {
 // NewSignIns returns the limit for a node with so many processors.
 func NewSignIns(processors int) *SignIns {
 	permits := signInsPerProcessor * max(2, processors)
-	return &SignIns{queue: newQueue(permits, maxSignInWait), permits: permits, meanHold: maxSignInHold}
+	return &SignIns{queue: newQueue(permits, maxSignInWait), permits: permits, waves: newWaves(), meanHold: maxSignInHold}
 }
 
 // Admit waits for a sign-in's turn, and done must follow the sign-in. The error is a [wire.CodeUnavailable]
@@ -43,7 +44,7 @@ func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ err
 	if s == nil {
 		return func() {}, nil
 	}
-	if !s.queue.acquire(ctx, string(app)) {
+	if s.waves.await(ctx); !s.queue.acquire(ctx, string(app)) {
 		return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "too many clients are signing in at this node: try again", RetryAfter: s.retryAfter()}
 	}
 	began := time.Now()

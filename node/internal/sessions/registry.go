@@ -36,7 +36,7 @@ type registry struct {
 
 // A garbage collection is due when the sessions have grown by minGrowth, or by one in growthShare
 // if that is more. So its cost per session stays constant.
-const minGrowth, growthShare = 64, 8
+const minGrowth, growthShare = 512, 8
 
 // collectionDue follows a sign-in, and reports whether to collect garbage. A sign-in allocates ten
 // times what the session keeps, and Go does not compact the heap. If a thousand clients arrived
