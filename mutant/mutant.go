@@ -142,6 +142,11 @@ const (
 	InboxEntrySkipped   Mutant = 214 // a message stream skips an inbox entry whose messages it has missed
 )
 
+// The mutants of large shards.
+const (
+	StaleSearchFilter Mutant = 220 // a search filter is stored although its messages have changed since it was built
+)
+
 // catalog says what each mutant is, for those who run them.
 //
 //nolint:gochecknoglobals // a table
@@ -272,6 +277,7 @@ var catalog = []struct {
 	{UpdatesNotRecovered, "UpdatesNotRecovered", "a new leader trusts chat rows that are about to change"},
 	{LostUpdateIgnored, "LostUpdateIgnored", "a watch ignores a stored change whose update it has missed"},
 	{InboxEntrySkipped, "InboxEntrySkipped", "a message stream skips an inbox entry whose messages it has missed"},
+	{StaleSearchFilter, "StaleSearchFilter", "a search filter is stored although its messages have changed"},
 }
 
 // All returns every mutant, by number.

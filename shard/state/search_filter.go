@@ -7,6 +7,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -65,7 +66,8 @@ func (c *StoreSearchFilters) apply(t *txn, h *kernel.Header) (result kernel.Resu
 		if f.First <= conv.head.floorSeq || f.First > conv.head.seq {
 			continue
 		}
-		if block := SearchBlockOf(f.First); block.From == f.First && block.Upto <= conv.head.seq && digestOf(t, conv.scope, block) == f.Digest {
+		if block := SearchBlockOf(f.First); block.From == f.First && block.Upto <= conv.head.seq &&
+			(digestOf(t, conv.scope, block) == f.Digest || mutant.On(mutant.StaleSearchFilter)) { // a planted bug, see package mutant
 			t.Put(searchFilterKey(conv.scope, f.First), append([]byte{searchFilterVersion}, f.Data...))
 			result.Count++
 		}

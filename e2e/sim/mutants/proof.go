@@ -145,6 +145,7 @@ var proofs = []proof{
 	{mutant: mutant.UpdatesNotRecovered, pkg: "node", test: "TestNewLeaderKnowsUnstoredChats"},
 	{mutant: mutant.LostUpdateIgnored, pkg: "node/chat", test: "TestLostUpdate"},
 	{mutant: mutant.InboxEntrySkipped, pkg: "node/chat", test: "TestLostUpdate"},
+	{mutant: mutant.StaleSearchFilter, pkg: "node/internal/search", test: "TestStoredFiltersHideNothing"},
 }
 
 // tries is how often a proof may be tried: a test is not left to chance.
