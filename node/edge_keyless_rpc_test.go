@@ -52,7 +52,7 @@ var keylessRPCs = map[uint8]keylessAccess{
 	route.MethodVitals: refusedToKeyless, route.MethodSpare: refusedToKeyless, route.MethodDeleteApp: refusedToKeyless,
 	route.MethodDiskChanged: refusedToKeyless, route.MethodConfirmTime: refusedToKeyless, route.MethodActivity: refusedToKeyless,
 	route.MethodBackups: refusedToKeyless, route.MethodAppSessions: refusedToKeyless, route.MethodChatUpdates: refusedToKeyless,
-	route.MethodChatRecovery: refusedToKeyless,
+	route.MethodChatRecovery: refusedToKeyless, route.MethodWorkingSet: refusedToKeyless,
 
 	route.MethodReady: aboutNodes, route.MethodClock: aboutNodes, route.MethodEdgeHello: aboutNodes,
 	route.MethodEdgeTable: aboutNodes, route.MethodEdgeCerts: aboutNodes, route.MethodEdgeLoad: aboutNodes,

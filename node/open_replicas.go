@@ -36,6 +36,7 @@ func (n *Node) runReplicas(ctx context.Context) error {
 	return n.shards.Run(ctx, n.router, func(ctx context.Context, r *replicas.Replica) {
 		r.Go(func() { n.tracker.Record(ctx, r) })
 		r.Go(func() { n.fanOut.Run(ctx, r.FanOut) })
+		r.Go(func() { n.shards.RunSearchWarmup(ctx, r, n.mux.Call) })
 		n.sinks.StartDelivery(r)
 		if r.Generation > n.shards.Self().Generation { // the cluster did not begin with it here
 			n.files.Steward.Moved()

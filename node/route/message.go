@@ -61,6 +61,9 @@ const (
 // MethodTunnel is a stream with one client of a keyless edge, from format level 19.
 const MethodTunnel uint8 = 50
 
+// MethodWorkingSet tells a follower what the slow searches of its leader have read. It needs format level 20.
+const MethodWorkingSet uint8 = 51
+
 const (
 	// messageVersion is the first byte of every request and answer, but of a query.
 	messageVersion = 1

@@ -30,7 +30,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 		ID: held.Shard, Life: held.Life, Generation: held.Generation, Slots: held.Slots(),
 		tracer: s.opts.Tracer, observer: s.opts.Observer, stores: stores, wall: s.opts.Wall, logger: logger.With("shard", held.Shard),
 		outboxLock: make(chan struct{}, 1), wakeOutbox: make(chan struct{}, 1), wakeRewinds: make(chan struct{}, 1), wakeTimers: make(chan struct{}, 1),
-		wakeFilters: make(chan struct{}, 1),
+		wakeFilters: make(chan struct{}, 1), wakeWarmup: make(chan struct{}, 1),
 	}
 	group, err := stores.Group(uint32(r.ID))
 	if err != nil {
@@ -58,6 +58,10 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 	})
 	if err != nil {
 		return fmt.Errorf("open the state of shard %d: %w", r.ID, err)
+	}
+	r.stable = group
+	if err := r.restoreWorkingSet(ended); err != nil {
+		return err
 	}
 	r.FanOut = fanout.NewShard(r.State, r.Hub)
 	r.Hub.UseFeedGrants(r.feedGrants)

@@ -66,6 +66,7 @@ type Replica struct {
 	tracer   *tracing.Tracer
 	observer Observer
 	stores   *raftlog.Stores
+	stable   *raftlog.Group
 	wall     clock.Wall
 	logger   *slog.Logger
 
@@ -83,6 +84,7 @@ type Replica struct {
 	wakeRewinds  chan struct{}
 	wakeTimers   chan struct{}
 	wakeFilters  chan struct{}
+	wakeWarmup   chan struct{}
 	outboxLock   chan struct{} // held while the outbox is being delivered, or must not be
 	outboxPaused atomic.Bool
 }
@@ -171,6 +173,7 @@ func (r *Replica) setLeader(leads bool) {
 	tasks.Signal(r.wakeTimers)
 	tasks.Signal(r.wakeRewinds)
 	tasks.Signal(r.wakeFilters)
+	tasks.Signal(r.wakeWarmup)
 }
 
 // access decides whether a user may follow a log, and from which position.

@@ -93,6 +93,7 @@ type Set struct {
 	keys        *kernel.KeyFilter
 
 	loadingKeys atomic.Bool
+	warming     chan struct{} // a lock, held while a replica loads search filters in the background
 
 	leaderChanged chan struct{}   // capacity 1
 	changing      chan struct{}   // a lock, held while replicas are opened, closed or quarantined
@@ -117,6 +118,7 @@ func NewSet(opts Options) *Set {
 		keys:          kernel.NewKeyFilter(keyFilterBytes(opts.Memory)),
 		leaderChanged: make(chan struct{}, 1),
 		changing:      make(chan struct{}, 1),
+		warming:       make(chan struct{}, 1),
 	}
 	s.mu.byID = map[wire.ShardID]*Replica{}
 	return s
@@ -191,7 +193,10 @@ func (s *Set) Self() raftnet.Server { return s.opts.Self }
 func (s *Set) RowCacheBytes() int64 { return s.packed.Bytes() + s.keys.Bytes() }
 
 // IndexBytes returns the memory that the indexes of all replicas use.
-func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() + s.filters.Bytes() }
+func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() + s.SearchBytes() }
+
+// SearchBytes returns the part of that which is search filters.
+func (s *Set) SearchBytes() int64 { return s.filters.Bytes() }
 
 // PauseOutbox stops or resumes the delivery of all outboxes. Tests use it to inject a fault.
 func (s *Set) PauseOutbox(paused bool) {

@@ -10,5 +10,6 @@
 //     folds text: Unicode's tables differ between builds. A search builds what is missing, in memory.
 //   - All searches compare the same folded form of a text. A stored filter names its format, so a
 //     release may change that form.
+//   - The [WorkingSet] only warms the caches of followers, and of a replica that starts.
 //   - A request does bounded work. If it stops early, its cursor says where, and nothing is skipped.
 package search

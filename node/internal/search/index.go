@@ -25,7 +25,7 @@ type conversationKey struct {
 	id  wire.ConversationID
 }
 
-// block summarizes some messages of a conversation. It does not change once it is in an index.
+// block summarizes some messages of a conversation. Only standby changes once it is in an index.
 type block struct {
 	state.SeqRange        // less than blockMessages at the end of a conversation
 	oldest         int64  // no earlier message has a later timestamp
@@ -35,9 +35,13 @@ type block struct {
 
 	owner        *Index
 	conversation conversationKey
+	standby      bool // it was loaded for a working set, and no search has used it; guarded by the cache's lock
 }
 
 func (b *block) bytes() int64 { return int64(blockOverhead + 8*len(b.filter)) }
+
+// standbyShare is the part of a full cache that standby blocks may take from those in use.
+const standbyShare = 4
 
 // Cache bounds the memory of all indexes of a node. It evicts the least recently used blocks.
 type Cache struct {
@@ -46,6 +50,9 @@ type Cache struct {
 	mu     sync.Mutex // also guards the indexes
 	bytes  int64
 	blocks list.List // of *block, most recently used first
+
+	standby      list.List // of *block, most recently loaded first
+	standbyBytes int64
 }
 
 // NewCache returns a cache of at most limit bytes.
@@ -58,12 +65,42 @@ func (c *Cache) Bytes() int64 {
 	return c.bytes
 }
 
+// Room returns the memory that is not in use.
+func (c *Cache) Room() int64 { return c.limit - c.Bytes() }
+
+// Limit returns the most memory that it uses.
+func (c *Cache) Limit() int64 { return c.limit }
+
+func (c *Cache) link(b *block) *list.Element {
+	if !b.standby {
+		return c.blocks.PushFront(b)
+	}
+	c.standbyBytes += b.bytes()
+	return c.standby.PushFront(b)
+}
+
+func (c *Cache) unlink(e *list.Element) *block {
+	if !e.Value.(*block).standby {
+		return c.blocks.Remove(e).(*block)
+	}
+	c.standbyBytes -= e.Value.(*block).bytes()
+	return c.standby.Remove(e).(*block)
+}
+
+// victim returns the block to evict next.
+func (c *Cache) victim() *list.Element {
+	if c.standbyBytes > c.limit/standbyShare || c.blocks.Len() == 0 {
+		return c.standby.Back()
+	}
+	return c.blocks.Back()
+}
+
 // remove drops a block, if e is not nil.
 func (c *Cache) remove(e *list.Element) {
 	if e == nil {
 		return
 	}
-	b := c.blocks.Remove(e).(*block)
+	b := c.unlink(e)
 	c.bytes -= b.bytes()
 	siblings := b.owner.blocks[b.conversation]
 	if delete(siblings, b.From); len(siblings) == 0 {
@@ -74,6 +111,8 @@ func (c *Cache) remove(e *list.Element) {
 
 // Index holds the blocks of one replica.
 type Index struct {
+	WorkingSet *WorkingSet
+
 	cache  *Cache
 	blocks map[conversationKey]map[wire.Seq]*list.Element
 
@@ -87,7 +126,7 @@ type Index struct {
 
 // NewIndex returns an empty index. The replica's state must call [Index.Invalidate].
 func NewIndex(cache *Cache) *Index {
-	return &Index{cache: cache, blocks: map[conversationKey]map[wire.Seq]*list.Element{}}
+	return &Index{WorkingSet: newWorkingSet(), cache: cache, blocks: map[conversationKey]map[wire.Seq]*list.Element{}}
 }
 
 func (x *Index) changed(id wire.ConversationID, start wire.Seq) *uint64 {
@@ -106,8 +145,10 @@ func (x *Index) Invalidate(what state.Invalidation) {
 		x.backlog.addBlock(key, what.Seq)
 	case what.Conversation != "":
 		x.drop(key) // it is destroyed, so a block that comes late is never used
+		x.WorkingSet.forget(key.app, key.id)
 	default:
 		x.dropAll(what.Index)
+		x.WorkingSet.forget(key.app, "")
 	}
 }
 
@@ -135,11 +176,30 @@ func (x *Index) drop(key conversationKey) {
 func (x *Index) get(key conversationKey, seq wire.Seq, reloads uint64) *block {
 	x.cache.mu.Lock()
 	defer x.cache.mu.Unlock()
-	if e := x.blocks[key][blockStart(seq)]; e != nil {
-		if b := e.Value.(*block); b.Upto >= seq && b.reloads == reloads {
-			x.cache.blocks.MoveToFront(e)
-			return b
-		}
+	e := x.find(key, seq, reloads)
+	if e == nil {
+		return nil
+	}
+	b := e.Value.(*block)
+	if b.standby {
+		x.cache.unlink(e).standby = false
+		x.blocks[key][b.From] = x.cache.link(b)
+	} else {
+		x.cache.blocks.MoveToFront(e)
+	}
+	return b
+}
+
+// has is get without counting as a use.
+func (x *Index) has(key conversationKey, seq wire.Seq, reloads uint64) bool {
+	x.cache.mu.Lock()
+	defer x.cache.mu.Unlock()
+	return x.find(key, seq, reloads) != nil
+}
+
+func (x *Index) find(key conversationKey, seq wire.Seq, reloads uint64) *list.Element {
+	if e := x.blocks[key][blockStart(seq)]; e != nil && e.Value.(*block).Upto >= seq && e.Value.(*block).reloads == reloads {
+		return e
 	}
 	return nil
 }
@@ -149,7 +209,7 @@ func (x *Index) put(key conversationKey, b *block, applied uint64) {
 	c := x.cache
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if applied < max(x.allChanged, *x.changed(key.id, b.From)) {
+	if applied < max(x.allChanged, *x.changed(key.id, b.From)) || b.standby && x.find(key, b.Upto, b.reloads) != nil {
 		return
 	}
 	if c.remove(x.blocks[key][b.From]); x.blocks[key] == nil {
@@ -157,8 +217,8 @@ func (x *Index) put(key conversationKey, b *block, applied uint64) {
 		c.bytes += conversationOverhead
 	}
 	b.owner, b.conversation = x, key
-	x.blocks[key][b.From] = c.blocks.PushFront(b)
+	x.blocks[key][b.From] = c.link(b)
 	for c.bytes += b.bytes(); c.bytes > c.limit; {
-		c.remove(c.blocks.Back())
+		c.remove(c.victim())
 	}
 }

@@ -46,6 +46,7 @@ type messageQuery struct {
 type remainder struct {
 	*state.Searchable
 	first  wire.Seq
+	began  wire.Seq // newest.Seq at the start of the scan
 	newest position // none of its messages is newer
 	hit    bool     // the scan has found a message in the conversation
 	cold   bool     // and a block that was not in memory
@@ -62,7 +63,7 @@ func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
 	if c.ID() == q.Start.Conversation {
 		r.Upto = min(r.Upto, q.Start.Seq)
 	}
-	return &remainder{Searchable: c, first: r.From, newest: position{until, c.ID(), r.Upto}}
+	return &remainder{Searchable: c, first: r.From, began: r.Upto, newest: position{until, c.ID(), r.Upto}}
 }
 
 func (r *remainder) empty() bool { return r.newest.Seq < r.first }
@@ -96,6 +97,9 @@ type scan struct {
 	work  time.Duration // that is left
 	cold  int           // conversations with a block that was not in memory
 
+	slow    bool // it has had to prefetch
+	standby bool // no search waits for what it loads
+
 	termTokens   []termGrams
 	senderTokens []token
 
@@ -126,6 +130,7 @@ func scanMessages(from source, q *messageQuery, conversations []*state.Searchabl
 			s.work += conversationWork
 		}
 	}
+	all := slices.Clone(left)
 	for len(left) > 0 && s.view.Failed() == nil {
 		r := left[0]
 		if s.work <= 0 || !s.page.wants(r.newest) {
@@ -142,7 +147,20 @@ func scanMessages(from source, q *messageQuery, conversations []*state.Searchabl
 			heap.Fix(&left, 0)
 		}
 	}
+	if s.slow {
+		s.index.WorkingSet.record(s.passed(all))
+	}
 	return s.page, nil
+}
+
+// passed returns the messages that the scan has got past.
+func (s *scan) passed(all remainders) (parts []searched) {
+	for _, r := range all {
+		if r.newest.Seq < r.began {
+			parts = append(parts, searched{conversationKey: conversationKey{s.app, r.ID()}, SeqRange: state.SeqRange{From: r.newest.Seq + 1, Upto: r.began}})
+		}
+	}
+	return parts
 }
 
 // searchBlock takes the newest block off a remainder.

@@ -1,9 +1,11 @@
 package search
 
 import (
+	"slices"
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/throttle"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -19,6 +21,7 @@ const (
 	slowOpen          = 100 * time.Microsecond
 
 	prefetchBlocks   = 32 // for each position
+	prefetchMessages = prefetchBlocks * blockMessages
 	deepPositions    = 32 // within one long conversation
 	maxPrefetchBytes = 32 << 20
 )
@@ -57,15 +60,29 @@ func (s *scan) prefetchWide(left remainders) {
 
 // prefetchDeep loads the next filters of one conversation.
 func (s *scan) prefetchDeep(r *remainder) {
-	const step = prefetchBlocks * blockMessages
 	positions := []position{r.newest}
-	for at := r.newest; len(positions) < deepPositions && at.Seq >= r.first+step; positions = append(positions, at) {
-		at.Seq -= step
+	for at := r.newest; len(positions) < deepPositions && at.Seq >= r.first+prefetchMessages; positions = append(positions, at) {
+		at.Seq -= prefetchMessages
 	}
 	s.work -= opaqueWork * time.Duration(s.prefetch(positions))
 }
 
+// Warm loads some filters that the working set names. It returns their size and the estimated work,
+// which is 0 when nothing was left.
+func (x *Index) Warm(st *state.State) (bytes int64, work time.Duration) {
+	app, positions := x.WorkingSet.nextPending(prefetchers)
+	s := &scan{source: source{state: st, index: x, reloads: st.Reloads(), app: app}, standby: true}
+	work = time.Duration(len(positions)) * filterWork
+	positions = slices.DeleteFunc(positions, func(at position) bool {
+		return x.has(conversationKey{app, at.Conversation}, at.Seq-min(at.Seq-1, prefetchMessages-blockMessages), s.reloads) &&
+			x.has(conversationKey{app, at.Conversation}, at.Seq-min(at.Seq-1, blockMessages), s.reloads)
+	})
+	bytes = s.prefetch(positions)
+	return bytes, work + time.Duration(len(positions))*conversationWork + throttle.Streaming(0, int(bytes))
+}
+
 func (s *scan) prefetch(positions []position) (bytes int64) {
+	s.slow = true
 	var read atomic.Int64
 	s.concurrently(len(positions), func(view *kernel.View, i int) {
 		if read.Load() < min(maxPrefetchBytes, s.index.cache.limit/2) {
@@ -88,7 +105,7 @@ func (s *scan) prefetchFrom(view *kernel.View, at position) (bytes int64) {
 	oldest := newest.From - min(newest.From-1, (prefetchBlocks-1)*blockMessages)
 	c.Filters(state.SeqRange{From: oldest, Upto: newest.From}, func(first wire.Seq, data []byte) {
 		if b := decodeBlock(first, data); b != nil && view.Failed() == nil {
-			b.reloads, bytes = s.reloads, bytes+b.bytes()
+			b.reloads, b.standby, bytes = s.reloads, s.standby, bytes+b.bytes()
 			s.index.put(conversationKey{s.app, at.Conversation}, b, view.Record().Applied)
 		}
 	})
