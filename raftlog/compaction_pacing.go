@@ -16,10 +16,12 @@ const (
 	// maxSlice is the most that one slice counts for. A longer one has waited for the disk.
 	maxSlice          = 4 * time.Millisecond
 	compactionThreads = 2
+	// maxRest keeps other bulk work from starving a compaction.
+	maxRest = 32 * time.Millisecond
 
 	// stateL0Depth is after how many flushes level 0 of the state store is compacted.
 	stateL0Depth = 12
-	// maxLag is the lag that ends the pacing, long before writes would stall.
+	// maxLag is the lag that ends the pacing, before writes would stall.
 	maxLag = 8
 	// recentFlushTime is for how long a flush counts as recent.
 	recentFlushTime = 10 * time.Second
@@ -27,10 +29,8 @@ const (
 	lagEvery = 100 * time.Millisecond
 )
 
-// sliceWork returns what a slice counts for. That is less the more compactions lag.
-func sliceWork(took time.Duration, lag int) time.Duration {
-	return compactionThreads * min(took, maxSlice) * time.Duration(maxLag-lag) / maxLag
-}
+// lessFor shortens a slice's work or its rest, the more compactions lag.
+func lessFor(lag int, d time.Duration) time.Duration { return d * time.Duration(maxLag-lag) / maxLag }
 
 // level0 describes level 0 of the state store.
 type level0 struct {
@@ -126,8 +126,9 @@ func (c *pacedCompaction) nextSlice() time.Time {
 	if c.begins = now; c.pacing.urgent() {
 		return now
 	}
-	if work := sliceWork(took, c.pacing.lag(now)); work > 0 {
-		c.begins = now.Add(c.pacing.reserve(work))
+	if lag := c.pacing.lag(now); lag < maxLag {
+		rest := c.pacing.reserve(lessFor(lag, compactionThreads*min(took, maxSlice)))
+		c.begins = now.Add(min(rest, lessFor(lag, maxRest)))
 	}
 	return c.begins
 }

@@ -62,7 +62,7 @@ func TestCompactionPacing(t *testing.T) {
 	}
 }
 
-// Both goroutines of a compaction rest at the same time, and count that rest once.
+// Both goroutines of a compaction rest at the same time, count that rest once, and do not wait for all other bulk work.
 func TestCompactionRestsAsAWhole(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		reserved := 0
@@ -75,7 +75,7 @@ func TestCompactionRestsAsAWhole(t *testing.T) {
 		go handle.MeasureCPU(pebble.CompactionGoroutinePrimary)
 		began := time.Now()
 		time.Sleep(time.Millisecond)
-		if handle.MeasureCPU(pebble.CompactionGoroutineSSTableSecondary); time.Since(began) != time.Second || reserved != 1 {
+		if handle.MeasureCPU(pebble.CompactionGoroutineSSTableSecondary); time.Since(began) != maxRest || reserved != 1 {
 			t.Errorf("it goes on after %v and %d rests", time.Since(began), reserved)
 		}
 	})
