@@ -169,18 +169,21 @@ func (c *creation) openCopy(ctx context.Context, from Source, before *Manifest) 
 }
 
 func (c *creation) shard(ctx context.Context, r io.Reader, s *Shard) error {
-	var rows []byte
+	var rows, entries []byte
 	for {
 		kind, content, err := readFrame(r)
 		switch {
 		case err != nil:
 		case kind == FrameEnd:
 			if !bytes.Equal(content, []byte{1}) {
-				c.m.Base, s.Entries = "", nil
+				c.m.Base, s.Entries, entries = "", nil, nil
 			}
-			return c.store(ctx, rows, &s.Rows)
+			return errors.Join(c.store(ctx, entries, &s.Entries), c.store(ctx, rows, &s.Rows))
 		case kind == FrameEntries:
-			err = c.store(ctx, content, &s.Entries)
+			if len(entries)+len(content) > chunkBytes {
+				entries, err = entries[:0], c.store(ctx, entries, &s.Entries)
+			}
+			entries = append(entries, content...)
 		default:
 			err = EachRow(content, func(key, value []byte) (err error) {
 				c.noteFile(key, value)
