@@ -2,10 +2,12 @@ package node
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -21,18 +23,18 @@ func (c *testCluster) besideChat(prefix string) string {
 	}
 }
 
-// What a slow search has read is in the memory of every replica, also of one that was down meanwhile,
-// and again after all have lost power.
+// What a slow search has read is in the memory of every replica: also of one that was down meanwhile,
+// after all have lost power, and of one that gets the shard by a move. An erasure clears the list of it.
 func TestSearchCacheOutlastsItsNode(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
-		const chats, filterBytes = 10, 400 // each has more than that in memory
+		const chats, blocks, filterBytes = 10, 13, 200 // a block takes more than that in memory
 		c.settle()
 		leader := c.leader("chat")
 		ann := c.dial("ann", leader, nil)
 		for i := range chats {
 			id := wire.ConversationID(c.besideChat(fmt.Sprint("chat", i, "-")))
 			sure(ann.Create(t.Context(), client.NewConversation{ID: id}))
-			for range state.SearchBlockMessages {
+			for range blocks * state.SearchBlockMessages {
 				mustSend(t, ann.Conversation(id), "green tea")
 			}
 		}
@@ -41,7 +43,7 @@ func TestSearchCacheOutlastsItsNode(t *testing.T) {
 		follower := c.other(leader, away)
 		c.stop(away)
 		time.Sleep(5 * time.Second)
-		warm := func(n *testNode) bool { return n.node.shards.SearchBytes() > chats*filterBytes }
+		warm := func(n *testNode) bool { return n.node.shards.SearchBytes() > chats*blocks*filterBytes }
 		if warm(follower) {
 			t.Fatal("filters are in memory before any search")
 		}
@@ -61,6 +63,20 @@ func TestSearchCacheOutlastsItsNode(t *testing.T) {
 		c.startAll()
 		for _, n := range c.nodes {
 			c.eventually(string(n.id)+" has them after a restart", func() bool { return warm(n) })
+		}
+
+		newcomer := c.newcomer(c.token())
+		home, _ := newcomer.node.table().Route(wire.SlotOf(testApp, "chat"))
+		c.wish(cluster.Wish{Do: cluster.Move, Node: away.id, To: newcomer.id}, home.Shard)
+		c.eventually("a new replica has them", func() bool { return warm(newcomer) })
+
+		c.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: "nobody"}, nil)
+		for _, n := range []*testNode{leader, follower, newcomer} {
+			c.crash(n)
+			c.start(n)
+			if c.awaitServing(n); n.node.shards.Get(home.Shard).Search.WorkingSet.Len() != 0 {
+				t.Errorf("%s has its working set after an erasure", n.id)
+			}
 		}
 	})
 }

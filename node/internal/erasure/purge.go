@@ -2,6 +2,7 @@ package erasure
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -45,7 +46,7 @@ func (p *Purger) Purge(ctx context.Context, sweeps []Sweep) (bool, error) {
 		// The first wait also lets the shard's other replicas catch up. They cannot do so from this log afterwards.
 		for range catchUpPolls {
 			if clock.Sleep(ctx, propose.RetryDelay) == nil && r.Raft.Applied() >= sweeps[i].Index {
-				return r.Raft.Forget(ctx, sweeps[i].Index)
+				return errors.Join(r.ClearWorkingSet(), r.Raft.Forget(ctx, sweeps[i].Index))
 			}
 		}
 		return fmt.Errorf("its replica of shard %d is behind", r.ID)

@@ -67,6 +67,7 @@ type Replica struct {
 	observer Observer
 	stores   *raftlog.Stores
 	stable   *raftlog.Group
+	saving   sync.Mutex // held while the search working set is saved
 	wall     clock.Wall
 	logger   *slog.Logger
 

@@ -1,6 +1,7 @@
 package replicas
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -16,7 +18,8 @@ import (
 const (
 	// workingSetKey names the search working set in a replica's stable store.
 	workingSetKey = "search working set"
-	// workingSetEvery is the least time between two saves of it, and the retry interval for a follower.
+	// workingSetEvery is the least time between two saves of it, and how often a replica that has one
+	// looks for new followers and installed snapshots.
 	workingSetEvery = 5 * time.Second
 	// minCacheRoom is below how many free bytes the search cache counts as full.
 	minCacheRoom = 4 << 20
@@ -42,6 +45,28 @@ func (r *Replica) restoreWorkingSet(ended []*Replica) error {
 	return nil
 }
 
+// saveWorkingSet writes the working set, unless the disk has it already.
+func (r *Replica) saveWorkingSet() error {
+	r.saving.Lock()
+	defer r.saving.Unlock()
+	all, _ := r.Search.WorkingSet.Since(0)
+	saved, err := r.stable.Get([]byte(workingSetKey))
+	if err == nil && !bytes.Equal(saved, all) {
+		err = r.stable.Set([]byte(workingSetKey), all)
+	}
+	if err != nil {
+		return fmt.Errorf("save the search working set of shard %d: %w", r.ID, err)
+	}
+	return nil
+}
+
+// ClearWorkingSet empties the search working set, also on the disk. It may name an app that was deleted
+// while the replica was away.
+func (r *Replica) ClearWorkingSet() error {
+	r.Search.WorkingSet.Clear(r.State.Record().Applied)
+	return r.saveWorkingSet()
+}
+
 // ServeWorkingSet answers [route.MethodWorkingSet], whose request is | shard | entries |.
 func (s *Set) ServeWorkingSet(body []byte) error {
 	in := bin.NewReader(body)
@@ -59,28 +84,35 @@ type searchWarmup struct {
 	replica *Replica
 	send    peer.Transport
 
-	sent     map[wire.NodeID]uint64 // the working set's clock, as far as each follower has it
+	// The state at the last load.
+	reloads, applied uint64
+	behind           bool // the searches of the working set
+
+	sent     map[raftnet.Server]uint64 // the working set's clock, as far as each follower has it
+	leads    bool                      // at the last call of replicate
 	nextSave time.Time
 	unsaved  bool
 }
 
 // RunSearchWarmup loads, saves and replicates a replica's search working set, until ctx is done.
 func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transport) {
-	w := &searchWarmup{set: s, replica: r, send: send, sent: map[wire.NodeID]uint64{}}
+	w := &searchWarmup{set: s, replica: r, send: send, reloads: r.State.Reloads(), sent: map[raftnet.Server]uint64{}}
 	defer func() {
 		w.nextSave = time.Time{}
 		w.save()
 	}()
 	w.load(ctx, true)
 	for {
-		var retry <-chan time.Time
-		if sent, saved := w.replicate(ctx), w.save(); !sent || !saved {
-			retry = time.After(workingSetEvery)
+		w.save()
+		w.replicate(ctx)
+		var again <-chan time.Time
+		if w.unsaved || r.Search.WorkingSet.Len() > 0 {
+			again = time.After(workingSetEvery)
 		}
 		select {
 		case <-r.Search.WorkingSet.Changed():
 		case <-r.wakeWarmup:
-		case <-retry:
+		case <-again:
 		case <-ctx.Done():
 			return
 		}
@@ -92,15 +124,21 @@ func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transpo
 // not paced, but only fills free room.
 func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r, cache := w.replica, w.set.filters
+	// A snapshot voids what was loaded, and a replica that was catching up may have lacked the filters.
+	reloads, applied := r.State.Reloads(), r.State.Record().Applied
+	if reloads != w.reloads || w.behind && applied > w.applied {
+		r.Search.WorkingSet.Reload()
+	}
+	w.reloads, w.applied, w.behind = reloads, applied, applied < r.Search.WorkingSet.Clock()
 	for left := cache.Limit() / 2; left > 0 && (!starting || cache.Room() >= minCacheRoom) && ctx.Err() == nil; {
 		select {
 		case w.set.warming <- struct{}{}:
 		case <-ctx.Done():
 			return
 		}
-		bytes, work := r.Search.Warm(r.State)
+		loaded, work := r.Search.Warm(r.State)
 		<-w.set.warming
-		if left -= max(bytes, minStepBytes); work == 0 {
+		if left -= max(loaded, minStepBytes); work == 0 {
 			return
 		}
 		if !starting {
@@ -110,43 +148,46 @@ func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r.Search.WorkingSet.DropPending()
 }
 
-// replicate sends a leader's news to its followers, and reports whether all have them.
-func (w *searchWarmup) replicate(ctx context.Context) (done bool) {
-	r := w.replica
-	if !r.Leads() || !cluster.KnowsLargeShards(w.set.opts.Meta.Table()) {
+// replicate sends a leader's news to its followers. One that fails gets them with the next call.
+// It does so once more after a leadership, whose successor may have joined only just.
+func (w *searchWarmup) replicate(ctx context.Context) {
+	r, led := w.replica, w.leads
+	if w.leads = r.Leads(); !w.leads && !led || r.Search.WorkingSet.Len() == 0 || !cluster.KnowsLargeShards(w.set.opts.Meta.Table()) {
 		clear(w.sent)
-		return true
+		return
 	}
-	members, err := r.Raft.Membership().Members()
-	done = err == nil
+	members, _ := r.Raft.Membership().Members() // it fails only if the replica is closing
+	sent := make(map[raftnet.Server]uint64, len(members))
 	for _, m := range members {
-		entries, clock := r.Search.WorkingSet.Since(w.sent[m.Node])
-		if m.Node == w.set.opts.Self.Node || entries == nil {
-			continue
+		if m.Node != w.set.opts.Self.Node {
+			sent[m.Server] = w.sendSince(ctx, m.Node, w.sent[m.Server])
 		}
-		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
-		_, err := w.send(ctx, m.Node, route.MethodWorkingSet, append(bin.AppendUvarint(nil, uint64(r.ID)), entries...))
-		if cancel(); err == nil {
-			w.sent[m.Node] = clock
-		}
-		done = done && err == nil
 	}
-	return done
+	w.sent = sent
 }
 
-// save writes the working set if it is time to, and reports whether the disk has its last change.
-func (w *searchWarmup) save() (done bool) {
+// sendSince sends a follower the entries after a value of the clock, and returns how far it has them now.
+func (w *searchWarmup) sendSince(ctx context.Context, to wire.NodeID, has uint64) uint64 {
+	entries, clock := w.replica.Search.WorkingSet.Since(has)
+	if entries == nil {
+		return clock
+	}
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	if _, err := w.send(ctx, to, route.MethodWorkingSet, append(bin.AppendUvarint(nil, uint64(w.replica.ID)), entries...)); err != nil {
+		return has
+	}
+	return clock
+}
+
+// save writes a changed working set if it is time to, and the disk has room.
+func (w *searchWarmup) save() {
 	r := w.replica
-	if w.unsaved = r.Search.WorkingSet.TakeUnsaved() || w.unsaved; !w.unsaved {
-		return true
+	if w.unsaved = r.Search.WorkingSet.TakeUnsaved() || w.unsaved; !w.unsaved || time.Now().Before(w.nextSave) || w.set.Full(r.ID) {
+		return
 	}
-	if time.Now().Before(w.nextSave) || w.set.Full(r.ID) {
-		return false
-	}
-	all, _ := r.Search.WorkingSet.Since(0)
-	if err := r.stable.Set([]byte(workingSetKey), all); err != nil {
-		r.logger.Warn("search working set not saved", "error", err)
+	if err := r.saveWorkingSet(); err != nil {
+		r.logger.Warn("the first searches after a restart may be slow", "error", err)
 	}
 	w.unsaved, w.nextSave = false, time.Now().Add(workingSetEvery)
-	return true
 }

@@ -4,6 +4,7 @@ import (
 	"container/heap"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -97,8 +98,8 @@ type scan struct {
 	work  time.Duration // that is left
 	cold  int           // conversations with a block that was not in memory
 
-	slow    bool // it has had to prefetch
-	standby bool // no search waits for what it loads
+	loaded  atomic.Int64 // stored filters that it has read
+	standby bool         // no search waits for them
 
 	termTokens   []termGrams
 	senderTokens []token
@@ -147,16 +148,16 @@ func scanMessages(from source, q *messageQuery, conversations []*state.Searchabl
 			heap.Fix(&left, 0)
 		}
 	}
-	if s.slow {
-		s.index.WorkingSet.record(s.passed(all))
+	if s.loaded.Load() >= slowFilters {
+		s.index.WorkingSet.record(s.passed(all), s.view.Record().Applied)
 	}
 	return s.page, nil
 }
 
-// passed returns the messages that the scan has got past.
+// passed returns the messages that the scan has got past, in the conversations that can have stored filters.
 func (s *scan) passed(all remainders) (parts []searched) {
 	for _, r := range all {
-		if r.newest.Seq < r.began {
+		if r.newest.Seq < r.began && r.began >= blockMessages {
 			parts = append(parts, searched{conversationKey: conversationKey{s.app, r.ID()}, SeqRange: state.SeqRange{From: r.newest.Seq + 1, Upto: r.began}})
 		}
 	}
@@ -207,6 +208,7 @@ func (s *scan) loadBlock(r *remainder, key conversationKey) *block {
 		return nil
 	}
 	b.reloads = s.reloads
+	s.loaded.Add(1)
 	s.index.put(key, b, s.view.Record().Applied)
 	return b
 }

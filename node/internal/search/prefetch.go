@@ -82,7 +82,6 @@ func (x *Index) Warm(st *state.State) (bytes int64, work time.Duration) {
 }
 
 func (s *scan) prefetch(positions []position) (bytes int64) {
-	s.slow = true
 	var read atomic.Int64
 	s.concurrently(len(positions), func(view *kernel.View, i int) {
 		if read.Load() < min(maxPrefetchBytes, s.index.cache.limit/2) {
@@ -106,6 +105,7 @@ func (s *scan) prefetchFrom(view *kernel.View, at position) (bytes int64) {
 	c.Filters(state.SeqRange{From: oldest, Upto: newest.From}, func(first wire.Seq, data []byte) {
 		if b := decodeBlock(first, data); b != nil && view.Failed() == nil {
 			b.reloads, b.standby, bytes = s.reloads, s.standby, bytes+b.bytes()
+			s.loaded.Add(1)
 			s.index.put(conversationKey{s.app, at.Conversation}, b, view.Record().Applied)
 		}
 	})

@@ -18,6 +18,9 @@ const (
 	// maxWorkingSet is how many conversations a working set keeps, the most recently searched.
 	maxWorkingSet = 4096
 
+	// slowFilters is how many stored filters a search must read to enter it.
+	slowFilters = 128
+
 	workingSetVersion = 1
 )
 
@@ -25,7 +28,7 @@ const (
 type searched struct {
 	conversationKey
 	state.SeqRange
-	order uint64 // a logical clock, which a new leader continues
+	order uint64 // a logical clock that is never behind the Raft index, so that a new leader continues it
 }
 
 // WorkingSet lists what a shard's slow searches have read from the disk. A leader sends it to its followers
@@ -37,6 +40,7 @@ type WorkingSet struct {
 	mu      sync.Mutex
 	entries map[conversationKey]searched
 	clock   uint64
+	cleared uint64 // the clock at the last Clear
 	unsaved bool
 	pending []searched // not loaded yet, the most recent last
 }
@@ -48,11 +52,25 @@ func newWorkingSet() *WorkingSet {
 // Changed is signalled when there may be something to load, to send or to save. One goroutine may receive from it.
 func (w *WorkingSet) Changed() <-chan struct{} { return w.changed }
 
-// record adds what a search has loaded here.
-func (w *WorkingSet) record(all []searched) {
+// Len returns the number of conversations.
+func (w *WorkingSet) Len() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.clock++
+	return len(w.entries)
+}
+
+// Clock returns the Raft index of the last search that it has, or a little more.
+func (w *WorkingSet) Clock() uint64 {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.clock
+}
+
+// record adds what a search has loaded here, at a Raft index.
+func (w *WorkingSet) record(all []searched, index uint64) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.clock = max(w.clock+1, index)
 	for _, s := range all {
 		if old, ok := w.entries[s.conversationKey]; ok { // a search takes several rounds
 			s.From, s.Upto = min(s.From, old.From), max(s.Upto, old.Upto)
@@ -150,7 +168,7 @@ func (w *WorkingSet) Merge(encoded []byte, slots wire.SlotRange) error {
 	defer w.mu.Unlock()
 	before := len(w.pending)
 	for _, s := range all {
-		if s.order > w.entries[s.conversationKey].order && slots.Contains(wire.SlotOf(s.app, string(s.id))) {
+		if s.order > max(w.entries[s.conversationKey].order, w.cleared) && slots.Contains(wire.SlotOf(s.app, string(s.id))) {
 			w.entries[s.conversationKey], w.pending = s, append(w.pending, s)
 		}
 		w.clock = max(w.clock, s.order)
@@ -178,6 +196,22 @@ func (w *WorkingSet) nextPending(n int) (app wire.AppID, positions []position) {
 		}
 	}
 	return app, positions
+}
+
+// Reload has all entries loaded again.
+func (w *WorkingSet) Reload() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.pending = w.sinceLocked(0)
+}
+
+// Clear removes all entries at a Raft index. Another replica cannot bring them back.
+func (w *WorkingSet) Clear(index uint64) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.clock = max(w.clock, index)
+	w.cleared, w.pending = w.clock, nil
+	clear(w.entries)
 }
 
 // DropPending gives up what has not been loaded.

@@ -17,9 +17,9 @@ func newSearchedWorld(t *testing.T) (w *world, blocks int) {
 	w = newWorld(t, 16<<20)
 	for i := range 4 * coldConversations {
 		w.create(wire.ConversationID(fmt.Sprint("c", i)))
-		n := 2
+		n := 2 * slowFilters / coldConversations
 		if i == 0 {
-			n = 2*prefetchBlocks + 3
+			n = 3*prefetchBlocks + 3
 		}
 		for range n * blockMessages {
 			w.say(w.ids[i], "green tea")
@@ -61,6 +61,20 @@ func TestFollowerLoadsWhatTheLeaderHasSearched(t *testing.T) {
 	}
 }
 
+func TestSmallSearchStaysOutOfTheWorkingSet(t *testing.T) {
+	w := newWorld(t, 1<<20)
+	for i := range 3 * coldConversations {
+		w.create(wire.ConversationID(fmt.Sprint("c", i)))
+		for range blockMessages + 1 {
+			w.say(w.ids[i], "green tea")
+		}
+	}
+	w.storeFilters()
+	if w.expect("milk", 0); w.index.WorkingSet.Len() != 0 {
+		t.Errorf("it has %d conversations", w.index.WorkingSet.Len())
+	}
+}
+
 func TestStandbyBlocksLeaveRoom(t *testing.T) {
 	size := (&block{filter: make(filter, 1000)}).bytes()
 	x := NewIndex(NewCache(100*size + 2*conversationOverhead))
@@ -90,7 +104,7 @@ func TestStandbyBlocksLeaveRoom(t *testing.T) {
 func TestWorkingSetEntries(t *testing.T) {
 	set := newWorkingSet()
 	add := func(app wire.AppID, id wire.ConversationID, from, upto wire.Seq) {
-		set.record([]searched{{conversationKey: conversationKey{app, id}, SeqRange: state.SeqRange{From: from, Upto: upto}}})
+		set.record([]searched{{conversationKey: conversationKey{app, id}, SeqRange: state.SeqRange{From: from, Upto: upto}}}, 0)
 	}
 	add("a", "one", 500, 900)
 	add("a", "gone", 1, 5)
@@ -111,6 +125,10 @@ func TestWorkingSetEntries(t *testing.T) {
 		t.Error("a damaged set, or one of a later version, is taken")
 	}
 
+	if heir.Clear(0); heir.Merge(entries, allSlots) != nil || heir.Len() != 0 {
+		t.Error("a cleared set takes old entries")
+	}
+
 	for i := range maxWorkingSet {
 		add("c", wire.ConversationID(fmt.Sprint(i)), 1, 5)
 	}
@@ -121,7 +139,7 @@ func TestWorkingSetEntries(t *testing.T) {
 
 func FuzzWorkingSet(f *testing.F) {
 	set := newWorkingSet()
-	set.record([]searched{{conversationKey: conversationKey{"a", "c"}, SeqRange: state.SeqRange{Upto: math.MaxUint64}}})
+	set.record([]searched{{conversationKey: conversationKey{"a", "c"}, SeqRange: state.SeqRange{Upto: math.MaxUint64}}}, 7)
 	seed, _ := set.Since(0)
 	f.Add(seed)
 	f.Fuzz(func(t *testing.T, data []byte) {
