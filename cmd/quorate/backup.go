@@ -210,7 +210,7 @@ type backupRestoreCmd struct {
 	Backup           string              `xor:"when" placeholder:"ID" help:"The backup to restore. Default: the newest."`
 	Until            time.Time           `xor:"when" placeholder:"TIME" help:"Restore the state at this time between two backups, such as 2027-01-05T14:30:00Z."`
 	OnlyApp          wire.AppID          `placeholder:"ID" help:"Restore only this app."`
-	OnlyConversation wire.ConversationID `placeholder:"ID" help:"Restore only this conversation, without its files. Its app may already exist."`
+	OnlyConversation wire.ConversationID `placeholder:"ID" help:"Restore only this conversation, with its files. Its app may already exist."`
 
 	AllowMissingShards bool `help:"Restore the backup even if it lacks shards."`
 }

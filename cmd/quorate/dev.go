@@ -103,7 +103,7 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	defer d.stop()
-	e.say("starting %d nodes in %s; this takes a few seconds", c.Nodes, c.Dir)
+	e.say("starting the cluster in %s; this takes a few seconds", c.Dir)
 	if err := d.start(layout.places); err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 // reads. So beyond a low rate they start in waves, and share those messages and wake-ups.
 const (
 	waveEvery = 50 * time.Millisecond
-	// So many sign-ins start at once: in a burst, and then each second.
+	// The rate limit, per second, of sign-ins that never wait for a wave.
 	loneBurst, loneRate = 32, 20
 	// A wave with fewer than minWave saves nothing, and may hold up a program that signs in one user
 	// after another. After one, there are none for wavePause.
@@ -37,7 +37,7 @@ func newWaves() *waves { return &waves{lone: rate.NewLimiter(loneRate, loneBurst
 // await returns when a sign-in may start.
 func (w *waves) await(ctx context.Context) {
 	if wait := w.join(time.Now()); wait > 0 {
-		_ = clock.Sleep(ctx, wait) // the queue notices the end
+		_ = clock.Sleep(ctx, wait) // the sign-in fails by itself if ctx is done
 	}
 }
 

@@ -125,7 +125,7 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 	if node.StorageFull {
 		e.problem("disks", node.ID, "its disk is full, so it accepts no new data", freeSpace)
 	} else if node.DiskFree < node.DiskSize/8 || node.Disk().Filling() {
-		e.warn("disks", node.ID, fmt.Sprintf("only %d MiB of its disk are free", node.DiskFree>>20), freeSpace)
+		e.warn("disks", node.ID, fmt.Sprintf("only %d MiB of its disk are free, which is %d%%", node.DiskFree>>20, 100*node.DiskFree/max(node.DiskSize, 1)), freeSpace)
 	}
 	if node.SlowDisk {
 		e.warn("disks", node.ID, "its disk has been much slower than the others, so it hands over its leaderships", "check the disk and its I/O limits")
