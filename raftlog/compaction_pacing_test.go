@@ -1,6 +1,7 @@
 package raftlog
 
 import (
+	"errors"
 	"io"
 	"testing"
 	"testing/synctest"
@@ -107,4 +108,30 @@ func TestSnapshotIsPacedOnABusyNode(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestOpenWaitsForNoCompaction(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mem := vfs.NewMem()
+		s := openStores(t, mem, Options{})
+		s.opened.Store(false)
+		for range stateL0Depth + 1 {
+			if err := errors.Join(s.state.Set([]byte{1}, []byte{1}, pebble.NoSync), s.state.Flush()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		s.compactions.pokeAll()
+		synctest.Wait()
+		if depth := s.state.Metrics().Levels[0].Sublevels; depth <= stateL0Depth {
+			t.Errorf("before the stores are open, level 0 was compacted to a depth of %d", depth)
+		}
+		closeStores(t, s)
+
+		s = openStores(t, mem, Options{})
+		defer closeStores(t, s)
+		synctest.Wait()
+		if depth := s.state.Metrics().Levels[0].Sublevels; depth != 0 {
+			t.Errorf("after they have opened, level 0 keeps a depth of %d", depth)
+		}
+	})
 }

@@ -92,7 +92,8 @@ func (s *Stores) commonOptions(fs vfs.FS, side *side, pace *pacing) *pebble.Opti
 		},
 	}
 	scheduler := s.compactions.join()
-	scheduler.paused, scheduler.pacing = side.space.paused, pace
+	// Pebble's Open waits for any compaction that has begun meanwhile, which takes seconds in a large store.
+	scheduler.paused, scheduler.pacing = func() bool { return !s.opened.Load() || side.space.paused() }, pace
 	o.Experimental.CompactionScheduler = scheduler
 	return o
 }

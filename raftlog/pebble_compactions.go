@@ -29,7 +29,7 @@ type compactor struct {
 	poke   chan struct{}          // cap 1: somebody may be allowed to start
 	stop   chan struct{}
 	done   sync.WaitGroup
-	paused func() bool // for lack of disk space; may be nil. Whoever ends the pause calls pokeAll
+	paused func() bool // while the stores open, or for lack of disk space; may be nil. Whoever ends the pause calls pokeAll
 	pacing *pacing     // nil: compactions run at full speed
 
 	running int  // guarded by shared.mu

@@ -38,6 +38,7 @@ type Stores struct {
 	cache              *blockCache
 	compactions        *compactions
 	pacer              *throttle.Limiter
+	opened             atomic.Bool // compactions may start
 
 	fate   *fate
 	watch  *watchdog
@@ -94,6 +95,8 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	s.FitCache()
 	s.logSide.watched.Store(true)
 	s.stateSide.watched.Store(true)
+	s.opened.Store(true)
+	s.compactions.pokeAll()
 	s.running.Go(s.run)
 	s.running.Go(func() { s.shared.syncer.run(s) })
 	return s, nil
