@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -127,6 +128,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	defer adjustHeadroom(ctx, math.MaxUint64)() // it often runs beside a node, and its own heap is small
 	return c.create(ctx, e, from)
 }
 

@@ -123,5 +123,5 @@ func (w *frameWriter) flush() error {
 	if err := w.stream.Send(w.frame); err != nil {
 		return err
 	}
-	return w.pace(throttle.Streaming(w.rows, len(w.frame)) * 3 / 2) // hashing and parity make it cost more than a snapshot
+	return w.pace(throttle.Streaming(w.rows, len(w.frame)) * 2) // hashing and parity make it cost more than a snapshot
 }

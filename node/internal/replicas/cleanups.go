@@ -11,7 +11,7 @@ const (
 	cleanupBudget = 500 * time.Microsecond
 	// pacedSweepWork is what a sweep of a backlog counts for as bulk work. Its last cleanup goes past the budget,
 	// old rows come from the disk, and it takes a Raft round.
-	pacedSweepWork = 5 * cleanupBudget
+	pacedSweepWork = 7 * cleanupBudget
 	// commandBudget is added for each other command since the last sweep, and is not paced. So cleanups
 	// keep up with any load, although the node's pacer would not let them.
 	commandBudget = 2 * kernel.CleanupWork
