@@ -104,7 +104,7 @@ func (n *Node) peerCalls() map[uint8]peer.Method {
 			return n.fanOut.ServeRecovery(ctx, from, body)
 		}},
 		route.MethodWorkingSet: {Handle: func(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
-			return nil, n.shards.ServeWorkingSet(body)
+			return n.shards.ServeWorkingSet(body)
 		}},
 		route.MethodIsThere: {Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 			return n.sessions.ServeProbe(ctx, body)

@@ -61,7 +61,7 @@ const (
 // MethodTunnel is a stream with one client of a keyless edge, from format level 19.
 const MethodTunnel uint8 = 50
 
-// MethodWorkingSet tells a follower what the slow searches of its leader have read. It needs format level 20.
+// MethodWorkingSet sends or fetches what the slow searches of a shard's leader have read. It needs format level 20.
 const MethodWorkingSet uint8 = 51
 
 const (

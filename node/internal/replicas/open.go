@@ -158,6 +158,7 @@ func (s *Set) raftOptions(r *Replica) shard.Options {
 	o.Clock, o.Fatal, o.Scrubs, o.Logger = s.opts.Wall, s.opts.Fatal, r.Scrubber, s.opts.Logger
 	o.LeaderChanged = func(l shard.Leadership) {
 		r.setLeader(l.Leads && l.Ready)
+		tasks.Signal(r.wakeWarmup)
 		tasks.Signal(s.leaderChanged)
 		if s.opts.LeaderChanged != nil {
 			s.opts.LeaderChanged(r.Life, l)

@@ -174,7 +174,6 @@ func (r *Replica) setLeader(leads bool) {
 	tasks.Signal(r.wakeTimers)
 	tasks.Signal(r.wakeRewinds)
 	tasks.Signal(r.wakeFilters)
-	tasks.Signal(r.wakeWarmup)
 }
 
 // access decides whether a user may follow a log, and from which position.

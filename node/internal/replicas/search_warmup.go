@@ -5,10 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/wire"
@@ -21,6 +23,8 @@ const (
 	// workingSetEvery is the least time between two saves of it, and how often a replica that has one
 	// looks for new followers and installed snapshots.
 	workingSetEvery = 5 * time.Second
+	// startingFor is how long a replica loads without pacing after it has opened, since it may lead at any moment.
+	startingFor = 10 * time.Second
 	// minCacheRoom is below how many free bytes the search cache counts as full.
 	minCacheRoom = 4 << 20
 	// minStepBytes is the least that a step of loading counts for, so that a load that finds nothing ends too.
@@ -67,15 +71,19 @@ func (r *Replica) ClearWorkingSet() error {
 	return r.saveWorkingSet()
 }
 
-// ServeWorkingSet answers [route.MethodWorkingSet], whose request is | shard | entries |.
-func (s *Set) ServeWorkingSet(body []byte) error {
+// ServeWorkingSet answers [route.MethodWorkingSet], whose request is | shard | entries |. One without entries asks for all.
+func (s *Set) ServeWorkingSet(body []byte) ([]byte, error) {
 	in := bin.NewReader(body)
 	id, entries := wire.ShardID(in.Uvarint()), in.Rest() //nolint:gosec // another number names no replica, or one without those slots
 	r := s.Get(id)
 	if in.Err() != nil || r == nil {
-		return wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
+		return nil, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
 	}
-	return r.Search.WorkingSet.Merge(entries, r.Slots)
+	if len(entries) > 0 {
+		return nil, r.Search.WorkingSet.Merge(entries, r.Slots)
+	}
+	all, _ := r.Search.WorkingSet.Since(0)
+	return all, nil
 }
 
 // searchWarmup keeps the search cache of a replica ready for when it leads.
@@ -89,7 +97,7 @@ type searchWarmup struct {
 	behind           bool // the searches of the working set
 
 	sent     map[raftnet.Server]uint64 // the working set's clock, as far as each follower has it
-	leads    bool                      // at the last call of replicate
+	fetched  bool
 	nextSave time.Time
 	unsaved  bool
 }
@@ -101,12 +109,13 @@ func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transpo
 		w.nextSave = time.Time{}
 		w.save()
 	}()
-	w.load(ctx, true)
-	for {
+	for opened := time.Now(); ; {
+		w.load(ctx, time.Since(opened) < startingFor)
 		w.save()
+		w.fetch(ctx)
 		w.replicate(ctx)
 		var again <-chan time.Time
-		if w.unsaved || r.Search.WorkingSet.Len() > 0 {
+		if !w.fetched || w.unsaved || r.Search.WorkingSet.Len() > 0 {
 			again = time.After(workingSetEvery)
 		}
 		select {
@@ -116,12 +125,10 @@ func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transpo
 		case <-ctx.Done():
 			return
 		}
-		w.load(ctx, false)
 	}
 }
 
-// load loads the pending filters, up to half of the cache. A replica that starts may lead at any moment, so it is
-// not paced, but only fills free room.
+// load loads the pending filters, up to half of the cache. A replica that is starting only fills free room.
 func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r, cache := w.replica, w.set.filters
 	// A snapshot voids what was loaded, and a replica that was catching up may have lacked the filters.
@@ -148,22 +155,43 @@ func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r.Search.WorkingSet.DropPending()
 }
 
+// fetch gets the leader's working set, once after the replica has opened.
+func (w *searchWarmup) fetch(ctx context.Context) {
+	r := w.replica
+	leader, _ := r.Leader()
+	w.fetched = w.fetched || leader == w.set.opts.Self.Node || !cluster.KnowsLargeShards(w.set.opts.Meta.Table())
+	if w.fetched || leader == "" {
+		return
+	}
+	if entries, err := w.call(ctx, leader, nil); err == nil {
+		w.fetched = true
+		if err := r.Search.WorkingSet.Merge(entries, r.Slots); err != nil {
+			r.logger.Warn("the first searches after a failover may be slow", "error", err)
+		}
+	}
+}
+
+func (w *searchWarmup) call(ctx context.Context, to wire.NodeID, entries []byte) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	return w.send(ctx, to, route.MethodWorkingSet, append(bin.AppendUvarint(nil, uint64(w.replica.ID)), entries...))
+}
+
 // replicate sends a leader's news to its followers. One that fails gets them with the next call.
-// It does so once more after a leadership, whose successor may have joined only just.
 func (w *searchWarmup) replicate(ctx context.Context) {
-	r, led := w.replica, w.leads
-	if w.leads = r.Leads(); !w.leads && !led || r.Search.WorkingSet.Len() == 0 || !cluster.KnowsLargeShards(w.set.opts.Meta.Table()) {
+	r := w.replica
+	if !r.Leads() || r.Search.WorkingSet.Len() == 0 || !cluster.KnowsLargeShards(w.set.opts.Meta.Table()) {
 		clear(w.sent)
 		return
 	}
 	members, _ := r.Raft.Membership().Members() // it fails only if the replica is closing
-	sent := make(map[raftnet.Server]uint64, len(members))
-	for _, m := range members {
-		if m.Node != w.set.opts.Self.Node {
-			sent[m.Server] = w.sendSince(ctx, m.Node, w.sent[m.Server])
-		}
+	members = slices.DeleteFunc(members, func(m raftnet.Member) bool { return m.Node == w.set.opts.Self.Node })
+	has := make([]uint64, len(members))
+	tasks.ForEach(len(members), len(members), func(i int) { has[i] = w.sendSince(ctx, members[i].Node, w.sent[members[i].Server]) })
+	clear(w.sent)
+	for i, m := range members {
+		w.sent[m.Server] = has[i]
 	}
-	w.sent = sent
 }
 
 // sendSince sends a follower the entries after a value of the clock, and returns how far it has them now.
@@ -172,9 +200,7 @@ func (w *searchWarmup) sendSince(ctx context.Context, to wire.NodeID, has uint64
 	if entries == nil {
 		return clock
 	}
-	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
-	defer cancel()
-	if _, err := w.send(ctx, to, route.MethodWorkingSet, append(bin.AppendUvarint(nil, uint64(w.replica.ID)), entries...)); err != nil {
+	if _, err := w.call(ctx, to, entries); err != nil {
 		return has
 	}
 	return clock
