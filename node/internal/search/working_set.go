@@ -170,8 +170,8 @@ func (w *WorkingSet) Merge(encoded []byte, slots wire.SlotRange) error {
 	for _, s := range all {
 		if s.order > max(w.entries[s.conversationKey].order, w.cleared) && slots.Contains(wire.SlotOf(s.app, string(s.id))) {
 			w.entries[s.conversationKey], w.pending = s, append(w.pending, s)
+			w.clock = max(w.clock, s.order) // another shard's Raft index may be far ahead
 		}
-		w.clock = max(w.clock, s.order)
 	}
 	if len(w.pending) > before {
 		w.changedLocked()

@@ -125,7 +125,10 @@ func TestWorkingSetEntries(t *testing.T) {
 		t.Error("a damaged set, or one of a later version, is taken")
 	}
 
-	if heir.Clear(0); heir.Merge(entries, allSlots) != nil || heir.Len() != 0 {
+	if other := newWorkingSet(); other.Merge(entries, wire.SlotRange{First: slot + 1, Last: slot + 1}) != nil || other.Clock() != 0 {
+		t.Errorf("another shard takes the clock %d", other.Clock())
+	}
+	if heir.Clear(5); heir.Merge(entries, allSlots) != nil || heir.Len() != 0 {
 		t.Error("a cleared set takes old entries")
 	}
 
