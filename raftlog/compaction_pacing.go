@@ -84,7 +84,7 @@ func (s *Stores) statePacing() *pacing {
 			case <-s.closing:
 				return true
 			default:
-				return !s.stateSide.watched.Load() || s.stateSide.space.awaited()
+				return s.stateSide.space.awaited()
 			}
 		},
 	}

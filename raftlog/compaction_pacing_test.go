@@ -114,7 +114,7 @@ func TestOpenWaitsForNoCompaction(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		mem := vfs.NewMem()
 		s := openStores(t, mem, Options{})
-		s.opened.Store(false)
+		s.stateSide.watched.Store(false)
 		for range stateL0Depth + 1 {
 			if err := errors.Join(s.state.Set([]byte{1}, []byte{1}, pebble.NoSync), s.state.Flush()); err != nil {
 				t.Fatal(err)

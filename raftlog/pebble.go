@@ -93,7 +93,7 @@ func (s *Stores) commonOptions(fs vfs.FS, side *side, pace *pacing) *pebble.Opti
 	}
 	scheduler := s.compactions.join()
 	// Pebble's Open waits for any compaction that has begun meanwhile, which takes seconds in a large store.
-	scheduler.paused, scheduler.pacing = func() bool { return !s.opened.Load() || side.space.paused() }, pace
+	scheduler.paused, scheduler.pacing = func() bool { return !side.watched.Load() || side.space.paused() }, pace
 	o.Experimental.CompactionScheduler = scheduler
 	return o
 }
@@ -107,7 +107,7 @@ type side struct {
 	errs    chan<- error // taken by Stores.run, outside of Pebble's locks
 	stall   stall
 	space   spaceGuard
-	watched atomic.Bool // Stores.run takes errs
+	watched atomic.Bool // the stores are open: Stores.run takes errs, and compactions may start
 	broken  atomic.Bool // Pebble has given up in the middle of something
 }
 

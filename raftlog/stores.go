@@ -38,7 +38,6 @@ type Stores struct {
 	cache              *blockCache
 	compactions        *compactions
 	pacer              *throttle.Limiter
-	opened             atomic.Bool // compactions may start
 
 	fate   *fate
 	watch  *watchdog
@@ -95,7 +94,6 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	s.FitCache()
 	s.logSide.watched.Store(true)
 	s.stateSide.watched.Store(true)
-	s.opened.Store(true)
 	s.compactions.pokeAll()
 	s.running.Go(s.run)
 	s.running.Go(func() { s.shared.syncer.run(s) })
