@@ -1,7 +1,6 @@
 package node
 
 import (
-	"fmt"
 	"net/http"
 	"testing"
 	"time"
@@ -12,17 +11,6 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// besideChat returns an id with a prefix, in the shard of the conversation "chat".
-func (c *testCluster) besideChat(prefix string) string {
-	table := c.nodes[0].node.table()
-	want, _ := table.Route(wire.SlotOf(testApp, "chat"))
-	for i := 0; ; i++ {
-		if r, _ := table.Route(wire.SlotOf(testApp, fmt.Sprint(prefix, i))); r.Shard == want.Shard {
-			return fmt.Sprint(prefix, i)
-		}
-	}
-}
-
 // What a slow search has read is in the memory of every replica: also of one that was down meanwhile,
 // after all have lost power, and of one that gets the shard by a move. An erasure clears the list of it.
 func TestSearchCacheOutlastsItsNode(t *testing.T) {
@@ -31,18 +19,20 @@ func TestSearchCacheOutlastsItsNode(t *testing.T) {
 		c.settle()
 		leader := c.leader("chat")
 		ann := c.dial("ann", leader, nil)
-		for i := range chats {
-			id := wire.ConversationID(c.besideChat(fmt.Sprint("chat", i, "-")))
+		name := "chat"
+		for range chats {
+			name = c.neighbour(name) // all are in one shard
+			id := wire.ConversationID(name)
 			sure(ann.Create(t.Context(), client.NewConversation{ID: id}))
 			for range blocks * state.SearchBlockMessages {
 				mustSend(t, ann.Conversation(id), "green tea")
 			}
 		}
-		time.Sleep(5 * time.Second)
+		time.Sleep(5 * time.Second) // virtual time, in which the leader stores the filters
 		away := c.other(leader)
 		follower := c.other(leader, away)
 		c.stop(away)
-		time.Sleep(5 * time.Second)
+		time.Sleep(5 * time.Second) // virtual time, in which its shards elect leaders
 		warm := func(n *testNode) bool { return n.node.shards.SearchBytes() > chats*blocks*filterBytes }
 		if warm(follower) {
 			t.Fatal("filters are in memory before any search")
@@ -55,7 +45,7 @@ func TestSearchCacheOutlastsItsNode(t *testing.T) {
 		c.awaitServing(away)
 		c.eventually("a node that was away has them", func() bool { return warm(away) })
 
-		time.Sleep(10 * time.Second)
+		time.Sleep(10 * time.Second) // virtual time, in which each replica saves its working set
 		for _, n := range c.nodes {
 			sure(0, n.node.stores.Flush()) // rows that come back from the Raft log are in memory anyway
 		}

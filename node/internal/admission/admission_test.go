@@ -60,7 +60,7 @@ func TestFrequentSignInsStartInWaves(t *testing.T) {
 		var all sync.WaitGroup
 		starts := make([]time.Time, 1000) // 200 a second
 		for i := range starts {
-			time.Sleep(5 * time.Millisecond)
+			time.Sleep(5 * time.Millisecond) // virtual time
 			all.Go(func() {
 				began := time.Now()
 				done, err := s.Admit(t.Context(), "app")
@@ -88,7 +88,7 @@ func TestWavesHardlySlowOneProgram(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			time.Sleep(each)
+			time.Sleep(each) // the sign-in, in virtual time
 			done()
 		}
 		if took := time.Since(began); took > signIns*each*11/10 {
