@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
 )
 
 // maxInFlight is how many entries one leader has in raft at once: one, and a
@@ -19,6 +20,7 @@ const maxInFlight = 2
 // proposer brings commands into the raft log: one goroutine packs them into
 // entries and proposes these, another tells the answers in the same order.
 type proposer struct {
+	shard       wire.ShardID
 	enter       func() (raftApplier, bool) // false while raft is being stopped
 	leave       func()                     // once for each enter, when raft has answered
 	refuse      func() error               // non-nil while this replica is not the leader
@@ -329,13 +331,26 @@ func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 	// These two are answered before raft writes the entry anywhere. Every other
 	// error, shutdown included, may come after.
 	if errors.Is(err, raft.ErrNotLeader) || errors.Is(err, raft.ErrLeadershipTransferInProgress) {
-		if refusal := p.refuse(); refusal != nil {
-			return nil, refusal
-		}
-		return nil, ErrOverloaded
+		return nil, p.rejection()
 	}
 	p.counters.uncertain.Add(1)
 	return nil, ErrUncertain
+}
+
+// rejection returns the error for an entry that raft has not accepted. One that has raced with the start of a
+// transfer is redirected like the commands queued behind it, which would otherwise overtake it.
+func (p *proposer) rejection() error {
+	p.mu.Lock()
+	held := p.mu.held > 0
+	p.mu.Unlock()
+	switch refusal := p.refuse(); {
+	case refusal != nil:
+		return refusal
+	case held:
+		return &NotLeaderError{Shard: p.shard}
+	default:
+		return ErrOverloaded
+	}
 }
 
 // watchTransfer notices a leader that refuses everything because of a transfer

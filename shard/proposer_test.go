@@ -233,6 +233,18 @@ func TestProposerTakesNoErrorForNotApplied(t *testing.T) {
 	}
 }
 
+func TestEntryThatRacesWithATransferIsRedirected(t *testing.T) {
+	withProposer(t, Options{}, func(t *testing.T, b *bench) {
+		b.send(t, 0, 1)
+		b.hold()
+		b.raft.answer(0, raft.ErrLeadershipTransferInProgress)
+		synctest.Wait()
+		if got := b.outcomes[0].Err; !errors.As(got, new(*NotLeaderError)) {
+			t.Errorf("got %v, want a redirect", got)
+		}
+	})
+}
+
 // TestProposerWithoutAnswers: the entry was applied before this process
 // started, or the state machine has stopped.
 func TestProposerWithoutAnswers(t *testing.T) {

@@ -92,6 +92,7 @@ func newReplica(place Place, stores Stores, machine Machine, transport raft.Tran
 		changed: make(chan struct{}, 1),
 	}
 	r.proposer.init(opts)
+	r.proposer.shard = place.Shard
 	r.proposer.enter = func() (raftApplier, bool) { return r.group.enter() }
 	r.proposer.leave = r.group.leave
 	r.proposer.refuse = r.refuse

@@ -12,7 +12,7 @@
 //     and the caller may repeat it with the same idempotency key. A leader's refusal, including
 //     a full queue, is returned at once.
 //   - Commands for one slot are forwarded in the order of their arrival, as long as the leader
-//     does not change.
+//     does not change. Those of one [Command.Sender] are also retried in that order.
 //   - Every request between nodes carries its shard and the epoch of the sender's slot map. The
 //     receiver refuses it if it does not hold the slot, or if its shard has since been split or merged.
 //   - A query carries its caller's timeout, and the replica stops working on it then.

@@ -213,9 +213,13 @@ type reply struct {
 
 // submit hands a command to a's router and returns where its outcome comes.
 func (w *trio) submit(text string, within time.Duration) <-chan reply {
+	return w.submitAs("", text, within)
+}
+
+func (w *trio) submitAs(sender wire.UserID, text string, within time.Duration) <-chan reply {
 	began := time.Now()
 	replies := make(chan reply, 2) // a second one would be an error
-	w.a.router.Submit(Command{Encoded: commandOf(text), Deadline: began.Add(within), Done: func(r kernel.Result, err error) {
+	w.a.router.Submit(Command{Sender: sender, Encoded: commandOf(text), Deadline: began.Add(within), Done: func(r kernel.Result, err error) {
 		replies <- reply{r, err, time.Since(began)}
 	}})
 	return replies

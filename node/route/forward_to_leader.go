@@ -71,6 +71,7 @@ type Router struct {
 	closed  atomic.Bool
 	pending atomic.Int64  // commands without an outcome
 	ended   chan struct{} // none may be left
+	lanes   lanes
 
 	admissions sync.Map // wire.ShardID to *admission
 	overloads  atomic.Uint64
@@ -115,6 +116,8 @@ type Command struct {
 	// Done is called once, from any goroutine, and must not block. The error
 	// is a *wire.Error.
 	Done func(kernel.Result, error)
+	// Sender is optional. Commands with the same Slot, Key and Sender keep their order when they are retried.
+	Sender wire.UserID
 }
 
 // Submit sends a command to its shard's leader and returns.
@@ -127,11 +130,14 @@ func (r *Router) Submit(c Command) {
 	if t.admission != nil {
 		t.admission.pending.Add(1)
 	}
-	if r.closed.Load() {
+	switch {
+	case r.closed.Load():
 		t.end(kernel.Result{}, wire.Errorf(wire.CodeClosed, "", "the node stops"))
-		return
+	case c.Sender != "":
+		r.lanes.submit(t)
+	default:
+		t.attempt("")
 	}
-	t.attempt("")
 }
 
 // Propose is Submit for a caller that waits.
@@ -167,6 +173,22 @@ type trip struct {
 	stale     bool        // it has met a shard that is split, merged or moved
 	pauses    int
 	redirects int
+
+	lane    *lane  // nil without a sender
+	arrival uint64 // its number in the lane
+	held    bool   // it has waited for the retry of another command
+}
+
+// start makes an attempt for the command's lane: at the lane's target, or at the likely leader without one.
+func (t *trip) start(to target) {
+	switch {
+	case t.held && (t.router.closed.Load() || time.Now().After(t.Deadline)):
+		t.end(kernel.Result{}, wire.Errorf(wire.CodeUnavailable, "", "outcome unknown, try again: no leader was reached in time"))
+	case to.node == "":
+		t.attempt("")
+	default:
+		t.send(to.route, to.node)
+	}
 }
 
 // attempt asks the node given, or the one that most likely leads.
@@ -180,6 +202,12 @@ func (t *trip) attempt(to wire.NodeID) {
 	if to == "" {
 		to = r.leader(route, t.pauses)
 	}
+	r.lanes.setTarget(t.lane, target{route, to})
+	t.send(route, to)
+}
+
+func (t *trip) send(route cluster.Route, to wire.NodeID) {
+	r := t.router
 	t.asked = to
 	if to == r.self {
 		replica := r.local(route.Shard)
@@ -238,6 +266,9 @@ func (t *trip) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
 // attemptSoon follows a redirect. Two nodes that name each other are asked in
 // turn with a pause, not in a loop on this goroutine's stack.
 func (t *trip) attemptSoon(to wire.NodeID) {
+	if t.router.lanes.requeue(t) {
+		return
+	}
 	t.pauses++
 	t.redirects++
 	redirect := backoff.Policy{First: time.Millisecond, Max: min(64*time.Millisecond, t.router.opts.MaxPause)}
@@ -251,6 +282,9 @@ func (o Options) retryDelay(n int) time.Duration {
 
 // again tries once more after a pause, unless there is no time left.
 func (t *trip) again(cause *wire.Error) {
+	if t.router.lanes.requeue(t) {
+		return
+	}
 	o := t.router.opts
 	pause := o.retryDelay(t.pauses)
 	if t.stale = t.stale || cause.Code == wire.CodeStaleRoute; t.stale { // that is over in a moment
@@ -278,12 +312,13 @@ func (r *Router) done() {
 func (t *trip) end(result kernel.Result, err *wire.Error) {
 	defer t.router.done()
 	now := time.Now()
+	defer t.router.lanes.remove(t, err == nil, now) // after Done, so that outcomes keep their order too
 	if !shard.IsBackground(t.Key) {
 		t.router.commands.Record(now.Sub(t.began))
 	}
 	t.router.opts.Tracer.Sent(t.Encoded, t.began, t.pauses, &result, err)
 	if a := t.admission; a != nil {
-		if err == nil && t.pauses == 0 { // the wait for an election is no queue
+		if err == nil && t.pauses == 0 && !t.held { // the wait for an election is no queue
 			a.complete(now, now.Sub(t.began))
 		}
 		a.pending.Add(-1)

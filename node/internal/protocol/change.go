@@ -8,8 +8,9 @@ import (
 
 // Change is an encoded command, ready to be proposed.
 type Change struct {
-	Op      string // names the request in errors
-	Root    string // the conversation or user it concerns, which is its key in the leader's fair queue
+	Op      string      // names the request in errors
+	Root    string      // the conversation or user it concerns, which is its key in the leader's fair queue
+	Actor   wire.UserID // empty for the back end
 	Slot    wire.Slot
 	Encoded []byte
 }
@@ -21,5 +22,5 @@ func Encode(op, root string, h kernel.Header, c kernel.Command) (Change, error) 
 	if err := state.CheckCommand(encoded); err != nil {
 		return Change{}, wire.Errorf(wire.CodeInvalid, op, "%v", err)
 	}
-	return Change{Op: op, Root: root, Slot: kernel.CommandSlot(h, c), Encoded: encoded}, nil
+	return Change{Op: op, Root: root, Actor: h.Actor, Slot: kernel.CommandSlot(h, c), Encoded: encoded}, nil
 }

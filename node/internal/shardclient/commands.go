@@ -23,7 +23,9 @@ func (c *Client) SubmitChange(app wire.AppID, change protocol.Change, done func(
 }
 
 func (c *Client) submit(key uint64, change protocol.Change, done func(kernel.Result, error)) {
-	c.opts.Router.Submit(route.Command{Slot: change.Slot, Key: key, Encoded: change.Encoded, Deadline: time.Now().Add(RequestTimeout), Done: done})
+	c.opts.Router.Submit(route.Command{
+		Slot: change.Slot, Key: key, Sender: change.Actor, Encoded: change.Encoded, Deadline: time.Now().Add(RequestTimeout), Done: done,
+	})
 }
 
 // Propose proposes an encoded command and waits. A refusal is in the result.

@@ -1,0 +1,143 @@
+package route
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
+
+// target is where an attempt goes.
+type target struct {
+	route cluster.Route
+	node  wire.NodeID
+}
+
+type laneKey struct {
+	slot   wire.Slot
+	key    uint64
+	sender wire.UserID
+}
+
+// lane has the pending commands of one sender to one conversation or user.
+//
+// They are pipelined to one target, which keeps their order. When one of them needs a retry, the lane is
+// held: it waits for the other attempts, and then retries its oldest command alone. The rest follow to the
+// target that has accepted it. Independent retries would shuffle them at every change of leader.
+type lane struct {
+	key      laneKey
+	target   target
+	arrivals uint64
+	active   int       // commands in an attempt or in a backoff
+	waiting  []*trip   // the others, oldest first
+	held     bool      // a command starts only when none is active
+	starting bool      // a goroutine is in [lanes.start]
+	heard    time.Time // of the last response, or of the first arrival
+}
+
+// lanes has the lanes with pending commands. The zero value is ready to use.
+type lanes struct {
+	mu    sync.Mutex // also guards each lane
+	byKey map[laneKey]*lane
+}
+
+// submit starts a command when the earlier ones of its lane allow it.
+func (ls *lanes) submit(t *trip) {
+	key := laneKey{t.Slot, t.Key, t.Sender}
+	ls.mu.Lock()
+	l := ls.byKey[key]
+	// An attempt has no timeout. A node that never responds must not block the sender for good.
+	if l == nil || t.began.Sub(l.heard) > t.Deadline.Sub(t.began) {
+		if ls.byKey == nil {
+			ls.byKey = map[laneKey]*lane{}
+		}
+		l = &lane{key: key, heard: t.began}
+		ls.byKey[key] = l
+	}
+	l.arrivals++
+	t.lane, t.arrival, t.held = l, l.arrivals, l.held
+	l.waiting = append(l.waiting, t)
+	ls.mu.Unlock()
+	ls.start(l)
+}
+
+func (l *lane) mayStart() bool { return len(l.waiting) > 0 && (!l.held || l.active == 0) }
+
+// start starts the waiting commands that may go. One goroutine does so at a time, which keeps their order.
+func (ls *lanes) start(l *lane) {
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	if l.starting {
+		return
+	}
+	for l.starting = true; l.mayStart(); {
+		t, to := l.waiting[0], l.target
+		if l.held {
+			to = target{}
+		}
+		l.waiting[0], l.waiting = nil, l.waiting[1:]
+		l.active++
+		ls.mu.Unlock()
+		t.start(to)
+		ls.mu.Lock()
+	}
+	l.starting = false
+}
+
+// setTarget records where the later commands of a lane follow. The lane may be nil.
+func (ls *lanes) setTarget(l *lane, to target) {
+	if l == nil {
+		return
+	}
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	l.target = to
+}
+
+// requeue holds the lane of a command that needs a retry, and takes the command back. It returns false if
+// it is the command's turn already, and the caller must retry it.
+func (ls *lanes) requeue(t *trip) bool {
+	l := t.lane
+	if l == nil {
+		return false
+	}
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	l.held, l.heard = true, time.Now()
+	i, _ := slices.BinarySearchFunc(l.waiting, t, func(a, b *trip) int { return cmp.Compare(a.arrival, b.arrival) })
+	if i == 0 && l.active == 1 {
+		return false
+	}
+	t.held = true
+	l.waiting = slices.Insert(l.waiting, i, t)
+	ls.deactivateLocked(l)
+	return true
+}
+
+// remove takes a command that has its outcome out of its lane.
+func (ls *lanes) remove(t *trip, accepted bool, now time.Time) {
+	l := t.lane
+	if l == nil {
+		return
+	}
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	l.heard = now
+	if accepted && l.active == 1 {
+		l.held = false
+	}
+	ls.deactivateLocked(l)
+}
+
+func (ls *lanes) deactivateLocked(l *lane) {
+	l.active--
+	switch {
+	case l.mayStart():
+		go ls.start(l) // not in the callback of a replica or the mux; [Router.Close] waits for the commands
+	case l.active == 0 && ls.byKey[l.key] == l:
+		delete(ls.byKey, l.key)
+	}
+}
