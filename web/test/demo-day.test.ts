@@ -6,6 +6,7 @@ import { browsers, type BrowserName } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
 import {
   photograph,
+  reloadPage,
   sendPicture,
   shows,
   stored,
@@ -223,7 +224,7 @@ function day(browserName: BrowserName): void {
     await click(cat, "Sign out");
     await second.getByText("You were signed out.").waitFor();
     expect(await second.content()).not.toContain("Stop calling");
-    await second.reload();
+    await reloadPage(second);
     await typeInto(second.getByLabel("Your name"), "cat");
     await click(second, "Sign in");
     await shows(second, stored).toEqual(["Stop calling"]);

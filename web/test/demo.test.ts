@@ -6,6 +6,7 @@ import { Cluster } from "./lib/cluster.js";
 import {
   photograph,
   pictures,
+  reloadPage,
   sendPicture,
   shows,
   stored,
@@ -148,7 +149,7 @@ describe.runIf(hasChromium)("the demo chat", () => {
     await openChat(tom, "jerry");
     await say(tom, "three");
     await shows(jerry, ".qr-preview").toEqual(["three", "tom: Photo"]);
-    await jerry.reload();
+    await reloadPage(jerry);
     await shows(jerry, stored).toEqual([...before, "one", "two"]);
     await shows(jerry, ".qr-badge").toEqual(["1"]);
   });

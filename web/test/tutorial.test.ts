@@ -20,7 +20,7 @@ import { createPushCertificate, startPushService } from "./lib/push-service.js";
 import { Reader } from "./lib/reader.js";
 import { post } from "./lib/server-api.js";
 import { until } from "./lib/until.js";
-import { shows, stored } from "./react/page.js";
+import { reloadPage, shows, stored } from "./react/page.js";
 
 // It takes a minute, so only "make tutorial" runs it.
 const runs = process.env.TUTORIAL && hasChromium && installed("openssl");
@@ -261,7 +261,7 @@ describe.runIf(runs)("the tutorial", () => {
     await setOffline(ann, true);
     await say(ann, "Written offline");
     await ann.getByText("Messages will be sent later").waitFor();
-    await ann.reload();
+    await reloadPage(ann);
     await setOffline(ann, false);
     await shows(bob, stored).toContain("Written offline");
   });

@@ -27,6 +27,8 @@ interface Mark {
 const traversalMillis = 2000;
 /** A layer that is still open this long after Back has refused to close, and counts again. */
 const closingMillis = 2000;
+/** No event reports that a navigation was declined or became a download. These show that the page is still in use. */
+const signsOfStaying = ["pointerdown", "click", "keydown", "pageshow"];
 
 /** A router that gets "popstate" after the kit would cancel a navigation that has started meanwhile. */
 const afterListeners = (action: () => void) => void setTimeout(action);
@@ -50,8 +52,12 @@ class BackStack {
   #changed = false;
   /** Set while the kit's own traversal is under way. */
   #traversal?: { timer: ReturnType<typeof setTimeout>; then?: () => void };
+  /** The browser is loading another page, which a traversal would cancel. */
+  #leaving = false;
 
   constructor() {
+    for (const type of signsOfStaying)
+      addEventListener(type, () => (this.#leaving = false), true);
     addEventListener("popstate", () => this.#onPopState());
   }
 
@@ -81,15 +87,13 @@ class BackStack {
   }
 
   #schedule(): void {
-    this.#cancel();
+    clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#reconcile());
-    // A traversal would cancel the navigation of a link that has closed its menu.
-    addEventListener("beforeunload", this.#cancel);
+    addEventListener("beforeunload", this.#onBeforeUnload);
   }
 
-  readonly #cancel = (): void => {
-    clearTimeout(this.#timer);
-    removeEventListener("beforeunload", this.#cancel);
+  readonly #onBeforeUnload = (): void => {
+    this.#leaving = true;
   };
 
   /** Returns the current entry's mark. It is remembered, because a router may replace the state. */
@@ -125,8 +129,9 @@ class BackStack {
   }
 
   #reconcile(): void {
-    this.#cancel();
-    if (this.#traversal) return;
+    if (this.#layers.length === 0)
+      removeEventListener("beforeunload", this.#onBeforeUnload);
+    if (this.#traversal || this.#leaving) return;
     const wanted = this.#active().length;
     const { depth, routed } = this.#current();
     if (depth > wanted) return this.#goBack(depth - wanted);
@@ -159,6 +164,7 @@ class BackStack {
     const from = this.#mark;
     this.#remember(readMark());
     const { url, depth, spent } = this.#mark;
+    if (!this.#traversal) this.#leaving = false; // the user's Back has cancelled any navigation
     if (this.#traversal) this.#endTraversal();
     else if (url === from.url) {
       const left = this.#active().slice(depth, from.depth).reverse();

@@ -1,7 +1,7 @@
 import { textOf, type Conversation } from "@quorate/client";
 import { expect, onTestFinished, test } from "vitest";
 import type { View } from "./app.js";
-import { shows, stored } from "./page.js";
+import { reloadPage, shows, stored } from "./page.js";
 import type { Stage } from "./stage.js";
 
 const history = async (talk: Conversation) =>
@@ -51,7 +51,7 @@ export function accountTests(stage: Stage): void {
       await expect
         .poll(() => page.evaluate((user) => window.countUnsent(user), user))
         .toBe(1);
-      await page.reload();
+      await reloadPage(page);
       await setOffline(false);
       if (wrong === "store") await render(bob, { database: user });
       else await render(ann, { options: await stage.options(bob.client.user) });
@@ -110,7 +110,7 @@ export function accountTests(stage: Stage): void {
     await expect
       .poll(() => page.evaluate((user) => window.countUnsent(user), user))
       .toBe(1);
-    await page.reload();
+    await reloadPage(page);
     await render(ann, {});
     await shows(page, ".qr-unsent .qr-text").toEqual(["Written offline"]);
     await setOffline(false);

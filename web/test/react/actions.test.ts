@@ -11,7 +11,14 @@ import {
 import type { Locator } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { hasChromium } from "../lib/browser.js";
-import { onScreen, photograph, shows, stored, violations } from "./page.js";
+import {
+  onScreen,
+  photograph,
+  reloadPage,
+  shows,
+  stored,
+  violations,
+} from "./page.js";
 import { Stage, fill, nth } from "./stage.js";
 
 describe.runIf(hasChromium)("actions on messages", () => {
@@ -72,7 +79,7 @@ describe.runIf(hasChromium)("actions on messages", () => {
     await page.keyboard.press("Escape");
     await open();
     expect(await field("Option 3").inputValue()).toBe("Green");
-    await page.reload();
+    await reloadPage(page);
     await stage.show(ann);
     await open();
     await button("Send poll").click();
@@ -326,7 +333,7 @@ describe.runIf(hasChromium)("actions on messages", () => {
       "Ann removed Di: Spam",
     ];
     await lines().toEqual(collapsed);
-    await page.reload();
+    await reloadPage(page);
     await stage.show(bob);
     await lines().toEqual(collapsed);
     await button("Show 5 earlier changes").click();
@@ -448,7 +455,7 @@ describe.runIf(hasChromium)("actions on messages", () => {
     const { timestampMillis } = await bob.send("Good night");
     const midnight = new Date(Number(timestampMillis)).setHours(24, 0, 0, 0);
     const { page } = stage;
-    onTestFinished(async () => void (await page.reload()));
+    onTestFinished(() => reloadPage(page));
     const setClock = (millis: number) =>
       page.evaluate((millis) => void (Date.now = () => millis), millis);
     await setClock(midnight - 200);

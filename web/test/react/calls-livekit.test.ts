@@ -7,7 +7,7 @@ import { hasChromium, launch } from "../lib/browser.js";
 import { Cluster } from "../lib/cluster.js";
 import { LiveKit, liveKitProgram } from "../lib/livekit.js";
 import { post } from "../lib/server-api.js";
-import { photograph, shows, violations } from "./page.js";
+import { photograph, reloadPage, shows, violations } from "./page.js";
 
 declare global {
   interface Window {
@@ -159,7 +159,7 @@ describe.runIf(hasChromium)("calls in the demo", () => {
       await tom.getByRole("img", { name: "Microphone off" }).waitFor();
       expect(await violations(tom)).toEqual([]);
 
-      await jerry.reload();
+      await reloadPage(jerry);
       await button(jerry, "Minimise the call").click();
       await hears(jerry);
       await devices(jerry).toEqual([]);

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import { hasChromium } from "../lib/browser.js";
 import { sample } from "../lib/photos.js";
 import { drawPicture, messagesOf, pick, warns } from "./media-page.js";
-import { shows } from "./page.js";
+import { reloadPage, shows } from "./page.js";
 import { Stage } from "./stage.js";
 
 describe.runIf(hasChromium)("what the user has written", () => {
@@ -99,7 +99,7 @@ describe.runIf(hasChromium)("what the user has written", () => {
     await expect.poll(() => warns(page)).toBe(false);
     await records(ann).toContain("later");
     await records(ann).not.toContain('"text":"four"');
-    await page.reload();
+    await reloadPage(page);
     await stage.show(ann);
     expect((await messagesOf(bob, 4)).map(textOf)).toEqual(texts);
   });

@@ -9,7 +9,14 @@ import {
 } from "@quorate/client";
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import { browsers, hasChromium } from "../lib/browser.js";
-import { photograph, shows, stored, typeInto, violations } from "./page.js";
+import {
+  photograph,
+  reloadPage,
+  shows,
+  stored,
+  typeInto,
+  violations,
+} from "./page.js";
 import { Stage } from "./stage.js";
 
 const history = async (of: Conversation) =>
@@ -52,7 +59,7 @@ function composerOf(stage: Stage) {
           ),
         )
         .toContain(text);
-    await stage.page.reload();
+    await reloadPage(stage.page);
     await stage.show(chat);
   };
   const look = async (name: string) => {

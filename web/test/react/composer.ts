@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import {
   photograph,
   pictures,
+  reloadPage,
   sendPicture,
   shows,
   stored,
@@ -77,7 +78,7 @@ export function composerTests(stage: Stage): void {
         page.evaluate((user) => window.countUnsent(user), ann.client.user),
       )
       .toBe(1);
-    await page.reload();
+    await reloadPage(page);
     await stage.show(ann);
     await page.locator(".qr-unsent img").waitFor();
     await shows(page, ".qr-banner").toEqual([

@@ -3,7 +3,7 @@ import type { Conversation } from "@quorate/client";
 import { describe, expect, test } from "vitest";
 import { hasChromium } from "../lib/browser.js";
 import type { Setup } from "./find-app.js";
-import { shows } from "./page.js";
+import { reloadPage, shows } from "./page.js";
 import { Stage } from "./stage.js";
 
 describe.runIf(hasChromium)("the Back button", () => {
@@ -103,7 +103,7 @@ describe.runIf(hasChromium)("the Back button", () => {
     ] as const) {
       const page = await arrive(ann, { owner });
       await openAll();
-      await page.reload();
+      await reloadPage(page);
       await stage.show(ann, { setup: { owner } });
       await open().toEqual([left, 0, 0]);
       await entries().toBe(left);
@@ -111,6 +111,44 @@ describe.runIf(hasChromium)("the Back button", () => {
       await open().toEqual([0, 0, 0]);
       await entries().toBe(0);
     }
+  });
+
+  test("layers that close while the page is leaving do not cancel its navigation", async () => {
+    const [ann, bob] = await stage.group();
+    const page = await arrive(ann, { owner: "kit" });
+    await openAll();
+    const { user } = bob.client;
+    const view = { user, options: await stage.options(user), conversation: "" };
+    const closed = page.waitForEvent(
+      "console",
+      (line) => line.text() === "closed",
+    );
+    await page.route("**/sign-in", async (route) => {
+      await closed;
+      await route.fulfill({
+        contentType: "text/html",
+        body: '<link rel="icon" href="data:,">',
+      });
+    });
+    await page.evaluate((view) => {
+      setTimeout(() => {
+        location.href = "/sign-in";
+        window.show(view); // another user, so everything closes
+        // The response waits, to give a traversal time to cancel it.
+        setTimeout(() => console.log("closed"), 1000);
+      });
+    }, view);
+    await expect.poll(() => page.url()).toBe(`${site}sign-in`);
+  });
+
+  test("the entries follow the layers again if the page has stayed", async () => {
+    const [ann] = await stage.group();
+    const page = await arrive(ann, { owner: "kit" });
+    await openAll();
+    await page.evaluate(() => dispatchEvent(new Event("beforeunload")));
+    await page.keyboard.press("Escape");
+    await open().toEqual([1, 1, 0]);
+    await entries().toBe(2);
   });
 
   test("an embedded widget leaves the history alone", async () => {

@@ -14,7 +14,7 @@ import {
   warns,
   type Picked,
 } from "./media-page.js";
-import { photograph, shows, violations } from "./page.js";
+import { photograph, reloadPage, shows, violations } from "./page.js";
 import { Stage, fill } from "./stage.js";
 
 const located = (file: Picked, orientation?: number): Picked => ({
@@ -280,13 +280,13 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     onTestFinished(() => setOffline(false));
     await setOffline(true);
     await expect.poll(() => warns(page)).toBe(false);
-    await page.reload();
+    await reloadPage(page);
     await stage.show(ann);
     await tray().getByRole("img", { name: "image.png" }).waitFor();
     await button("Send").click();
     await page.locator(".qr-unsent img").waitFor();
     await expect.poll(() => warns(page)).toBe(false);
-    await page.reload();
+    await reloadPage(page);
     await setOffline(false);
     await stage.show(ann);
     const files = filesOf((await messagesOf(bob, 1))[0]!);
@@ -325,7 +325,7 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     await attached().toEqual(["Voice message"]);
     await record();
     await photograph(page, "media-recording");
-    await page.reload();
+    await reloadPage(page);
     await stage.show(ann);
     await attached().toEqual(["Voice message", "Voice message"]);
     await button("Play").last().click();

@@ -11,6 +11,17 @@ export const stored = ".qr-message:not(.qr-unsent) .qr-text";
 export const shows = (page: Page, selector: string) =>
   expect.poll(() => page.locator(selector).allTextContents());
 
+/**
+ * Reloads from inside the page, which the kit learns of at once. It learns of `page.reload()` a few milliseconds
+ * late, and Chromium drops that reload if the kit removes the history entry of a closed dialog meanwhile.
+ */
+export async function reloadPage(page: Page): Promise<void> {
+  await Promise.all([
+    page.waitForEvent("load"),
+    page.evaluate(() => void setTimeout(() => location.reload())),
+  ]);
+}
+
 /** Replaces a field's text, key by key. In Firefox, Playwright's `fill` does not reach React. */
 export async function typeInto(field: Locator, text: string): Promise<void> {
   await field.selectText();

@@ -12,7 +12,7 @@ import {
 import { describe, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { hasChromium } from "../lib/browser.js";
-import { photograph, shows, stored, violations } from "./page.js";
+import { photograph, reloadPage, shows, stored, violations } from "./page.js";
 import { Stage } from "./stage.js";
 
 describe.runIf(hasChromium)("people and groups", () => {
@@ -330,7 +330,7 @@ describe.runIf(hasChromium)("people and groups", () => {
     await page.locator(".qr-conversation").waitFor({ state: "detached" });
     const { user } = bob.client;
     const options = await stage.options(user);
-    await page.reload();
+    await reloadPage(page);
     await page.evaluate((view) => window.show(view), {
       user,
       options,
@@ -392,7 +392,7 @@ describe.runIf(hasChromium)("people and groups", () => {
       policy: { join: Join.ANYONE, past: true },
     });
     await chess.send("Welcome");
-    await page.reload();
+    await reloadPage(page);
     await page.evaluate((view) => window.show(view), {
       user,
       options: await stage.options(user),
