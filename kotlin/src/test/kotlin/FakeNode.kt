@@ -43,7 +43,7 @@ internal suspend fun assertCode(code: Code, block: suspend () -> Unit): QuorateE
     return error as QuorateException
 }
 
-/** A node that a test scripts, for the faults that a real cluster cannot produce on demand. A token is its user's name. */
+/** A node that a test scripts, for the faults that a real cluster cannot produce on demand. A token is a JWT or its user's name. */
 internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
     val hellos = CopyOnWriteArrayList<Hello>()
     private val requests = Channel<Request>(Channel.UNLIMITED)
@@ -107,7 +107,8 @@ internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
                 frame.hasHello() -> {
                     socket = webSocket
                     hellos += frame.hello
-                    val welcome = Welcome.newBuilder().setChats(true).setUser(frame.hello.token).setMaxInFlight(64).setHeartbeatMillis(600_000)
+                    val user = subjectOf(frame.hello.token) ?: frame.hello.token
+                    val welcome = Welcome.newBuilder().setChats(true).setUser(user).setMaxInFlight(64).setHeartbeatMillis(600_000)
                     write { setWelcome(welcome.setLogin(7).setServerMillis(now()).setExpiresMillis(expiresMillis)) }
                 }
                 frame.request.hasCloseSession() -> write(webSocket) { setResponse(Response.newBuilder().setId(frame.request.id)) }

@@ -59,7 +59,7 @@ class StoreTest {
         fun damage(key: String) = File(folder.root, "$key.record").writeText("damaged")
         for (key in ownerKeys) {
             damage(key)
-            assertCode(Code.INVALID) { client(store, user = "eve").outbox.flush() }
+            assertCode(Code.INVALID) { client(store, user = "eve") { "eve" }.outbox.flush() }
             val client = client(store)
             assertEquals("kept", next().sendMessage.text)
             assertTrue("$key.record is damaged" in client.events.filterIsInstance<Event.Failed>().first().error.message)
