@@ -83,7 +83,7 @@ func numbered(prefix string, count int) (texts []string) {
 }
 
 // backlog sends more at once than the cluster remembers idempotency keys, to a reader who falls
-// further behind than its client buffers. Concurrent sends keep their order only while the leader stays.
+// further behind than its client buffers. Concurrent sends keep their order only while no node fails.
 func backlog(t *testing.T, a *actor) step {
 	a.do(t, command{Op: "follow"})
 	texts := numbered("text", 700)
