@@ -176,13 +176,15 @@ type trip struct {
 
 	lane    *lane  // nil without a sender
 	arrival uint64 // its number in the lane
-	held    bool   // it has waited for the retry of another command
+	held    bool   // it has waited in a held lane
 }
+
+func (t *trip) expired() bool { return !time.Now().Before(t.Deadline) }
 
 // start makes an attempt for the command's lane: at the lane's target, or at the likely leader without one.
 func (t *trip) start(to target) {
 	switch {
-	case t.held && (t.router.closed.Load() || time.Now().After(t.Deadline)):
+	case t.held && (t.router.closed.Load() || t.expired()):
 		t.end(kernel.Result{}, wire.Errorf(wire.CodeUnavailable, "", "outcome unknown, try again: no leader was reached in time"))
 	case to.node == "":
 		t.attempt("")

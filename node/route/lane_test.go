@@ -54,6 +54,8 @@ func TestLaneWaitsForAnElectionWithOneCommand(t *testing.T) {
 func TestLaneKeepsOrderWhenRefusalsComeLateAndReversed(t *testing.T) {
 	inTrio(t, func(t *testing.T, w *trio) {
 		w.lead("b")
+		<-w.submitAs("ann", "accepted", time.Second)
+		synctest.Wait()
 		w.b.set(func() { w.b.holding = true })
 		replies := w.pipeline("tom", 0, 10)
 		time.Sleep(10 * time.Millisecond)
@@ -67,6 +69,18 @@ func TestLaneKeepsOrderWhenRefusalsComeLateAndReversed(t *testing.T) {
 			time.Sleep(100 * time.Millisecond)
 			done(shard.Outcome{Err: shard.ErrUncertain})
 		}
+		w.wantInOrder(replies)
+	})
+}
+
+func TestLaneDoesNotPipelineToACandidate(t *testing.T) {
+	inTrio(t, func(_ *testing.T, w *trio) {
+		w.a.set(func() { w.a.leader = "b" })
+		replies := w.pipeline("tom", 0, 1)
+		time.Sleep(500 * time.Microsecond)
+		replies = append(replies, w.pipeline("tom", 1, 2)...)
+		time.Sleep(750 * time.Microsecond) // b has refused the first, and would get the second next
+		w.lead("b")
 		w.wantInOrder(replies)
 	})
 }
@@ -108,7 +122,9 @@ func TestSilentNodeBlocksOnlyItsLaneAndNotForGood(t *testing.T) {
 		time.Sleep(10 * time.Millisecond)
 		w.lead("a")
 		w.submitAs("ann", "at once", time.Second)
-		time.Sleep(time.Second)
+		if r := <-w.submitAs("tom", "behind it", time.Second); wire.CodeOf(r.err) != wire.CodeUnavailable || r.after != time.Second {
+			t.Errorf("a command behind it: %v after %v", r.err, r.after)
+		}
 		w.submitAs("tom", "after the timeout", time.Second)
 		if got := w.a.taken(); !slices.Equal(got, []string{"at once", "after the timeout"}) {
 			t.Errorf("the new leader has %q", got)
