@@ -118,7 +118,7 @@ final class StoreTests: XCTestCase {
     try await queue(["private"])
     for isDamaged in [false, true] {
       if isDamaged { try damage("owner") }
-      let stranger = try node.client(as: "jerry", store: store)
+      let stranger = try node.client(as: "jerry", store: store) { $0.user = "jerry" }
       try await stranger.states.reach { if case .ended(let error) = $0 { error.code == .invalid } else { false } }
       await stranger.close()
       expectEqual(stranger.outbox.unsent, [])
@@ -150,7 +150,7 @@ final class StoreTests: XCTestCase {
   }
 
   func testFailedSendLeavesNoRecord() async throws {
-    let client = try node.client(store: FlakyStore(inner: store, failing: Locked(.write)))
+    let client = try node.client(store: FlakyStore(inner: store, failing: Locked(.write))) { $0.user = "tom" }
     let outcome = await Task { try await client.outbox.send("a", to: "c") }.result
     XCTAssertThrowsError(try outcome.get())
     await client.close()

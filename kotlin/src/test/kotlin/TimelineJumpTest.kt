@@ -24,6 +24,9 @@ class TimelineJumpTest {
     private var stored = 1L..20L
     private var offset = 20L
 
+    /** What was logged during the test. A new subscription gets what it has missed. */
+    private val batches = ArrayList<LogBatch>()
+
     private fun message(seq: Long) = Message.newBuilder().setId("m$seq").setSeq(seq).setOffset(seq).build()
 
     private fun FakeNode.respond(request: Request) {
@@ -33,6 +36,7 @@ class TimelineJumpTest {
         val page = MessagePage.newBuilder().addAllMessages(found.map(::message)).setLastOffset(offset)
         all.getOrNull(query.limit)?.let { page.setMore(request.hasHistory()).setNextSeq(it) }
         if (request.hasSubscribe()) request.subscribed() else request.answer { setMessages(page) }
+        for (position in request.subscribe.positionsList) push { addAllLogs(batches.filter { it.upto > position.after }) }
     }
 
     /** Responds to every request while the test runs. It returns when the timeline follows the log. */
@@ -46,7 +50,8 @@ class TimelineJumpTest {
 
     private fun FakeNode.log(entry: LogEntry.Builder.() -> Unit) = push {
         val batch = LogBatch.newBuilder().setLog(logRef("c")).setAfter(offset).setUpto(++offset)
-        addLogs(batch.addEntries(LogEntry.newBuilder().setOffset(offset).apply(entry)))
+        batches += batch.addEntries(LogEntry.newBuilder().setOffset(offset).apply(entry)).build()
+        addLogs(batches.last())
     }
 
     private suspend fun Timeline.shows(seqs: IntRange, moreNewer: Boolean) {
