@@ -52,7 +52,7 @@ class BackStack {
   #changed = false;
   /** Set while the kit's own traversal is under way. */
   #traversal?: { timer: ReturnType<typeof setTimeout>; then?: () => void };
-  /** The browser is loading another page, which a traversal would cancel. */
+  /** The browser is loading another page, which a traversal would cancel. The user's next input overrides that. */
   #leaving = false;
 
   constructor() {
@@ -131,9 +131,10 @@ class BackStack {
   #reconcile(): void {
     if (this.#layers.length === 0)
       removeEventListener("beforeunload", this.#onBeforeUnload);
-    if (this.#traversal || this.#leaving) return;
+    if (this.#traversal) return;
     const wanted = this.#active().length;
     const { depth, routed } = this.#current();
+    if (depth > wanted && this.#leaving) return;
     if (depth > wanted) return this.#goBack(depth - wanted);
     if (!this.#changed) return;
     this.#changed = false;
