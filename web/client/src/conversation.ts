@@ -63,7 +63,7 @@ export class Conversation {
     return this.call("getConversation", {}, options);
   }
 
-  /** Sends a message. Those that are started in a row are stored in that order: there is no need to wait for each. */
+  /** Sends a message. Those that are started in a row are stored in that order, unless a failure or overload intervenes. An `Outbox` always keeps it. */
   async send(draft: string | Draft, options?: CallOptions): Promise<Sent> {
     return this.call("sendMessage", draftOf(draft, "sendMessage"), options);
   }
