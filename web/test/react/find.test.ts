@@ -508,6 +508,11 @@ describe.runIf(hasChromium)("finding", () => {
         conversation: "",
         setup: { owner: "kit" as const, broken: [name as "ChatRow"] },
       });
+    const retryAll = () =>
+      button("Retry").evaluateAll((all: HTMLElement[]) => {
+        for (const one of all) one.click();
+        return all.length;
+      });
     for (const [name, selector] of Object.entries(parts)) {
       await breakOnly(name);
       await shows(page, ".qr-failure span").toEqual([
@@ -517,7 +522,9 @@ describe.runIf(hasChromium)("finding", () => {
         await shows(page, other).toHaveLength(other === selector ? 0 : 1);
       await shows(page, stored).toEqual(["Hello"]);
       await breakOnly("Markdown");
-      await button("Retry").click();
+      // A row also recovers by itself when its chat changes, as by being read. Its button is then gone.
+      if (name === "ChatRow") await expect.poll(retryAll).toBe(0);
+      else await button("Retry").click();
       await shows(page, selector).toHaveLength(1);
     }
     await breakOnly("SearchResults");
