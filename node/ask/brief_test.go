@@ -33,7 +33,9 @@ func TestWaitingObjects(t *testing.T) {
 
 // TestNoRoomForAnIndex: who searches a class that is too large for the nodes' memory is told so,
 // not to name a column.
-func TestNoRoomForAnIndex(t *testing.T) {
+func TestNoRoomForAnIndex(t *testing.T) { virtual.Test(t, testNoRoomForAnIndex) }
+
+func testNoRoomForAnIndex(t *testing.T) {
 	w := newWorld(t)
 	manyObjects(t, "Many", 10, w.st)
 	for room, want := range map[uint64]string{0: "have memory to index", 1 << 20: ""} {
@@ -58,7 +60,9 @@ func TestNoRoomForAnIndex(t *testing.T) {
 
 // TestSearchAwaitsItsIndex: a search of conversations that takes too long without an index has its
 // answer from the one that it has begun.
-func TestSearchAwaitsItsIndex(t *testing.T) {
+func TestSearchAwaitsItsIndex(t *testing.T) { virtual.Test(t, testSearchAwaitsItsIndex) }
+
+func testSearchAwaitsItsIndex(t *testing.T) {
 	w := newWorld(t)
 	w.pair()
 	w.x = columns.New(w.st.State, columns.NewRoom(1<<20))

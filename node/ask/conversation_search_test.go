@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -37,7 +38,9 @@ func found(m *Matches) string {
 	return strings.Join(ids, " ")
 }
 
-func TestLM028_Find(t *testing.T) {
+func TestLM028_Find(t *testing.T) { virtual.Test(t, testFind) }
+
+func testFind(t *testing.T) {
 	w := newWorld(t)
 	w.library()
 	all := []wire.ConversationID{"tea", "milk", "rum", "pub", "news", "gone", "none"}
@@ -71,7 +74,9 @@ func TestLM028_Find(t *testing.T) {
 
 // TestFindByColumns: with the index of columns a search finds the same, and does
 // not look at all.
-func TestFindByColumns(t *testing.T) {
+func TestFindByColumns(t *testing.T) { virtual.Test(t, testFindByColumns) }
+
+func testFindByColumns(t *testing.T) {
 	w := newWorld(t)
 	w.library()
 	for i := range 300 {
@@ -124,7 +129,9 @@ func TestFindByColumns(t *testing.T) {
 }
 
 // TestPagesByColumns: each page begins where the last one ended, also in the index.
-func TestPagesByColumns(t *testing.T) {
+func TestPagesByColumns(t *testing.T) { virtual.Test(t, testPagesByColumns) }
+
+func testPagesByColumns(t *testing.T) {
 	w := newWorld(t)
 	for i := range 200 {
 		w.same("ann", &state.CreateConversation{ID: wire.ConversationID(fmt.Sprint("c", i)), Preset: state.PresetBasic})
@@ -163,7 +170,9 @@ func TestPagesByColumns(t *testing.T) {
 
 // TestFindPlaces: of who wants a page that lies far, only what the order is by is
 // told.
-func TestFindPlaces(t *testing.T) {
+func TestFindPlaces(t *testing.T) { virtual.Test(t, testFindPlaces) }
+
+func testFindPlaces(t *testing.T) {
 	w := newWorld(t)
 	w.library()
 	a := w.mustAsk("ann", &Request{Find: &Find{All: true, Limit: 2, Sort: "name", Places: true, Last: true}})
@@ -180,7 +189,9 @@ func TestFindPlaces(t *testing.T) {
 
 // TestLM029_Documents: without members on request, and with the last message only
 // where the asker may see it.
-func TestLM029_Documents(t *testing.T) {
+func TestLM029_Documents(t *testing.T) { virtual.Test(t, testDocuments) }
+
+func testDocuments(t *testing.T) {
 	w := newWorld(t)
 	w.library()
 	a := w.mustAsk("ann", &Request{Find: &Find{Of: []wire.ConversationID{"tea", "rum", "news"}, Limit: 10, Last: true, Compact: true}})
@@ -204,7 +215,9 @@ func TestLM029_Documents(t *testing.T) {
 
 // TestLM032_WhoIsQuietIsForMembers: nobody else is told who gets no pushes of a
 // conversation, and finds none by it; nor is he shown its last message.
-func TestLM032_WhoIsQuietIsForMembers(t *testing.T) {
+func TestLM032_WhoIsQuietIsForMembers(t *testing.T) { virtual.Test(t, testWhoIsQuietIsForMembers) }
+
+func testWhoIsQuietIsForMembers(t *testing.T) {
 	w := newWorld(t)
 	w.library()
 	w.do("ben", &state.Quiet{Conversation: "tea", Users: []wire.UserID{"ben"}})

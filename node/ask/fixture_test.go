@@ -12,6 +12,7 @@ import (
 )
 
 // world is a real state that a test changes and asks.
+// Searches have a time limit, so their tests run in virtual time, where a busy machine does not reach it.
 type world struct {
 	t   testing.TB
 	st  *statetest.State

@@ -24,6 +24,7 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/shard/state/statetest"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -241,48 +242,54 @@ func after(tb testing.TB, q Objects, o *Object) Objects {
 // QUORATE_INDEX_SEEDS says how many seeds are tried.
 func TestIndexedEqualsScan(t *testing.T) {
 	seeds, _ := strconv.Atoi(os.Getenv("QUORATE_INDEX_SEEDS"))
-	all := append([]string{"score", "mixed.k", "createdAt", "updatedAt", "objectId"}, randomColumns...)
 	for seed := range uint64(max(seeds, 1)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			r := rand.New(rand.NewPCG(seed, 1))
-			s := newIndexedShard(t, 1<<30)
-			for range randomObjects {
+			virtual.Test(t, func(t *testing.T) { testIndexedEqualsScan(t, seed) })
+		})
+	}
+}
+
+func testIndexedEqualsScan(t *testing.T, seed uint64) {
+	all := append([]string{"score", "mixed.k", "createdAt", "updatedAt", "objectId"}, randomColumns...)
+	r := rand.New(rand.NewPCG(seed, 1))
+	s := newIndexedShard(t, 1<<30)
+	for range randomObjects {
+		s.writeAtRandom(r)
+	}
+	found := 0
+	for round := range all {
+		// A few columns at a time, so that searches meet indexes that have seen writes.
+		names := []string{all[round%len(all)], all[round%len(all)], pick(r, all)}
+		s.index.Lead(false)
+		s.index.Lead(true)
+		var searches []Objects
+		for range 16 {
+			q := randomSearch(r, names)
+			searches = append(searches, q)
+			q.Prepare = true // builds its indexes
+			s.find(q, s.index)
+			for range 3 {
 				s.writeAtRandom(r)
 			}
-			found := 0
-			for round := range all {
-				// A few columns at a time, so that searches meet indexes that have seen writes.
-				names := []string{all[round%len(all)], all[round%len(all)], pick(r, all)}
-				s.index.Lead(false)
-				s.index.Lead(true)
-				var searches []Objects
-				for range 16 {
-					q := randomSearch(r, names)
-					searches = append(searches, q)
-					q.Prepare = true // builds its indexes
-					s.find(q, s.index)
-					for range 3 {
-						s.writeAtRandom(r)
-					}
-				}
-				for _, q := range searches {
-					page := s.check(q)
-					found += min(page.Count+len(page.Objects), 1)
-					if len(page.Objects) > 0 && r.IntN(2) == 0 {
-						s.check(after(t, q, &page.Objects[r.IntN(len(page.Objects))]))
-					}
-				}
+		}
+		for _, q := range searches {
+			page := s.check(q)
+			found += min(page.Count+len(page.Objects), 1)
+			if len(page.Objects) > 0 && r.IntN(2) == 0 {
+				s.check(after(t, q, &page.Objects[r.IntN(len(page.Objects))]))
 			}
-			if found < 8*len(all) {
-				t.Errorf("only %d searches found anything", found)
-			}
-		})
+		}
+	}
+	if found < 8*len(all) {
+		t.Errorf("only %d searches found anything", found)
 	}
 }
 
 // TestIndexUnderWrites: columns and indexes that are built while objects are written miss no write,
 // and neither do those that nobody searches for a while.
-func TestIndexUnderWrites(t *testing.T) {
+func TestIndexUnderWrites(t *testing.T) { virtual.Test(t, testIndexUnderWrites) }
+
+func testIndexUnderWrites(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	s := newIndexedShard(t, 1<<30)
 	for range randomObjects {
@@ -376,7 +383,9 @@ func costCases(class string, n int) []costCase {
 
 // TestIndexedCost: a class ten times as large adds next to nothing to the counted work of a search.
 // [BenchmarkLargeClass] measures the time.
-func TestIndexedCost(t *testing.T) {
+func TestIndexedCost(t *testing.T) { virtual.Test(t, testIndexedCost) }
+
+func testIndexedCost(t *testing.T) {
 	const small, large = 1300, 13_000
 	s := newIndexedShard(t, 1<<30)
 	s.fillScores("Small", small)

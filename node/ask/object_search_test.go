@@ -17,12 +17,15 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/shard/state/statetest"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
 // TestObjectsByColumns: with an index a search finds what it finds without one, also while
 // objects change.
-func TestObjectsByColumns(t *testing.T) {
+func TestObjectsByColumns(t *testing.T) { virtual.Test(t, testObjectsByColumns) }
+
+func testObjectsByColumns(t *testing.T) {
 	var x *columns.Index
 	st := statetest.Open(t, state.Options{Applied: func(a state.Applied) { x.Applied(a) }})
 	x = columns.NewObjects(st.State, columns.NewRoom(1<<30))
@@ -91,7 +94,9 @@ func TestObjectsByColumns(t *testing.T) {
 
 // TestLargeObjects: the largest objects of a class are found in their order without all of them
 // being in the answer, or in memory.
-func TestLargeObjects(t *testing.T) {
+func TestLargeObjects(t *testing.T) { virtual.Test(t, testLargeObjects) }
+
+func testLargeObjects(t *testing.T) {
 	w := newWorld(t)
 	const objects = 100
 	for i := range objects {

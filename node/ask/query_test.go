@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -74,7 +75,9 @@ func (m *meddler) Err() error {
 }
 
 // TestAPageIsFull although one of its conversations ends while it is read.
-func TestAPageIsFull(t *testing.T) {
+func TestAPageIsFull(t *testing.T) { virtual.Test(t, testAPageIsFull) }
+
+func testAPageIsFull(t *testing.T) {
 	w := newWorld(t)
 	for i := range 5 {
 		w.do("ann", &state.CreateConversation{ID: wire.ConversationID(fmt.Sprint("c", i)), Preset: state.PresetBasic})
@@ -87,7 +90,9 @@ func TestAPageIsFull(t *testing.T) {
 	}
 }
 
-func TestASearchEndsOnItsWay(t *testing.T) {
+func TestASearchEndsOnItsWay(t *testing.T) { virtual.Test(t, testASearchEndsOnItsWay) }
+
+func testASearchEndsOnItsWay(t *testing.T) {
 	w := newWorld(t)
 	for i := range 50 {
 		w.do("ann", &state.CreateConversation{ID: wire.ConversationID(fmt.Sprint("c", i)), Preset: state.PresetBasic, Name: "tea"})

@@ -9,11 +9,14 @@ import (
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/virtual"
 )
 
 // TestAllowance: a search stops at its allowance. A page of a scan and the app's count of a whole
 // class do not read the class, so an allowance that is too small for that is enough for them.
-func TestAllowance(t *testing.T) {
+func TestAllowance(t *testing.T) { virtual.Test(t, testAllowance) }
+
+func testAllowance(t *testing.T) {
 	const objects = 2000
 	w := newWorld(t)
 	manyObjects(t, "Many", objects, w.st)

@@ -18,7 +18,8 @@ type book map[wire.NodeID]string
 
 func (b book) Resolve(node wire.NodeID) string { return b[node] }
 
-// onTCP starts two nodes on TLS over TCP.
+// onTCP starts two nodes on TLS over TCP. Failure detection is tested in virtual time, and must not fire
+// here when the machine is busy.
 func onTCP(t testing.TB, h *handler) (*running, *running) {
 	t.Helper()
 	ca, err := transport.NewCA("test", clock.System)
@@ -48,7 +49,7 @@ func onTCP(t testing.TB, h *handler) (*running, *running) {
 		dialers = append(dialers, transport.NewNodeDialer(credentials))
 	}
 	for i, id := range ids {
-		m, err := New(id, "test", listeners[i], dialers[i], addresses, h, Options{Grace: 10 * time.Second})
+		m, err := New(id, "test", listeners[i], dialers[i], addresses, h, Options{Grace: 10 * time.Second, DeadAfter: time.Minute, WriteTimeout: time.Minute})
 		if err != nil {
 			t.Fatal(err)
 		}
