@@ -59,7 +59,7 @@ lint: $(TOOLS)/golangci-lint
 	GOGC=200 $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
-	shellcheck e2e/drill/*.sh
+	shellcheck e2e/drill/*.sh .ci/path/npm
 
 # Fails if the exported Go API of a release is broken. It needs the git history.
 RELEASES ?= b89b61ff 917f1b5 88eceed
