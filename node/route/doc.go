@@ -11,8 +11,8 @@
 //   - Without a leader, a command is retried until its deadline. Its outcome is then unknown,
 //     and the caller may repeat it with the same idempotency key. A leader's refusal, including
 //     a full queue, is returned at once.
-//   - Commands for one slot are forwarded in the order of their arrival, as long as the leader
-//     does not change. Those of one [Command.Sender] are also retried in that order.
+//   - The commands of one [Command.Sender] to one conversation or user are forwarded and retried in
+//     the order of their arrival. Other commands may overtake them.
 //   - Every request between nodes carries its shard and the epoch of the sender's slot map. The
 //     receiver refuses it if it does not hold the slot, or if its shard has since been split or merged.
 //   - A query carries its caller's timeout, and the replica stops working on it then.
