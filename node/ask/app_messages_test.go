@@ -7,11 +7,14 @@ import (
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
 // TestAppMessages reads what three conversations have, as one list.
-func TestAppMessages(t *testing.T) {
+func TestAppMessages(t *testing.T) { virtual.Test(t, testAppMessages) }
+
+func testAppMessages(t *testing.T) {
 	w := newWorld(t)
 	var all []*kernel.Result
 	for _, id := range []wire.ConversationID{"tea", "coffee", "water"} {
@@ -44,19 +47,17 @@ func TestAppMessages(t *testing.T) {
 		{"of one", AppMessages{Limit: 3, From: "ben"}, "ljh"},
 		{"of nobody", AppMessages{Limit: 3, From: "eve"}, ""},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			page := w.mustAsk("", &Request{AppRequest: AppRequest{AppMessages: &c.q}}).AppMessages
-			got := ""
-			for _, m := range page.Messages {
-				got += string(m.Message.Body)
-				if m.Preset != state.PresetBasic || m.Conversation == "" {
-					t.Errorf("message %+v does not say where it is", m)
-				}
+		page := w.mustAsk("", &Request{AppRequest: AppRequest{AppMessages: &c.q}}).AppMessages
+		got := ""
+		for _, m := range page.Messages {
+			got += string(m.Message.Body)
+			if m.Preset != state.PresetBasic || m.Conversation == "" {
+				t.Errorf("%s: message %+v does not say where it is", c.name, m)
 			}
-			if got != c.want || page.Cut && len(got) < c.q.Limit {
-				t.Errorf("messages %q, want %q", got, c.want)
-			}
-		})
+		}
+		if got != c.want || page.Cut && len(got) < c.q.Limit {
+			t.Errorf("%s: messages %q, want %q", c.name, got, c.want)
+		}
 	}
 	if _, err := w.ask("ann", &Request{AppRequest: AppRequest{AppMessages: &AppMessages{Limit: 1}}}); refusal(err) != kernel.Forbidden {
 		t.Errorf("as a user: %v, want it to be forbidden", err)

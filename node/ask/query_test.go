@@ -30,7 +30,9 @@ func (p *patience) Err() error {
 }
 
 // TestNobodyWaits: what may take long ends when the asker has given up, wherever it is.
-func TestNobodyWaits(t *testing.T) {
+func TestNobodyWaits(t *testing.T) { virtual.Test(t, testNobodyWaits) }
+
+func testNobodyWaits(t *testing.T) {
 	w := newWorld(t)
 	w.library()
 	kind := int64(7)
