@@ -2,7 +2,7 @@
 //
 // [Translate] rewrites one for package regexp/syntax. What that package cannot express (lookaround,
 // backreferences, atomic groups) becomes a named group that stands for it. An expression without
-// such groups runs on Go's linear-time engine; the others run on a backtracking [Program].
+// such groups runs on a linear-time [NFA]; the others run on a backtracking [Program].
 //
 // Backtracking can take exponential time. The available libraries bound it with a timer, which
 // would make the answer depend on the machine's load. A Program counts its steps instead, so the

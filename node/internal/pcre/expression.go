@@ -13,9 +13,6 @@ import (
 type Expression struct {
 	// Tree tells its size, which the caller must bound before it compiles the expression.
 	Tree *syntax.Regexp
-	// Linear is the expression for package regexp, if Backtracks is false. It matches the same
-	// texts, but not always the same part of them.
-	Linear string
 	// Backtracks is true if only [Compile] can run it.
 	Backtracks bool
 }
@@ -32,10 +29,7 @@ func Parse(translated string) (*Expression, error) {
 	if err != nil {
 		return nil, fmt.Errorf("parse the expression: %w", err)
 	}
-	if backtracks(tree, true) {
-		return &Expression{Tree: tree, Backtracks: true}, nil
-	}
-	return &Expression{Tree: tree, Linear: strings.ReplaceAll(translated, endMarker, `(?:\n?\z)`)}, nil
+	return &Expression{Tree: tree, Backtracks: backtracks(tree, true)}, nil
 }
 
 // kindOf splits the name of a group into its kind and its number. Other nodes have no kind.

@@ -105,7 +105,7 @@ func (m *matcher) step(in *instruction, at int) (pc, next int, ok bool) {
 		r, size := utf8.DecodeRuneInString(m.text[at:])
 		return in.next, at + size, size > 0 && in.set.MatchRune(r)
 	case opAssert:
-		return in.next, at, in.empty&^m.context(at) == 0
+		return in.next, at, in.empty&^contextAt(m.text, at) == 0
 	case opEnd:
 		return in.next, at, m.text[at:] == "" || m.text[at:] == "\n"
 	case opSplit:
@@ -138,14 +138,14 @@ func (m *matcher) store(register, value int) {
 	m.registers[register] = value
 }
 
-// context returns the assertions that hold at a position. They depend only on ASCII characters.
-func (m *matcher) context(at int) syntax.EmptyOp {
+// contextAt returns the assertions that hold at a position. They depend only on ASCII characters.
+func contextAt(text string, at int) syntax.EmptyOp {
 	before, after := rune(-1), rune(-1)
 	if at > 0 {
-		before = rune(m.text[at-1])
+		before = rune(text[at-1])
 	}
-	if at < len(m.text) {
-		after = rune(m.text[at])
+	if at < len(text) {
+		after = rune(text[at])
 	}
 	return syntax.EmptyOpContext(before, after)
 }

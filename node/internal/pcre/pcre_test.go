@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -41,8 +40,8 @@ func matches(t *testing.T, e *Expression, p *Program, text string) bool {
 	if !finished {
 		t.Fatalf("%s did not finish on %q", e.Tree, text)
 	}
-	if !e.Backtracks && regexp.MustCompile(e.Linear).MatchString(text) != matched {
-		t.Errorf("the engines differ for %s on %q: the program says %v", e.Linear, text, matched)
+	if !e.Backtracks && mustNFA(t, e).Match(text) != matched {
+		t.Errorf("the engines differ for %s on %q: the program says %v", e.Tree, text, matched)
 	}
 	return matched
 }
@@ -223,8 +222,8 @@ func FuzzMatch(f *testing.F) {
 			return
 		}
 		matched, finished, _ := within(p, text, 1e7)
-		if finished && !e.Backtracks && regexp.MustCompile(e.Linear).MatchString(text) != matched {
-			t.Errorf("the engines differ for %s: the program says %v", e.Linear, matched)
+		if finished && !e.Backtracks && mustNFA(t, e).Match(text) != matched {
+			t.Errorf("the engines differ for %s: the program says %v", e.Tree, matched)
 		}
 	})
 }

@@ -120,15 +120,19 @@ func (f *field) holds(v any) bool {
 	case size:
 		return isList && len(listed) == f.count
 	case contains:
-		return f.holdsAll(v, listed, isList)
+		return f.holdsAll(v, listed)
 	default:
 		return f.holdsOne(v) || isList && slices.ContainsFunc(listed, func(one any) bool { return f.holdsOne(normal(one)) })
 	}
 }
 
-func (f *field) holdsAll(v any, listed []any, isList bool) bool {
+func (f *field) holdsAll(v any, listed []any) bool {
+	elements := make([]any, len(listed))
+	for i, one := range listed {
+		elements[i] = normal(one)
+	}
 	for _, want := range f.values {
-		if !same(v, want) && (!isList || !slices.ContainsFunc(listed, func(one any) bool { return same(normal(one), want) })) {
+		if !same(v, want) && !slices.ContainsFunc(elements, func(one any) bool { return same(one, want) }) {
 			return false
 		}
 	}

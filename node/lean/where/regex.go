@@ -1,7 +1,6 @@
 package where
 
 import (
-	"regexp"
 	"regexp/syntax"
 	"slices"
 	"strings"
@@ -82,11 +81,38 @@ func (f *field) compile(e *pcre.Expression) (err error) {
 		f.text = func(s string) bool { return strings.Contains(s, literal) }
 		return nil
 	}
-	compiled, err := regexp.Compile(e.Linear)
+	if isPrefix(e.Tree) {
+		f.text = prefixMatcher(e.Tree.Sub[1])
+		return nil
+	}
+	compiled, err := pcre.CompileNFA(e)
 	if err == nil {
-		f.text = compiled.MatchString
+		f.text = compiled.Match
 	}
 	return err
+}
+
+// isPrefix reports whether an expression is ^ and a literal.
+func isPrefix(re *syntax.Regexp) bool {
+	return re.Op == syntax.OpConcat && len(re.Sub) == 2 && re.Sub[0].Op == syntax.OpBeginText && re.Sub[1].Op == syntax.OpLiteral
+}
+
+// prefixMatcher matches the texts that start with a literal. [byteWork] does not pay for an NFA here.
+func prefixMatcher(literal *syntax.Regexp) func(string) bool {
+	prefix := string(literal.Rune)
+	if literal.Flags&syntax.FoldCase == 0 {
+		return func(s string) bool { return strings.HasPrefix(s, prefix) }
+	}
+	return func(s string) bool {
+		characters := 0 // the cases of a character can differ in size
+		for end := range s {
+			if characters == len(literal.Rune) {
+				return strings.EqualFold(s[:end], prefix)
+			}
+			characters++
+		}
+		return strings.EqualFold(s, prefix)
+	}
 }
 
 // backtrack matches texts, and the texts in lists. A match that does not finish exceeds the meter.

@@ -149,8 +149,7 @@ func measure(re *syntax.Regexp, leaf func(*syntax.Regexp) int) int {
 // byteWork is the work of matching an expression against one byte of a text.
 func byteWork(re *syntax.Regexp) int64 {
 	plain := func(re *syntax.Regexp) bool { return re.Op == syntax.OpLiteral && re.Flags&syntax.FoldCase == 0 }
-	prefix := re.Op == syntax.OpConcat && len(re.Sub) == 2 && re.Sub[0].Op == syntax.OpBeginText && re.Sub[1].Op == syntax.OpLiteral
-	if plain(re) || prefix { // "contains" and "starts with" of the SDKs
+	if plain(re) || isPrefix(re) { // "contains" and "starts with" of the SDKs
 		return 1
 	}
 	return stepWork * int64(statesOf(re)+2)
