@@ -22,7 +22,7 @@ const (
 	MaxCandidates = 10_000
 
 	// maxFindLooked is how many conversations of a shard one question looks at,
-	// and maxFindTime how long.
+	// and maxFindTime how long, if it has no allowance.
 	maxFindLooked = 200_000
 	maxFindTime   = 2 * time.Second
 	// appFindTime is how long one of the app itself does. It has no other way to take out what is
@@ -158,6 +158,10 @@ func findTime(app bool) time.Duration {
 	return maxFindTime
 }
 
+// timedOut reports whether a search has passed its time limit. A search with an allowance has none:
+// its work is counted, so that load on the node cannot turn a valid query into a client error.
+func (e executor) timedOut(limit time.Time) bool { return e.meter == nil && time.Now().After(limit) }
+
 // look goes through the candidates and keeps those that match.
 func (f *finder) look() error {
 	var want state.Detail
@@ -233,7 +237,7 @@ func (f *finder) lookIn(c *state.ConversationDetail) error {
 	if err := f.awaited(); err != nil {
 		return err
 	}
-	if f.looked++; f.looked > maxFindLooked || time.Now().After(f.until) {
+	if f.looked++; f.looked > maxFindLooked || f.timedOut(f.until) {
 		if f.full {
 			return wire.Errorf(wire.CodeLimit, "", "there are more conversations than the nodes have memory to index: name ids or a member, or give the nodes more memory")
 		}

@@ -217,7 +217,7 @@ func (s *objectSearch) lookIn(d *document.Document) error {
 	if err := s.awaited(); err != nil {
 		return err
 	}
-	if s.looked++; s.looked > maxFindLooked || time.Now().After(s.until) {
+	if s.looked++; s.looked > maxFindLooked || s.timedOut(s.until) {
 		return wire.Errorf(wire.CodeLimit, "", "the query looks at too many objects: name the value of a column, or a time")
 	}
 	s.consider(d)

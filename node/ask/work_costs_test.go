@@ -1,15 +1,19 @@
 package ask
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/virtual"
+	"github.com/quorate/quorate/wire"
 )
 
 // TestAllowance: a search stops at its allowance. A page of a scan and the app's count of a whole
@@ -55,5 +59,48 @@ func testAllowance(t *testing.T) {
 	}
 	if _, err := execute(Request{Find: &Find{All: true, Limit: 1}}, lookupWork); !errors.Is(err, budget.ErrWork) {
 		t.Errorf("a search of conversations: %v", err)
+	}
+}
+
+// slowContext makes each row of a search take three seconds, since a search checks Err before each.
+type slowContext struct {
+	context.Context //nolint:containedctx // it is a context
+}
+
+func (c slowContext) Err() error {
+	time.Sleep(3 * time.Second)
+	return c.Context.Err()
+}
+
+// TestSearchOnBusyNode: only a search without an allowance is refused for the time that it takes.
+func TestSearchOnBusyNode(t *testing.T) { virtual.Test(t, testSearchOnBusyNode) }
+
+func testSearchOnBusyNode(t *testing.T) {
+	w := newWorld(t)
+	manyObjects(t, "Many", 3, w.st)
+	w.pair()
+	for name, r := range map[string]Request{
+		"objects":       {AppRequest: AppRequest{Objects: &Objects{Class: "Many", All: true, Limit: 3}}},
+		"conversations": {Find: &Find{All: true, Limit: 1}},
+	} {
+		run := func(ctx context.Context, allowance int64) (*Answer, error) {
+			r.Allowance = allowance
+			return r.Run(ctx, Source{State: w.st.State}, "app", "ann")
+		}
+		idle, err := run(t.Context(), budget.MaxWork)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if busy, err := run(slowContext{t.Context()}, budget.MaxWork); err != nil || !reflect.DeepEqual(busy, idle) {
+			t.Errorf("%s: %+v, %v, want the answer of an idle node", name, busy, err)
+		}
+		if _, err := run(slowContext{t.Context()}, 0); wire.CodeOf(err) != wire.CodeLimit {
+			t.Errorf("%s without an allowance: %v, want a limit", name, err)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		if _, err := run(slowContext{ctx}, budget.MaxWork); wire.CodeOf(err) != wire.CodeUnavailable {
+			t.Errorf("%s after the request's deadline: %v, want unavailable", name, err)
+		}
+		cancel()
 	}
 }
