@@ -179,13 +179,15 @@ func (x *Index) changed(app Group) (map[string]struct{}, bool) {
 func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f func(Candidate) bool) bool {
 	a := x.askedBy(q, o)
 	a.limit = limit
-	if !x.refresh(app, a) {
-		return false
-	}
+	indexed := x.refresh(app, a)
 	x.mu.RLock()
 	defer x.mu.RUnlock()
+	if x.room.over() && x.wanted() {
+		// Eviction waits for running searches. It starts under the lock, so that it waits for this one too.
+		x.builds.Go(x.room.shrink)
+	}
 	t := x.apps[app]
-	return t != nil && a.visit(t, f) // else it had to make room for another group
+	return indexed && t != nil && a.visit(t, f) // else it had to make room for another group
 }
 
 // Built waits until nothing is being built for a group, and tells whether it may have an index now.
@@ -244,9 +246,6 @@ func (x *Index) refresh(app Group, a *asked) bool {
 	}
 	x.forgetIdle()
 	x.begin(app, t, a.wants(t))
-	if x.room.over() && x.wanted() {
-		x.builds.Go(x.room.shrink) // the others' searches may take long
-	}
 	return len(t.columns) > 0
 }
 

@@ -166,10 +166,11 @@ func TestSignInStorm(t *testing.T) {
 				done()
 			})
 		}
-		synctest.Wait()
+		time.Sleep(waveEvery + takes/2) // until the storm is queued: the sign-ins of one wave have no order
+		arrived := time.Now()
 		done, err := s.Admit(t.Context(), "another app")
-		if err != nil || time.Since(began) > takes {
-			t.Fatalf("another app waited %v: %v", time.Since(began), err)
+		if err != nil || time.Since(arrived) > takes {
+			t.Fatalf("another app waited %v: %v", time.Since(arrived), err)
 		}
 		done()
 		all.Wait()

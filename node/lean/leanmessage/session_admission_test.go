@@ -21,7 +21,7 @@ func TestSignInStorm(t *testing.T) {
 				_, _ = signIns.Admit(t.Context(), testApp)
 			})
 		}
-		time.Sleep(time.Millisecond)
+		time.Sleep(100 * time.Millisecond) // until the storm is queued: the sign-ins of one wave have no order
 		returning, first := w.dial(), w.dial()
 		returning.send(opening1("tom", comesBack))
 		first.send(opening1("ann"))
