@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useInsertionEffect, useRef } from "react";
 import { useConfig } from "./config.js";
 import { useStable } from "./hooks/resource.js";
 
@@ -75,6 +75,11 @@ class BackStack {
   update(): void {
     this.#changed = true;
     this.#schedule();
+  }
+
+  /** Remembers an entry that a router has pushed, which no event reports. */
+  syncEntry(): void {
+    this.#current();
   }
 
   /** Removes the entries above the chat's, and then calls back. */
@@ -213,6 +218,10 @@ export function useChatHistory(
   const { backButton } = useConfig();
   const close = useStable(onClose);
   const home = useRef("");
+  // Back can come as soon as the list shows, before effects and timers. A layout effect would warn in React 18's server rendering.
+  useInsertionEffect(() => {
+    if (!open) shared?.syncEntry();
+  }, [open]);
   useEffect(() => {
     if (!open || !home.current) home.current = location.href;
     if (!backButton) return;

@@ -95,6 +95,25 @@ describe.runIf(hasChromium)("the Back button", () => {
     },
   );
 
+  test("from a link to a chat, a second Back leaves even before the kit's timers have run", async () => {
+    const [ann] = await stage.group();
+    const page = await arrive(ann, { owner: "router" }, `#${ann.id}`);
+    await open().toEqual([1, 0, 0]);
+    await entries().toBe(1);
+    // Timers stall once the router navigates to the list.
+    await page.evaluate(`{
+      const { pushState } = history;
+      history.pushState = (...values) => {
+        pushState.apply(history, values);
+        window.setTimeout = () => 0;
+      };
+    }`);
+    await back();
+    await open().toEqual([0, 0, 0]);
+    await back();
+    await expect.poll(() => page.url()).toBe("about:blank");
+  });
+
   test("a reload leaves no dead entries", async () => {
     const [ann] = await stage.group();
     for (const [owner, left] of [
