@@ -65,6 +65,10 @@ type Batch struct {
 	After  string `json:"after,omitempty"` // of OpList: Answer.Next of the page before
 	Origin Origin `json:"origin,omitzero"`
 
+	// Import is the id under which deletions and overwrites are recorded, or the one that OpUndo undoes.
+	// [Take] records nothing without one, and must not get one below [UndoLevel].
+	Import int64 `json:"import,omitempty"`
+
 	// Superseded are the objects or conversations that a later fetch may lack. They can complete what
 	// is here. One that is missing and was last updated before Origin.Proven is not created.
 	Superseded []int `json:"superseded,omitempty"`
@@ -169,7 +173,7 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 		return nil, fmt.Errorf("%w: there are %d", ErrBatch, len(b.Items))
 	}
 	set := door.ParseSettings(app.Settings)
-	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files}
+	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files, importID: b.Import}
 	if set.Allow.Roles {
 		t.rules = state.RulesRoles
 	}
@@ -222,6 +226,9 @@ type taking struct {
 	app   wire.AppID
 	rules state.Rules // of new conversations
 	kept  door.FileSettings
+
+	importID int64 // see [Batch.Import]
+	listing  listing
 
 	mu     sync.Mutex
 	answer Answer

@@ -22,6 +22,8 @@ const (
 	OpAdopt Op = "adopt"
 	// OpWatermark advances the part's [Watermark] to the batch's origin. With Batch.Compare it only reads.
 	OpWatermark Op = "watermark"
+	// OpUndo undoes a page of Batch.Import, from Batch.After on. The part is Objects or Conversations.
+	OpUndo Op = "undo"
 )
 
 // Origin describes the file that a batch comes from. Times are milliseconds since 1970.
