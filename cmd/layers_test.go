@@ -54,6 +54,7 @@ var layers = map[string]int{
 	"internal/filecheck":              0,
 	"internal/fileowner":              0,
 	"internal/fileurl":                0,
+	"internal/loss":                   1,
 	"internal/netprefix":              0,
 	"internal/operatorkey":            1,
 	"internal/release":                1,

@@ -1,0 +1,153 @@
+package loss
+
+import (
+	"bytes"
+	"encoding/json"
+	"reflect"
+	"strings"
+	"time"
+	"unicode"
+)
+
+// Kind is how much a change destroys. Kinds are ordered, and their numbers are in the import protocol.
+type Kind int
+
+// The kinds of changes to a row.
+const (
+	None     Kind = iota // nothing changes, or values are only added
+	Edited               // a counter, flag or date changes, or most of a text or list stays
+	Replaced             // a text is replaced or a value is dropped, as apps also do
+	Erased               // a text is masked, or a value is lost without a new updatedAt
+	Deleted
+)
+
+// Compare classifies the change between two versions of a row or message, which are JSON objects.
+func Compare(before, after []byte) (worst Kind) {
+	var a, b map[string]json.RawMessage
+	if json.Unmarshal(before, &a) != nil || json.Unmarshal(after, &b) != nil {
+		return Replaced
+	}
+	silent := bytes.Equal(a["updatedAt"], b["updatedAt"]) && bytes.Equal(a["patch-timestamp"], b["patch-timestamp"])
+	for column := range a {
+		worst = max(worst, CompareColumn(column, a[column], b[column], silent))
+	}
+	return worst
+}
+
+// CompareColumn classifies the change of one value. Nil is a missing value. Silent means that the
+// source shows no new time for the row.
+func CompareColumn(column string, before, after json.RawMessage, silent bool) Kind {
+	if before == nil || bytes.Equal(before, after) {
+		return None
+	}
+	var a, b any
+	_, _ = json.Unmarshal(before, &a), json.Unmarshal(after, &b) // or it is missing
+	kind := comparison{silent: silent, rights: column == "ACL"}.values(a, b)
+	switch column {
+	case "updatedAt", "patch-timestamp", "lm", "mu", "badge", "ack-at": // LeanCloud maintains these
+		return min(kind, Edited)
+	default:
+		return kind
+	}
+}
+
+type comparison struct{ silent, rights bool }
+
+func (c comparison) lost() Kind {
+	if c.silent {
+		return Erased
+	}
+	return Replaced
+}
+
+func (c comparison) values(before, after any) Kind {
+	switch {
+	case before == nil, reflect.DeepEqual(before, after):
+		return None
+	case reflect.TypeOf(before) != reflect.TypeOf(after):
+		return c.lost()
+	}
+	switch a := before.(type) {
+	case string:
+		return c.texts(a, after.(string))
+	case []any:
+		return c.lists(a, after.([]any))
+	case map[string]any:
+		worst := Edited
+		for key := range a {
+			worst = max(worst, c.values(a[key], after.(map[string]any)[key]))
+		}
+		return worst
+	}
+	if c.silent || c.rights && before == true {
+		return Replaced
+	}
+	return Edited
+}
+
+func (c comparison) texts(before, after string) Kind {
+	readable := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.Is(unicode.So, r) }
+	switch {
+	case before == "", isDate(before) && isDate(after):
+		return Edited
+	case c.silent, strings.Contains(after, "***") && !strings.Contains(before, "***"),
+		after != "" && strings.ContainsFunc(before, readable) && !strings.ContainsFunc(after, readable):
+		return Erased
+	case strings.Contains(after, before), 4*commonEnds(before, after) >= 3*len(before):
+		return Edited
+	default:
+		return Replaced
+	}
+}
+
+func isDate(text string) bool {
+	_, err := time.Parse(time.RFC3339, text)
+	return err == nil
+}
+
+// commonEnds returns the length of the common prefix plus that of the common suffix.
+func commonEnds(a, b string) int {
+	var prefix, suffix int
+	most := min(len(a), len(b))
+	for prefix < most && a[prefix] == b[prefix] {
+		prefix++
+	}
+	for prefix+suffix < most && a[len(a)-1-suffix] == b[len(b)-1-suffix] {
+		suffix++
+	}
+	return prefix + suffix
+}
+
+func (c comparison) lists(before, after []any) Kind {
+	key := func(element any) string {
+		text, _ := json.Marshal(element) // it was decoded from JSON
+		return string(text)
+	}
+	stays, removed := map[string]bool{}, 0
+	for _, element := range after {
+		stays[key(element)] = true
+	}
+	for _, element := range before {
+		if !stays[key(element)] {
+			removed++
+		}
+	}
+	switch {
+	case removed > 1 && removed == len(before):
+		return c.lost()
+	case 2*removed > len(before):
+		return Replaced
+	default:
+		return Edited
+	}
+}
+
+const dayMillis = 24 * 60 * 60 * 1000
+
+// Expired reports whether LeanCloud may have removed a row by itself: a conversation after six months
+// without a message or update, or an installation after 90 days without an update. Both limits have a
+// day of margin. Times are milliseconds since 1970.
+func Expired(class string, lastActive, missingAt int64) bool {
+	days := (missingAt - lastActive) / dayMillis
+	return class == "_Conversation" && days >= 179 || class == "_Installation" && days >= 89
+}
