@@ -40,7 +40,9 @@ type appImportCmd struct {
 	Patience time.Duration `name:"retry-timeout" aliases:"patience" help:"How long to retry a batch before giving up." default:"15m"`
 	JSON     bool          `name:"json" help:"Print JSON."`
 
-	ConfirmDeletions int  `help:"Allow up to N deletions in classes and lists that have lost a large share of their rows in the source." placeholder:"N"`
+	ConfirmDeletions int  `help:"Confirm an unusual loss in the source: allow up to N deletions and overwrites." placeholder:"N"`
+	ConfirmRules     bool `help:"Confirm class rules that take access away from clients."`
+	AddOnly          bool `help:"Import only new rows, members and messages. Delete and overwrite nothing."`
 	RestoreDeleted   bool `help:"Also import objects, accounts and members of roles and relations that have been deleted, here or in a later fetch. Deletes nothing."`
 
 	Class      []string `help:"The class of a file whose name does not show it. FILE may contain wildcards. Repeatable." placeholder:"FILE=CLASS" sep:"none"`
@@ -119,7 +121,9 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 	case c.Verify:
 		return errors.New("the cluster differs from the sources: see the report above")
 	case report.Unconfirmed() > 0:
-		return fmt.Errorf("%d deletions need confirmation: check them with --dry-run, then add --confirm-deletions=%[1]d", report.Unconfirmed())
+		return fmt.Errorf("%d overwrites and deletions need confirmation: check them with --dry-run, then add --confirm-deletions=%[1]d to accept them, or --add-only to keep the data", report.Unconfirmed())
+	case report.Lockouts.Count > 0:
+		return errors.New("rules that would lock clients out need confirmation: add --confirm-rules to accept them, or --add-only to keep the rules here")
 	default:
 		return errors.New("some lines were not imported: see the reasons above")
 	}
@@ -127,6 +131,7 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 
 func (c *appImportCmd) options() (bring.Options, error) {
 	o := bring.Options{Paths: c.Paths, Parallel: c.Parallel, Patience: c.Patience, Again: c.Again, ConfirmDeletions: c.ConfirmDeletions, Restore: c.RestoreDeleted}
+	o.ConfirmRules, o.AddOnly = c.ConfirmRules, c.AddOnly
 	if dir, err := os.UserCacheDir(); err == nil { // else everything is sent each time
 		o.Memory = filepath.Join(dir, "quorate", "import")
 	}
@@ -135,23 +140,33 @@ func (c *appImportCmd) options() (bring.Options, error) {
 			return o, misused("%v", err)
 		}
 	}
+	var err error
+	if o.Mode, err = c.mode(); err == nil {
+		o.Reading, err = c.reading()
+	}
+	return o, err
+}
+
+// mode also checks the flags.
+func (c *appImportCmd) mode() (bring.Mode, error) {
 	switch {
 	case c.Parallel < 1 || c.Parallel > 64:
-		return o, misused("--parallel is %d, expected 1 to 64", c.Parallel)
+		return "", misused("--parallel is %d, expected 1 to 64", c.Parallel)
 	case c.Patience <= 0:
-		return o, misused("--retry-timeout is %v, expected more than 0", c.Patience)
+		return "", misused("--retry-timeout is %v, expected more than 0", c.Patience)
 	case c.ConfirmDeletions < 0:
-		return o, misused("--confirm-deletions is %d, expected 0 or more", c.ConfirmDeletions)
+		return "", misused("--confirm-deletions is %d, expected 0 or more", c.ConfirmDeletions)
 	case c.DryRun && c.Verify:
-		return o, misused("choose one of --dry-run and --verify")
+		return "", misused("choose one of --dry-run and --verify")
+	case c.AddOnly && (c.ConfirmRules || c.ConfirmDeletions > 0):
+		return "", misused("--add-only deletes and overwrites nothing, so it takes no confirmation")
 	case c.DryRun:
-		o.Mode = bring.DryRun
+		return bring.DryRun, nil
 	case c.Verify:
-		o.Mode = bring.Verify
+		return bring.Verify, nil
+	default:
+		return bring.Take, nil
 	}
-	var err error
-	o.Reading, err = c.reading()
-	return o, err
 }
 
 func (c *appImportCmd) reading() (o source.Options, err error) {

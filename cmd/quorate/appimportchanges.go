@@ -28,13 +28,21 @@ func importChanges(r *bring.Report, names []string) (lines []string) {
 	if r.Mode == bring.Verify {
 		list("changed here", r.Edits)
 	}
+	list("not overwritten", r.Kept)
+	list("would lock clients out, and needs --confirm-rules", r.Lockouts)
+	if r.NotDeleted > 0 {
+		lines = append(lines, fmt.Sprintf("not deleted: %s that the source no longer has", plural.Of(r.NotDeleted, "row", "rows")))
+	}
+	if r.Expired > 0 {
+		lines = append(lines, fmt.Sprintf("not deleted: %s that LeanCloud may have expired", plural.Of(r.Expired, "idle conversation or installation", "idle conversations or installations")))
+	}
 	for _, name := range names {
 		p := r.Parts[name]
 		if p.OnlyHere > 0 && r.Mode == bring.Verify {
 			lines = append(lines, fmt.Sprintf("%s: the cluster also has %s created here", name, plural.Of(p.OnlyHere, "row that was", "rows that were")))
 		}
 		if p.Unconfirmed > 0 {
-			lines = append(lines, fmt.Sprintf("%s: %d imported rows are no longer in it: deleting so many needs --confirm-deletions=%d", name, p.Unconfirmed, r.Unconfirmed()))
+			lines = append(lines, fmt.Sprintf("%s: the source has deleted or overwritten %s: this loss needs --confirm-deletions=%d", name, plural.Of(p.Unconfirmed, "imported row", "imported rows"), r.Unconfirmed()))
 		}
 	}
 	return lines

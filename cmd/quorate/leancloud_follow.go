@@ -21,6 +21,7 @@ type leancloudFollowCmd struct {
 	Interval       time.Duration `help:"Shortest time between two rounds. It grows so that --daily-requests lasts all day." default:"1m"`
 	ExportInterval time.Duration `help:"Time between two of LeanCloud's exports while accounts change. Each sends the app's owner an e-mail." default:"3h"`
 	RetryTimeout   time.Duration `help:"How long to retry a request to either side before leaving it to the next round." default:"1m"`
+	AddOnly        bool          `help:"Import only new rows, members and messages. Recommended from 2027-01-11, LeanCloud's last day."`
 	JSON           bool          `name:"json" help:"Print one line of JSON for each round."`
 }
 
@@ -34,7 +35,7 @@ Repeats "quorate leancloud fetch" and "quorate app import" within the daily quot
 
 --server, --app and --master-key are LeanCloud's. Use an address that still leads to LeanCloud after you move your domain. The cluster and its master key come from the profile or the QUORATE_ variables, as for "quorate app import".
 
-It never confirms a large share of deletions, and prints the command that does. See docs/leancloud/export.md.`
+An unusual loss at LeanCloud, and rules that would lock clients out, wait for your confirmation while new rows still arrive. It prints the command that confirms them. See docs/leancloud/export.md.`
 }
 
 // Run follows until it is interrupted.
@@ -51,7 +52,7 @@ func (c *leancloudFollowCmd) Run(ctx context.Context, e *env) error {
 		return misused("%s", strings.NewReplacer("--server", "--target-server", "--app", "--target-app").Replace(err.Error()))
 	}
 	f := &follower{env: e, json: c.JSON, importCommand: c.importCommand()}
-	if f.imports, err = (&appImportCmd{Parallel: 4, Patience: c.RetryTimeout}).options(); err != nil {
+	if f.imports, err = (&appImportCmd{Parallel: 4, Patience: c.RetryTimeout, AddOnly: c.AddOnly}).options(); err != nil {
 		return err
 	}
 	f.imports.Paths, f.imports.Send, f.imports.Say, source.Say = []string{c.Dir}, target.bringIn(), f.say, f.say
@@ -80,6 +81,9 @@ func (c *leancloudFollowCmd) importCommand() string {
 		if flag[1] != "" {
 			words = append(words, "--"+flag[0]+"="+quoted(flag[1]))
 		}
+	}
+	if c.AddOnly {
+		words = append(words, "--add-only")
 	}
 	return strings.Join(words, " ")
 }
@@ -142,6 +146,9 @@ func (f *follower) round(ctx context.Context, r *leancloud.Round) error {
 		}
 	}
 	s.setMoments(r.Now(), f.imported)
+	if !f.imports.AddOnly && r.Manifest.Source() == r.Manifest.App { // the source is no cluster
+		s.Reminder = shutdownReminder(s.Time)
+	}
 	if f.json {
 		return f.env.printJSON(s)
 	}

@@ -40,6 +40,10 @@ type followStatus struct {
 	DeletedRows  []string          `json:"deletedRows,omitempty"` // the first 1,000
 	Duplicates   int               `json:"duplicates,omitempty"`  // in unique indexes
 
+	Kept     int64    `json:"kept,omitempty"`     // rows that stay here as they are, although the source has changed or removed them
+	Lockouts []string `json:"lockouts,omitempty"` // see [bring.Report.Lockouts]
+	Reminder string   `json:"reminder,omitempty"`
+
 	Requests      int64     `json:"requests"`
 	RequestsToday int64     `json:"requestsToday"`
 	Next          time.Time `json:"next"`
@@ -62,7 +66,7 @@ func newFollowStatus(r *leancloud.Round) *followStatus {
 
 func (s *followStatus) count(r *bring.Report) {
 	s.Rejected, s.Unconfirmed, s.Conflicts = int64(r.Unread()), r.Unconfirmed(), r.ConflictCount
-	s.Unproven = r.Unproven
+	s.Unproven, s.Kept, s.Lockouts = r.Unproven, r.Kept.Count+r.NotDeleted+r.Expired, r.Lockouts.First
 	s.DeletedRows, s.Duplicates = r.Deleted.First, len(r.Unique.Duplicates)+r.Unique.Unlisted
 	for _, p := range r.Parts {
 		s.Added, s.Changed, s.Deleted, s.Rejected = s.Added+p.Added, s.Changed+p.Changed, s.Deleted+p.Deleted, s.Rejected+p.Left
@@ -101,7 +105,10 @@ func (s *followStatus) text(importCommand string) string {
 	add(s.WaitingAccounts > 0, "%s", waitingAccounts(s.WaitingAccounts))
 	add(s.Rejected > 0, "%s not imported. For the reasons, run: %s", plural.Of(s.Rejected, "line or file was", "lines or files were"), importCommand)
 	add(s.Unconfirmed > 0, "%s for confirmation. Check with --dry-run, then run: %s --confirm-deletions=%d",
-		plural.Of(s.Unconfirmed, "deletion waits", "deletions wait"), importCommand, s.Unconfirmed)
+		plural.Of(s.Unconfirmed, "overwrite or deletion waits", "overwrites and deletions wait"), importCommand, s.Unconfirmed)
+	add(len(s.Lockouts) > 0, "New rules would lock clients out, and wait (%s). To accept them, run: %s --confirm-rules", strings.Join(s.Lockouts, "; "), importCommand)
+	add(s.Kept > 0 && s.Unconfirmed == 0, "Kept here, although changed or gone at LeanCloud: %s", plural.Of(s.Kept, "row", "rows"))
+	add(s.Reminder != "", "%s", s.Reminder)
 	add(s.Duplicates > 0, "%s in unique indexes. To list them, run: %s --dry-run", plural.Of(s.Duplicates, "duplicate", "duplicates"), importCommand)
 	for _, row := range s.DeletedRows {
 		add(true, "Deleted: %s", row)
@@ -111,6 +118,18 @@ func (s *followStatus) text(importCommand string) string {
 	}
 	add(s.Conflicts > int64(len(s.NewConflicts)), "%s in all. To list them, run: %s --dry-run", plural.Of(s.Conflicts, "conflict", "conflicts"), importCommand)
 	return strings.Join(lines, "\n  ")
+}
+
+// shutdownReminder recommends --add-only from three days before LeanCloud's shutdown.
+func shutdownReminder(now time.Time) string {
+	switch left := time.Date(2027, 1, 12, 0, 0, 0, 0, time.FixedZone("Beijing", 8*60*60)).Sub(now); {
+	case left > 72*time.Hour:
+		return ""
+	case left > 24*time.Hour:
+		return "LeanCloud destroys or anonymises its data from 2027-01-12. On 2027-01-11, restart this command with --add-only."
+	default:
+		return "LeanCloud destroys or anonymises its data from 2027-01-12. Restart this command with --add-only now."
+	}
 }
 
 func (s *followStatus) behind() string {

@@ -21,6 +21,9 @@ const (
 	Deleted
 )
 
+// Forbids reports whether a limit, the least kind that is not allowed, rules out a change. None is no limit.
+func (k Kind) Forbids(change Kind) bool { return k != None && change >= k }
+
 // Compare classifies the change between two versions of a row or message, which are JSON objects.
 func Compare(before, after []byte) (worst Kind) {
 	var a, b map[string]json.RawMessage

@@ -34,8 +34,9 @@ type Round struct {
 	Rows  int64 // before it
 	Added int64
 
-	counts [Deleted + 1]int64
-	fresh  Tally
+	counts  [Deleted + 1]int64
+	fresh   Tally
+	settled bool // it deletes a row from before Since
 }
 
 // Add records the change of a row, whose previous version was written at updated. Call it once for a row.
@@ -49,6 +50,7 @@ func (r *Round) Add(kind Kind, key string, updated int64) {
 		r.fresh.Erased.add(hash(key))
 	case Deleted:
 		r.fresh.Deleted.add(hash(key))
+		r.settled = r.settled || updated < r.Since
 		updated += dayMillis // the rows of a queue come and go
 	}
 	if updated < r.Since {
@@ -143,5 +145,5 @@ func (r *Round) emptied(s share) bool {
 	if t.Deleted.count() == 0 {
 		return s.size > 1
 	}
-	return t.Lost.count() > 0
+	return (r.settled || t.Lost.count() > 0) && (r.Held != 0 || r.Added < s.size)
 }

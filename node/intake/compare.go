@@ -115,6 +115,8 @@ func (t *taking) compareMessages(ctx context.Context, lines []line, here map[wir
 			t.count(0, 1, 0)
 		case here[l.message.ID] == nil:
 			t.missing(l.item)
+		case t.overwritesMessage(l, here[l.message.ID]):
+			t.count(0, 1, 0)
 		default:
 			t.differs(l.item, messageDifference(here[l.message.ID], &l.message))
 		}

@@ -46,6 +46,9 @@ func (t *taking) retractConversation(ctx context.Context, b *Batch, item int, id
 	if used {
 		return t.keepOrphan(ctx, b, item, here)
 	}
+	if t.expired(b, conversationClass, max(here.Brought, here.LastMessage)) {
+		return t.markOrphan(ctx, b, here)
+	}
 	if !b.Compare {
 		if _, err := t.commit(ctx, &state.DestroyConversation{ID: id, If: state.Known{Updated: here.Updated, Offset: here.LastOffset}}); err != nil {
 			return err
@@ -62,15 +65,20 @@ func disproves(fetch *Origin, here *state.MergeState) bool {
 		(fetch.Proven == 0 || max(origin.Seen, here.Brought) < fetch.Proven)
 }
 
-// keepOrphan lists the conflict, and marks the conversation so that it keeps its managers, mutes and
-// bans, which the source's lists now lack too.
-func (t *taking) keepOrphan(ctx context.Context, b *Batch, item int, here *state.MergeState) error {
+// markOrphan lets a conversation that stays keep its managers, mutes and bans, which the source's lists now lack too.
+func (t *taking) markOrphan(ctx context.Context, b *Batch, here *state.MergeState) (err error) {
 	if !b.Compare && here.Base.Orphaned == 0 {
 		c := &state.MergeConversation{ID: here.ID, IfRevision: here.Revision, IfColumns: here.Columns, Base: here.Base}
 		c.Base.Orphaned = cmp.Or(b.Origin.Proven, t.host.Millis())
-		if _, err := t.commit(ctx, c); err != nil {
-			return err
-		}
+		_, err = t.commit(ctx, c)
+	}
+	return err
+}
+
+// keepOrphan marks a conversation that was used here, and lists the conflict.
+func (t *taking) keepOrphan(ctx context.Context, b *Batch, item int, here *state.MergeState) error {
+	if err := t.markOrphan(ctx, b, here); err != nil {
+		return err
 	}
 	why := "it stays, because messages were sent here"
 	if here.Edited {

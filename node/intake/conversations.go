@@ -59,7 +59,7 @@ func (t *taking) conversation(ctx context.Context, b *Batch, row *conversationRo
 	here, err := t.mergeState(ctx, row.ID, row.Preset != state.PresetSystem || len(row.Members)+len(row.Quiet) > 0)
 	switch end := row.Expires(); {
 	case err == nil:
-		return t.mergeConversation(ctx, b, planMerge(row, here, b.Op == OpAdopt))
+		return t.guardConversation(ctx, b, planMerge(row, here, b.Op == OpAdopt))
 	case b.Op == OpAdopt && refusalOf(err) != kernel.None:
 	case refusalOf(err) != kernel.NotFound:
 		return err

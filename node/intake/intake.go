@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
@@ -77,6 +78,11 @@ type Batch struct {
 	Restore bool `json:"restore,omitempty"`
 	// Existing is a hint that most objects are stored already.
 	Existing bool `json:"existing,omitempty"`
+
+	// Keep is the least kind of change that OpGuarded must not make. See [Answer.Losses].
+	Keep loss.Kind `json:"keep,omitempty"`
+	// Tally is what OpTally stores. The node sets a missing Since.
+	Tally loss.Tally `json:"tally,omitzero"`
 }
 
 // UsesSettings tells whether the app's settings decide what the batch stores: the URLs of files,
@@ -138,6 +144,11 @@ type Answer struct {
 	Edits   []Remark `json:"edits,omitempty"`
 
 	Indexes IndexStatus `json:"indexes,omitzero"`
+
+	Guards  bool       `json:"guards,omitempty"`  // the node knows OpGuarded and OpTally
+	Losses  []Loss     `json:"losses,omitempty"`  // of OpGuarded
+	Tally   loss.Tally `json:"tally,omitzero"`    // of OpTally, afterwards
+	Expired int        `json:"expired,omitempty"` // of OpRetract: see [Origin.Expires]
 }
 
 // Revision grows when nodes take more of a line than before, so that such lines are sent again.
@@ -183,7 +194,7 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	if !slices.Contains([]string{Conversations, Subscribers, Roles, Muted, Blocked, Blocking, Messages, Threads, Unread, Objects, RoleMembers, Relations, Schemas, Files}, b.Part) {
 		return nil, fmt.Errorf("%w: the part is %q", ErrBatch, b.Part)
 	}
-	if b.Op == "" || b.Op == OpAdopt && Adopts(b.Part) {
+	if t.guarded, t.keep = b.Op == OpGuarded, b.Keep; b.Op == "" || t.guarded || b.Op == OpAdopt && Adopts(b.Part) {
 		t.items(ctx, b)
 	} else if err := t.useLedger(ctx, b); err != nil {
 		return nil, err
@@ -226,6 +237,9 @@ type taking struct {
 	app   wire.AppID
 	rules state.Rules // of new conversations
 	kept  door.FileSettings
+
+	guarded bool
+	keep    loss.Kind
 
 	importID int64 // see [Batch.Import]
 	listing  listing

@@ -22,6 +22,11 @@ const (
 	OpAdopt Op = "adopt"
 	// OpWatermark advances the part's [Watermark] to the batch's origin. With Batch.Compare it only reads.
 	OpWatermark Op = "watermark"
+	// OpGuarded imports the items within Batch.Keep, and reports what they overwrite. It is an operation
+	// so that an older node refuses the batch, and does not ignore the limit.
+	OpGuarded Op = "guarded"
+	// OpTally stores what the part has lost since the last confirmation. With Batch.Compare it only reads.
+	OpTally Op = "tally"
 	// OpUndo undoes a page of Batch.Import, from Batch.After on. The part is Objects or Conversations.
 	OpUndo Op = "undo"
 )
@@ -36,6 +41,8 @@ type Origin struct {
 	Proven int64 `json:"proven,omitempty"`
 	// Legacy is that of the part's [Watermark].
 	Legacy int64 `json:"legacy,omitempty"`
+	// Expires means that the source removes idle conversations and installations, so OpRetract keeps those.
+	Expires bool `json:"expires,omitempty"`
 }
 
 // Entry is an imported row or membership that the source has not been seen to delete. A membership
@@ -106,8 +113,11 @@ func KeyOf(part string, line []byte) string {
 	return ""
 }
 
-// useLedger carries out OpList, OpRetract or OpWatermark.
+// useLedger carries out OpList, OpRetract, OpWatermark or OpTally.
 func (t *taking) useLedger(ctx context.Context, b *Batch) (err error) {
+	if b.Op == OpTally {
+		return t.tally(ctx, b)
+	}
 	l := ledgerOf(b.Part)
 	if l == nil || !slices.Contains([]Op{OpList, OpRetract, OpWatermark}, b.Op) {
 		return fmt.Errorf("%w: the part %q has no operation %q", ErrBatch, b.Part, b.Op)

@@ -287,6 +287,7 @@ const commandBytes = 64 << 10
 
 // history takes messages of one conversation, up to the first that cannot be taken now.
 func (t *taking) history(ctx context.Context, lines []line) {
+	lines = t.allowedMessages(ctx, lines)
 	for most := state.MaxImported; len(lines) > 0; {
 		c := &state.ImportMessages{Conversation: lines[0].conversation}
 		for size := 0; len(c.Messages) < min(len(lines), most) && size < commandBytes; {

@@ -84,6 +84,9 @@ func (t *taking) retractObjects(ctx context.Context, b *Batch, ids []string) {
 }
 
 func (t *objects) retractObject(ctx context.Context, importer *merge.Importer, b *Batch, item int, id string) error {
+	if expired, err := t.expiredObject(ctx, b, id); expired || err != nil {
+		return err
+	}
 	result, err := importer.Retract(ctx, data.Place{App: t.app, Class: b.Class, ID: id}, b.Origin.Proven)
 	if err != nil {
 		return err

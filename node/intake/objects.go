@@ -147,6 +147,7 @@ func (t *objects) take(ctx context.Context, b *Batch) {
 		default:
 			t.merged(i, result, b.Compare)
 			t.differences(i, b, row, result)
+			t.overwrites(i, b.Class+" "+row.Place.ID, result.Overwrite)
 		}
 	})
 }
@@ -164,6 +165,7 @@ func (t *objects) valueTaken(ctx context.Context, item int, row *merge.Row, take
 // describe adds to the row of an item what the batch knows about its source.
 func (b *Batch) describe(row *merge.Row, item int) {
 	row.Taken, row.Known, row.Exists, row.Superseded = b.Origin.Taken, slices.Contains(b.Known, item), b.Existing, b.supersededAt(item)
+	row.Keep = b.Keep
 	switch {
 	case b.Origin.Loose:
 		row.Source = merge.Loose

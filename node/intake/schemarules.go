@@ -83,7 +83,7 @@ func (s *schemaRules) permission(op string, value json.RawMessage) {
 	if op == "add_fields" {
 		op = classes.OpAddFields
 	}
-	if !slices.Contains([]string{classes.OpCreate, classes.OpFind, classes.OpGet, classes.OpUpdate, classes.OpDelete, classes.OpAddFields}, op) {
+	if !slices.Contains(operations(), op) {
 		s.lose("the permission %.64q is unknown and not enforced", op)
 		return
 	}

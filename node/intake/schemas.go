@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/internal/merge"
@@ -93,19 +94,26 @@ type ruleMerge struct {
 	changed        []string // paths whose value changes here
 	replaced       []string // of those, the ones that an earlier import had set
 	kept           []string // paths that were set here and differ from the source
+
+	limit    loss.Kind       // see [Batch.Keep]
+	withheld merge.Overwrite // the changes that it forbids
 }
 
 func (m *ruleMerge) apply(source ruleSet) {
 	// Whoever restricted new columns here has chosen the list of fields too.
 	add := m.here[classes.OpAddFields]
 	ownFields := add != nil && !merge.Equal(add, m.imported[classes.OpAddFields]) && !merge.Equal(add, source[classes.OpAddFields])
+	before := maps.Clone(m.imported)
 	for _, path := range slices.Sorted(maps.Keys(source)) {
 		value, here := source[path], m.here[path]
-		switch {
+		switch kind := before.kindOf(path, value); {
 		case merge.Equal(here, value):
 		case here != nil && value != nil && strings.HasPrefix(path, classes.RuleAutoIncrement+"."): // a schema has no next number
 		case !merge.Equal(here, m.imported[path]), ownFields && strings.HasPrefix(path, classes.RuleFields+"."):
 			m.kept = append(m.kept, path)
+			continue
+		case m.limit.Forbids(kind):
+			m.withheld = merge.Overwrite{Kind: max(m.withheld.Kind, kind), Columns: append(m.withheld.Columns, path)}
 			continue
 		default:
 			m.here[path], m.changed = value, append(m.changed, path)
@@ -162,6 +170,7 @@ func (t *objects) schemas(ctx context.Context, b *Batch) {
 			continue
 		}
 		t.reportRules(i, source, m, b.Compare)
+		t.overwrites(i, "rules of "+source.class, m.withheld)
 		switch {
 		case len(source.lost) > 0: // its remark counts it as left
 		case len(m.changed) == 0:
@@ -186,7 +195,7 @@ func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare b
 		if err != nil {
 			return nil, false, err
 		}
-		m = &ruleMerge{imported: ruleSet{}}
+		m = &ruleMerge{imported: ruleSet{}, limit: t.keep}
 		if m.here, err = flatten(old.Columns); err != nil {
 			return nil, false, err
 		}

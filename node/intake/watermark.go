@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// watermarkClass has an object for each imported part, with its watermark in a secret. No client can reach it.
+// watermarkClass has two objects for each imported part, with its watermark and its tally in a secret. No client can reach it.
 const watermarkClass, secretWatermark = "_ImportWatermark", "watermark"
 
 // Watermark records the latest fetches of which an import of one part has begun, so that an older
@@ -41,27 +41,45 @@ func (w Watermark) Advance(o Origin) Watermark {
 }
 
 func (t *taking) watermark(ctx context.Context, b *Batch) (Watermark, error) {
-	sum := sha256.Sum256([]byte(b.Part + " " + b.Class))
-	store, at := t.host.Objects(), data.Place{App: t.app, Class: watermarkClass, ID: hex.EncodeToString(sum[:16])}
 	from, now := b.Origin, t.host.Millis()
 	from.Taken, from.Proven = min(from.Taken, now), min(from.Proven, now) // or one wrong clock would make all later fetches older
+	return updateMark(ctx, t, b.Part+" "+b.Class, func(w Watermark) (Watermark, bool) {
+		if b.Compare {
+			return w, false
+		}
+		next := w.Advance(from)
+		return next, next != w
+	})
+}
+
+// updateMark reads an object of watermarkClass, and replaces it atomically if update returns true.
+func updateMark[T any](ctx context.Context, t *taking, name string, update func(T) (T, bool)) (T, error) {
+	sum := sha256.Sum256([]byte(name))
+	store, at := t.host.Objects(), data.Place{App: t.app, Class: watermarkClass, ID: hex.EncodeToString(sum[:16])}
 	for {
-		var w Watermark
+		var stored T
 		s := &data.Save{Place: at, By: data.Asker{Node: true}, Mode: data.Create}
 		o, err := store.Get(ctx, at, s.By)
 		if err == nil {
-			s.Mode, s.If, err = data.Update, o.Version, json.Unmarshal(o.Secrets[secretWatermark], &w)
+			s.Mode, s.If, err = data.Update, o.Version, json.Unmarshal(o.Secrets[secretWatermark], &stored)
 		}
-		if err != nil && !errors.Is(err, data.ErrNotFound) {
-			return w, fmt.Errorf("read which fetches were imported: %w", err)
+		if unlessNotFound(err) != nil {
+			return stored, fmt.Errorf("read which fetches were imported: %w", err)
 		}
-		next := w.Advance(from)
-		if b.Compare || next == w {
-			return w, nil
+		next, changed := update(stored)
+		if !changed {
+			return next, nil
 		}
 		s.Secrets = map[string]json.RawMessage{secretWatermark: jsonOf(next)}
 		if _, err = store.Save(ctx, s); !errors.Is(err, data.ErrCondition) && !errors.Is(err, data.ErrExists) {
 			return next, err
 		}
 	}
+}
+
+func unlessNotFound(err error) error {
+	if errors.Is(err, data.ErrNotFound) {
+		return nil
+	}
+	return err
 }

@@ -49,9 +49,13 @@ type Options struct {
 	Left func(Remark)
 	// Reading supplies what files do not say about themselves, such as their class.
 	Reading source.Options
-	// ConfirmDeletions allows up to so many deletions in classes and lists that lose a large share of
-	// their rows. Default: those are not carried out, see [Report.Unconfirmed].
+	// ConfirmDeletions allows an unusual loss of up to so many deleted and overwritten rows.
+	// Default: it is not carried out, see [Report.Unconfirmed].
 	ConfirmDeletions int
+	// ConfirmRules allows class rules that take access away from clients. See [Report.Lockouts].
+	ConfirmRules bool
+	// AddOnly imports new rows, members and messages, and neither deletes nor replaces anything.
+	AddOnly bool
 	// Restore deletes nothing, and imports objects and members of roles and relations that were deleted.
 	Restore bool
 }
@@ -150,6 +154,9 @@ type run struct {
 	populated bool    // the app may have imported rows of the classes or lists
 	legacy    bool    // an earlier release may have imported into it
 
+	guards  []*guard
+	guarded bool // the nodes classify overwrites
+
 	mu       sync.Mutex // of the report's lists
 	reported *names
 }
@@ -217,14 +224,18 @@ func (r *run) rows(ctx context.Context) error {
 	if err := r.reconcile(ctx); err != nil {
 		return err
 	}
+	return r.eachFile(func(ledgerID) bool { return true }, func(s *opened, f *source.File, name string) error { return r.file(ctx, s, f, name) })
+}
+
+// eachFile visits the files of the wanted parts, in the order of the stages.
+func (r *run) eachFile(wanted func(ledgerID) bool, visit func(s *opened, f *source.File, name string) error) error {
 	for _, stage := range stages {
+		selected := func(part string) bool { return stageOf(part) == stage.part && wanted(idOfPart(stage.name, part)) }
 		for _, s := range r.sources {
 			if !s.stages[stage.part] {
 				continue
 			}
-			err := s.Each(func(part string) bool { return stageOf(part) == stage.part }, func(f *source.File) error {
-				return r.file(ctx, s, f, stage.name)
-			})
+			err := s.Each(selected, func(f *source.File) error { return visit(s, f, stage.name) })
 			if err != nil && !errors.Is(err, source.ErrTorn) { // that was said
 				return err
 			}
@@ -263,6 +274,9 @@ func (r *run) remember(ctx context.Context) error {
 	}
 	if node.Revision < intake.MergeRevision && slices.ContainsFunc(r.sources, func(s *opened) bool { return s.Manifest != nil && len(s.Manifest.Snapshots) > 0 }) {
 		return Final(errors.New("the cluster's version would miss deletions and overwrite changes made here: upgrade the cluster first"))
+	}
+	if err := r.checkGuards(node); err != nil {
+		return err
 	}
 	dir := r.Memory
 	if r.Mode == DryRun {

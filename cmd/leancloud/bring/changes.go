@@ -48,12 +48,12 @@ func (r *Report) sortChanges() {
 	slices.SortStableFunc(r.Conflicts, func(a, b intake.Conflict) int {
 		return cmp.Or(cmp.Compare(a.Class, b.Class), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Column, b.Column))
 	})
-	for _, list := range []*List{&r.Deleted, &r.Changes, &r.Edits} {
+	for _, list := range []*List{&r.Deleted, &r.Changes, &r.Edits, &r.Kept, &r.Lockouts} {
 		slices.Sort(list.First)
 	}
 }
 
-// Unconfirmed is the number of deletions that need [Options.ConfirmDeletions].
+// Unconfirmed is the number of deletions and overwrites that need [Options.ConfirmDeletions].
 func (r *Report) Unconfirmed() (n int64) {
 	for _, p := range r.Parts {
 		n += p.Unconfirmed

@@ -7,48 +7,42 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/intake"
 )
 
-// needsConfirmation reports whether deleting so many of the imported rows of a class or list looks
-// more like a broken source than like the app's own work.
-func needsConfirmation(deleted, of int) bool {
-	return deleted >= 5 && 2*deleted > of || deleted >= 20 && 10*deleted > of
+// absentRow is an imported row or member that the fetch proves deleted.
+type absentRow struct {
+	key     string
+	updated int64
 }
 
-// deletions carries out what complete fetches prove deleted. It precedes the rows, because a new row may
-// have the unique value of a deleted one.
-func (r *run) deletions(ctx context.Context) error {
+// deletions carries out what complete fetches prove deleted, as far as the guards allow. It precedes
+// the rows, because a new row may have the unique value of a deleted one.
+func (r *run) deletions(ctx context.Context) (err error) {
 	all := r.findLedgers()
-	absent, large := make([][]string, len(all)), make([]int, len(all))
-	unconfirmed := 0
-	for i, l := range all {
-		var err error
-		if absent[i], err = r.findAbsent(ctx, l); err == nil {
-			large[i], err = r.countIfLarge(ctx, l, absent[i])
-		}
-		if err != nil {
+	for _, l := range all {
+		if l.absent, err = r.findAbsent(ctx, l); err != nil {
 			return err
 		}
-		unconfirmed += large[i]
-	}
-	chatsHeld := false // conversations that wait for confirmation keep their bans, mutes and managers
-	for i, l := range all {
-		held := large[i] > 0 && unconfirmed > r.ConfirmDeletions
-		if held {
-			r.partOf(l).Unconfirmed = int64(large[i])
-		}
-		chatsHeld = chatsHeld || held && l.part == intake.Conversations
-		held = held || chatsHeld && !slices.Contains([]string{intake.Objects, intake.Relations, intake.RoleMembers}, l.part)
-		if err := r.deleteAbsent(ctx, l, absent[i], held && r.Mode == Take); err != nil {
+		if err := r.previewDeletions(ctx, l); err != nil {
 			return err
 		}
 	}
-	return nil
+	if r.guarded && !r.AddOnly {
+		err = r.previewOverwrites(ctx)
+	}
+	if err == nil && !r.AddOnly {
+		err = r.decide(ctx)
+	}
+	for i := 0; i < len(all) && err == nil; i++ {
+		err = r.deleteAbsent(ctx, all[i])
+	}
+	return err
 }
 
-// findAbsent builds a ledger, and returns the keys to retract.
-func (r *run) findAbsent(ctx context.Context, l *ledger) ([]string, error) {
+// findAbsent builds a ledger, and returns the rows to retract.
+func (r *run) findAbsent(ctx context.Context, l *ledger) ([]absentRow, error) {
 	if err := r.readWatermark(ctx, l); err != nil {
 		return nil, err
 	}
@@ -97,25 +91,19 @@ func (r *run) advance(ctx context.Context, l *ledger, to intake.Origin) (err err
 	return err
 }
 
-// countIfLarge returns how many rows would be deleted, if that needs confirmation, and else 0.
-func (r *run) countIfLarge(ctx context.Context, l *ledger, absent []string) (deleted int, err error) {
-	if needsConfirmation(len(absent), l.entries) {
-		err = r.retract(ctx, l, absent, true, func(a *intake.Answer) { deleted += len(a.Deleted) })
+func (r *run) deleteAbsent(ctx context.Context, l *ledger) error {
+	g := r.guardOf(l.ledgerID, l.name)
+	if r.AddOnly {
+		r.report.NotDeleted += g.round.Count(loss.Deleted)
 	}
-	if !needsConfirmation(deleted, l.entries) {
-		deleted = 0
-	}
-	return deleted, err
-}
-
-func (r *run) deleteAbsent(ctx context.Context, l *ledger, absent []string, held bool) error {
-	if held {
-		l.fetch.Proven, absent = 0, nil
+	if (r.AddOnly || g.keep != loss.None) && len(l.absent) > 0 {
+		l.fetch.Proven, l.absent = 0, nil
 	}
 	if err := r.advance(ctx, l, l.fetch); err != nil {
 		return err
 	}
-	return r.retract(ctx, l, absent, r.Mode != Take, func(a *intake.Answer) {
+	return r.retract(ctx, l, r.Mode != Take, func(_ *batch, a *intake.Answer) {
+		r.report.Expired += int64(a.Expired)
 		for _, deleted := range a.Deleted {
 			r.partOf(l).Deleted++
 			r.listChange(&r.report.Deleted, Remark{File: l.name, Text: deleted.Text}, "deleted in the source: ")
@@ -131,18 +119,20 @@ func (r *run) deleteAbsent(ctx context.Context, l *ledger, absent []string, held
 	})
 }
 
-// retract sends keys in batches, each until all of it is answered.
-func (r *run) retract(ctx context.Context, l *ledger, keys []string, compare bool, answered func(*intake.Answer)) error {
-	for some := range slices.Chunk(keys, mostObjects) {
+// retract sends the absent rows in batches, each until all of it is answered. Items are numbered by their index.
+func (r *run) retract(ctx context.Context, l *ledger, compare bool, answered func(*batch, *intake.Answer)) error {
+	var index int64
+	for some := range slices.Chunk(l.absent, mostObjects) {
 		b := &batch{}
-		for _, key := range some {
-			text, _ := json.Marshal(key) // a string
-			b.add(item{text: text})
+		for _, row := range some {
+			text, _ := json.Marshal(row.key) // a string
+			b.add(item{text: text, number: index})
+			index++
 		}
 		request := func(b *batch) *intake.Batch {
 			return &intake.Batch{Part: l.part, Class: l.class, Op: intake.OpRetract, Origin: l.fetch, Compare: compare, Items: b.texts()}
 		}
-		if err := r.deliver(ctx, b, request, func(_ *batch, a *intake.Answer) { answered(a) }); err != nil {
+		if err := r.deliver(ctx, b, request, answered); err != nil {
 			return err
 		}
 	}
@@ -150,12 +140,14 @@ func (r *run) retract(ctx context.Context, l *ledger, keys []string, compare boo
 }
 
 // partOf returns the part of the report for a ledger. An empty file has none until there is something to say.
-func (r *run) partOf(l *ledger) *Part {
-	if r.report.Parts[l.name] == nil {
-		r.report.Parts[l.name] = &Part{State: Partial, Class: l.class, Files: 1}
-		r.empty = append(r.empty, r.report.Parts[l.name])
+func (r *run) partOf(l *ledger) *Part { return r.partNamed(l.name, l.class) }
+
+func (r *run) partNamed(name, class string) *Part {
+	if r.report.Parts[name] == nil {
+		r.report.Parts[name] = &Part{State: Partial, Class: class, Files: 1}
+		r.empty = append(r.empty, r.report.Parts[name])
 	}
-	return r.report.Parts[l.name]
+	return r.report.Parts[name]
 }
 
 func (r *run) reject(l *ledger, why string) {

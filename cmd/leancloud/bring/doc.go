@@ -4,7 +4,7 @@
 //
 // inventory.go lists the files, bring.go goes through the parts, sender.go and schemas.go send
 // them to a node in batches, and report.go records the results. ledger.go compares the sources with
-// what earlier imports have stored, and deletions.go removes the difference.
+// what earlier imports have stored, and deletions.go removes the difference if guard.go allows it.
 //
 // What always holds:
 //

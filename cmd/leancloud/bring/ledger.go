@@ -33,6 +33,7 @@ type ledger struct {
 	listed   bool // all entries have been read
 	repaired bool // this release has imported into what an earlier one left
 	entries  int
+	absent   []absentRow
 	related  bool // an object has imported members of relations
 }
 
@@ -127,6 +128,7 @@ func (l *ledger) chooseFetch() {
 	for i := range l.files {
 		if f := &l.files[i]; l.isFetch(&f.Origin) {
 			l.fetch.App, l.fetch.Proven = f.App, max(l.fetch.Proven, millis(f.Complete))
+			l.fetch.Expires = !strings.Contains(f.App, "@") // see leancloud.Manifest.Source
 		}
 	}
 }
@@ -233,8 +235,8 @@ func (r *run) listedClasses(l *ledger) (all []string) {
 	}
 }
 
-// listEntries reads what imports have stored, and returns the keys that the fetch proves deleted.
-func (r *run) listEntries(ctx context.Context, l *ledger) (absent []string, _ error) {
+// listEntries reads what imports have stored, and returns the rows that the fetch proves deleted.
+func (r *run) listEntries(ctx context.Context, l *ledger) (absent []absentRow, _ error) {
 	for _, class := range r.listedClasses(l) {
 		for after, more := "", true; more; more = after != "" {
 			page, err := r.call(ctx, &intake.Batch{Part: l.part, Class: class, Op: intake.OpList, After: after, Origin: l.fetch, Compare: true})
@@ -244,7 +246,7 @@ func (r *run) listEntries(ctx context.Context, l *ledger) (absent []string, _ er
 			for i := range page.Entries {
 				e := &page.Entries[i]
 				if r.noteEntry(l, e); r.isAbsent(l, e) {
-					absent = append(absent, e.Key)
+					absent = append(absent, absentRow{e.Key, e.Updated})
 				}
 			}
 			after = page.Next

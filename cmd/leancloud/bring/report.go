@@ -3,6 +3,7 @@ package bring
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/cmd/leancloud/source"
 	"github.com/quorate/quorate/node/intake"
@@ -33,6 +34,11 @@ type Report struct {
 	// Where nothing is changed: the objects that an import would change, and those that were changed here, with their columns.
 	Changes List `json:"changes,omitzero"`
 	Edits   List `json:"edits,omitzero"`
+
+	Kept       List  `json:"kept,omitzero"`        // rows that are not overwritten: they await confirmation, or the import only adds
+	Lockouts   List  `json:"lockouts,omitzero"`    // classes whose new rules need [Options.ConfirmRules]
+	NotDeleted int64 `json:"notDeleted,omitempty"` // deletions that [Options.AddOnly] has skipped
+	Expired    int64 `json:"expired,omitempty"`    // idle conversations and installations that the source has removed, and that stay
 }
 
 // Skipped is a file or directory that was not read.
@@ -74,7 +80,7 @@ type Part struct {
 
 	// Rows that are in the cluster and not in the file.
 	Deleted     int64 `json:"deleted,omitempty"`     // in the source
-	Unconfirmed int64 `json:"unconfirmed,omitempty"` // deletions that are so many that they need confirmation
+	Unconfirmed int64 `json:"unconfirmed,omitempty"` // deletions and overwrites that need confirmation
 	OnlyHere    int64 `json:"onlyHere,omitempty"`    // they were created here
 
 	// Before are those of them that an earlier run has taken. They were not sent again.
@@ -85,6 +91,8 @@ type Part struct {
 
 	mu     sync.Mutex
 	unkept int64 // remarks whose reasons had no room
+
+	lockout atomic.Bool // some of its rules await confirmation
 }
 
 // State is what came of a part.
@@ -171,7 +179,7 @@ func (p *Part) end(m Mode, name string) {
 	if m != Take && !slices.Contains(compared, name) && !intake.HasLedger(name) {
 		p.State = Read
 	}
-	if p.Left > 0 || m == Take && p.Unconfirmed > 0 || m == Verify && p.Added+p.Changed+p.Deleted > 0 {
+	if p.Left > 0 || m == Take && p.Unconfirmed > 0 || m != DryRun && p.lockout.Load() || m == Verify && p.Added+p.Changed+p.Deleted > 0 {
 		p.State = Some
 	}
 	slices.SortStableFunc(p.Reasons, func(a, b Reason) int { return int(a.Line - b.Line) })

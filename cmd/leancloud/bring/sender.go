@@ -51,7 +51,8 @@ type sender struct {
 	origin source.Origin
 	ledger *ledger // nil if the part has none
 
-	adopting *ledger // of OpAdopt: that of the new fetch
+	adopting   *ledger // of OpAdopt: that of the new fetch
+	previewing *guard  // counts what the lines would overwrite
 }
 
 // batch is lines on their way.
@@ -62,6 +63,9 @@ type batch struct {
 }
 
 func (b *batch) add(i item) { b.items, b.size = append(b.items, i), b.size+len(i.text) }
+
+// at returns the item that a node names.
+func (b *batch) at(i int) *item { return &b.items[min(max(i, 0), len(b.items)-1)] }
 
 func (b *batch) texts() []json.RawMessage {
 	texts := make([]json.RawMessage, len(b.items))
@@ -159,6 +163,9 @@ func (s *sender) send(c *chunk, out *sorter) error {
 		return nil
 	}
 	for _, i := range items {
+		if s.previewing != nil && i.unlisted {
+			continue
+		}
 		if err := out.add(i); err != nil {
 			return err
 		}
@@ -378,6 +385,7 @@ func (s *sender) answered(b *batch, a *intake.Answer) {
 		}
 	}
 	s.differences(b, a)
+	s.losses(b, a)
 	again := map[int]bool{}
 	for _, i := range a.Again {
 		again[i] = true

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/intake"
 )
 
@@ -62,6 +63,9 @@ func (s *sender) skipCached(items []item, gone int) []item {
 // describe adds to a request what the merge needs to know about the source.
 func (s *sender) describe(request *intake.Batch, b *batch) {
 	request.Op, request.Restore = s.op, s.Restore
+	if keep := s.keep(); s.guarded && (keep != loss.None || s.previewing != nil) {
+		request.Op, request.Keep = intake.OpGuarded, keep
+	}
 	request.Origin = intake.Origin{App: s.origin.App, Taken: millis(s.origin.Taken), Loose: s.origin.Loose}
 	if s.ledger == nil {
 		return
@@ -77,16 +81,15 @@ func (s *sender) describe(request *intake.Batch, b *batch) {
 
 // differences reports the conflicts and changes of an answer. A line with a conflict is sent in each run.
 func (s *sender) differences(b *batch, a *intake.Answer) {
-	itemAt := func(i int) *item { return &b.items[min(max(i, 0), len(b.items)-1)] }
 	for i := range a.Conflicts {
-		line := itemAt(a.Conflicts[i].Item)
+		line := b.at(a.Conflicts[i].Item)
 		line.of.remark.Store(true)
 		s.conflict(s.file, line.number, &a.Conflicts[i])
 	}
 	for _, r := range a.Changes {
-		s.listChange(&s.report.Changes, Remark{File: s.file, Line: itemAt(r.Item).number, Text: r.Text}, "changed in the source: ")
+		s.listChange(&s.report.Changes, Remark{File: s.file, Line: b.at(r.Item).number, Text: r.Text}, "changed in the source: ")
 	}
 	for _, r := range a.Edits {
-		s.listChange(&s.report.Edits, Remark{File: s.file, Line: itemAt(r.Item).number, Text: r.Text}, "changed here: ")
+		s.listChange(&s.report.Edits, Remark{File: s.file, Line: b.at(r.Item).number, Text: r.Text}, "changed here: ")
 	}
 }

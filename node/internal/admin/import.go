@@ -65,6 +65,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
+	result.Guards = true
 	httpjson.Write(rw, http.StatusOK, result)
 }
 

@@ -47,6 +47,7 @@ type Result struct {
 	Replaced  []string // columns that had an imported value, and have another one now
 	Edited    []string // columns that differ from the row because they were changed here
 	Conflicts []Conflict
+	Overwrite Overwrite
 }
 
 // Import merges a row into its object, and creates the object if it is missing and was not deleted.
@@ -154,7 +155,7 @@ func (a *attempt) isBaseOf(o *data.Object) bool {
 func (p *plan) result(o *data.Object) *Result {
 	columns := slices.AppendSeq(slices.Clone(p.disputed), maps.Keys(p.changes))
 	slices.Sort(columns)
-	r := &Result{Object: o, Columns: slices.Compact(columns), Notes: slices.Concat(p.row.Notes, p.notes), Edited: p.edited, Conflicts: p.conflicts}
+	r := &Result{Object: o, Columns: slices.Compact(columns), Notes: slices.Concat(p.row.Notes, p.notes), Edited: p.edited, Conflicts: p.conflicts, Overwrite: p.overwrite}
 	if o != nil && len(p.changes) > 0 {
 		origins := recordOf(o).Origins
 		r.Replaced = slices.DeleteFunc(slices.Sorted(maps.Keys(p.changes)), func(column string) bool {

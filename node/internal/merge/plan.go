@@ -28,12 +28,13 @@ type plan struct {
 	disputed  []string // columns about which sources disagree, if that was not recorded before
 	conflicts []Conflict
 	notes     []string
+
+	overwrite Overwrite
+	addOnly   bool
 }
 
-// newPlan merges a row into an object, or into nothing if the object is nil.
-func newPlan(rules *Rules, row *Row, o *data.Object, now int64) *plan {
-	p := &plan{rules: rules, row: row, changes: Values{}}
-	create := o == nil
+func (p *plan) build(o *data.Object, now int64) *plan {
+	rules, row, create := p.rules, p.row, o == nil
 	if create {
 		o = &data.Object{Created: min(row.Created, now)}
 		p.record = record{Origins: map[string]origin{}, Base: map[string]string{}, Source: row.Source}
@@ -46,7 +47,9 @@ func newPlan(rules *Rules, row *Row, o *data.Object, now int64) *plan {
 	p.place(o, now)
 	p.adoptBase()
 	for _, column := range p.columns() {
-		p.column(column)
+		if !p.addOnly || p.mayAdd(column) {
+			p.column(column)
+		}
 	}
 	if create {
 		for column, value := range rules.defaults() {
@@ -71,7 +74,9 @@ func (p *plan) columns() []string {
 func (p *plan) place(o *data.Object, now int64) {
 	r := &p.record
 	p.before, p.updated = origin{Updated: r.Updated, Taken: r.Taken}, o.Updated
-	if p.age = cmp.Compare(p.row.Updated, r.Updated); p.age > 0 {
+	if p.age = cmp.Compare(p.row.Updated, r.Updated); p.addOnly {
+		p.age = -1
+	} else if p.age > 0 {
 		p.updated = max(min(p.row.Updated, now), o.Created, o.Updated)
 		r.Updated, r.Taken, r.Stored = p.row.Updated, p.row.Taken, 0
 		if p.updated != p.row.Updated {
@@ -94,6 +99,7 @@ func (p *plan) isOptional(column string) bool {
 func (p *plan) set(column string, value json.RawMessage) {
 	if !Equal(p.here.Values[column], value) {
 		p.changes[column] = value
+		p.noteOverwrite(column, value)
 	}
 }
 

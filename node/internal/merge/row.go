@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
@@ -32,6 +33,8 @@ type Row struct {
 	Known bool
 	// Exists is a hint that the object is probably stored.
 	Exists bool
+	// Keep is the least kind of change that the row must not make to stored values.
+	Keep loss.Kind
 
 	blocked map[string]bool // columns whose value another object keeps
 }

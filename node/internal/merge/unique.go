@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/data"
 )
 
@@ -29,7 +30,7 @@ func (a *attempt) contest(ctx context.Context, taken *data.TakenError, exists bo
 		return err
 	}
 	switch of := recordOf(holder); {
-	case !a.hasImported(holder, column) || of.Updated == a.row.Updated:
+	case !a.hasImported(holder, column) || of.Updated == a.row.Updated, of.Updated < a.row.Updated && a.row.Keep.Forbids(loss.Replaced):
 		if !exists {
 			return taken
 		}

@@ -1,0 +1,52 @@
+package merge
+
+import (
+	"encoding/json"
+
+	"github.com/quorate/quorate/internal/loss"
+	"github.com/quorate/quorate/node/data"
+)
+
+// Overwrite describes the stored values that a row replaces, or would without Row.Keep.
+type Overwrite struct {
+	Kind    loss.Kind // the worst
+	Columns []string
+	Updated int64 // of the row that the values came from
+}
+
+// newPlan merges a row into an object, or into nothing if the object is nil. A row that Row.Keep forbids
+// only fills in what the object has never had, such as the password of a new account. The record
+// keeps its time then, so a later import of the same row still counts as newer.
+func newPlan(rules *Rules, row *Row, o *data.Object, now int64) *plan {
+	full := (&plan{rules: rules, row: row, changes: Values{}}).build(o, now)
+	if !row.Keep.Forbids(full.overwrite.Kind) {
+		return full
+	}
+	return (&plan{rules: rules, row: row, changes: Values{}, overwrite: full.overwrite, addOnly: true}).build(o, now)
+}
+
+// mayAdd reports whether a plan that only adds merges a column.
+func (p *plan) mayAdd(column string) bool {
+	unset := p.here.Values[column] == nil && p.record.Base[column] == ""
+	return p.overwrite.Kind < loss.Erased && p.isOptional(column) && (unset || p.record.Origins[column].Fallback)
+}
+
+// noteOverwrite records that a column gets another value.
+func (p *plan) noteOverwrite(column string, value json.RawMessage) {
+	here, from := p.here.Values[column], p.record.Origins[column]
+	if p.addOnly || absent(here) || from.Fallback || aclIndexes[column] != "" {
+		return
+	}
+	updated, taken := p.before.Updated, p.before.Taken
+	if from.optional() {
+		updated, taken = from.Updated, from.Taken
+	}
+	tied := p.row.Updated == updated
+	kind := loss.CompareColumn(column, here, value, tied && taken != 0)
+	if tied && value != nil {
+		if _, conflict := p.rules.chooser(column)(here, value); !conflict { // the same value in a better form
+			kind = min(kind, loss.Edited)
+		}
+	}
+	p.overwrite = Overwrite{Kind: max(p.overwrite.Kind, kind), Columns: append(p.overwrite.Columns, column), Updated: p.before.Updated}
+}
