@@ -236,7 +236,7 @@ var importers = map[string][]string{
 	"github.com/minio/minio-go":         {"node/internal/objectstore", "node/files/s3test"},
 	"github.com/klauspost/compress":     {"node/backup"},
 	"golang.org/x/image":                {"node/files/thumbnail"},
-	"golang.org/x/text":                 {"textfile", "node/internal/search", "node/words"},
+	"golang.org/x/text":                 {"textfile", "node/internal/search", "node/words", "cmd/leancloud/source"},
 	"golang.org/x/net":                  {"node/push/service/servicetest", "node/internal/acme"},
 	"golang.org/x/sys":                  {"bench/lossy"},
 	"github.com/anishathalye/porcupine": {"e2e/sim/check"},

@@ -104,21 +104,31 @@ func TestImportReadingFlags(t *testing.T) {
 
 // TestImportWarnsOfFilesWithoutContents: the console's export has the rows of files, and not what is in them.
 func TestImportWarnsOfFilesWithoutContents(t *testing.T) {
-	rows := &bring.Part{State: bring.Taken, Class: "_File", Lines: 2}
+	const row = `{"objectId":"f","key":"cat.png"}`
+	send := func(context.Context, *intake.Batch) (*intake.Answer, error) { return &intake.Answer{}, nil }
 	for name, c := range map[string]struct {
-		parts map[string]*bring.Part
+		files map[string]string
 		warns bool
 	}{
-		"rows alone":    {map[string]*bring.Part{"_File.0.jsonl": rows}, true},
-		"with contents": {map[string]*bring.Part{"_File.0.jsonl": rows, "backup/files/": {Files: 2}}, false},
-		"no rows":       {map[string]*bring.Part{"_File.0.jsonl": {Class: "_File"}, "Post.0.jsonl": {Class: "Post", Lines: 1}}, false},
+		"rows alone":    {map[string]string{"_File.0.jsonl": row}, true},
+		"with contents": {map[string]string{"_File.0.jsonl": row, "cat.png": "picture"}, false},
+		"no rows":       {map[string]string{"_File.0.jsonl": "", "Post.0.jsonl": row}, false},
 	} {
-		var out bytes.Buffer
-		if err := (&env{stdout: &out}).printImport(&bring.Report{Parts: c.parts}, false); err != nil {
+		dir := t.TempDir()
+		for file, text := range c.files {
+			if err := os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		r, err := bring.In(t.Context(), bring.Options{Paths: []string{dir}, Send: send})
+		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(out.String(), "no contents of files") != c.warns {
-			t.Errorf("%s:\n%s", name, out.String())
+		for asJSON, warning := range map[bool]string{false: "lack file contents: cat.png (1 row)", true: `"what":"file contents","names":["cat.png"],"rows":1`} {
+			var out bytes.Buffer
+			if err := (&env{stdout: &out}).printImport(r, asJSON); err != nil || strings.Contains(out.String(), warning) != c.warns {
+				t.Errorf("%s: %v\n%s", name, err, out.String())
+			}
 		}
 	}
 }

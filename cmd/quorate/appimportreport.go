@@ -40,7 +40,7 @@ func (e *env) printImport(r *bring.Report, asJSON bool) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	for _, section := range [][]string{importReasons(r, names), importIndexes(r), importUnserved(r), importContents(r), importChanges(r, names), importConflicts(r), importSkipped(r)} {
+	for _, section := range [][]string{importReasons(r, names), importIndexes(r), importUnserved(r), importChanges(r, names), importConflicts(r), importGaps(r), importSkipped(r)} {
 		if len(section) > 0 {
 			fmt.Fprintln(e.stdout)
 		}
@@ -105,15 +105,24 @@ func importUnserved(r *bring.Report) (lines []string) {
 	return lines
 }
 
-// importContents warns if the sources list files and have the contents of none.
-func importContents(r *bring.Report) (lines []string) {
-	for name, p := range r.Parts {
-		if strings.HasSuffix("/"+name, "/files/") {
-			return nil
+// importGaps says what no source has, what follows from that, and what to do.
+func importGaps(r *bring.Report) (lines []string) {
+	const named = 20
+	for _, gap := range r.Gaps {
+		names := strings.Join(gap.Names[:min(len(gap.Names), named)], ", ")
+		if len(gap.Names) > named {
+			names += ", …"
 		}
-		if p.Class == "_File" && p.Lines > 0 {
-			lines = []string{`warning: these sources have rows of _File, but no contents of files. Uploads that are only at LeanCloud are lost when it shuts down: download them with "quorate leancloud fetch", and import its directory`}
+		if gap.Rows > 0 {
+			names += " (" + plural.Of(gap.Rows, "row", "rows") + ")"
 		}
+		lines = append(lines, fmt.Sprintf("warning: these sources lack %s: %s", gap.What, names), "  "+gap.Effect, "  "+gap.Remedy)
+		if gap.Command != "" {
+			lines = append(lines, "    "+gap.Command)
+		}
+	}
+	if slices.ContainsFunc(r.Gaps, func(gap bring.Gap) bool { return gap.Command != "" }) {
+		lines = append(lines, `These commands need SERVER (a node's HTTP address), QUORATE_APP and QUORATE_MASTER_KEY. See "After the shutdown" in docs/leancloud/migrate.md.`)
 	}
 	return lines
 }

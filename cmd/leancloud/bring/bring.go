@@ -146,6 +146,7 @@ type run struct {
 	sources []*opened
 	memory  *memory
 	rules   *missingRules
+	gaps    *gapFinder
 	listed  *names // conversations that are in the sources
 	threads bool   // messages of threads come with a part of their own
 
@@ -192,6 +193,7 @@ func In(ctx context.Context, o Options) (*Report, error) {
 		}
 	}
 	r.listSchemas(set.Schemas())
+	r.gaps = newGapFinder(set, o.Left)
 	if err := r.remember(ctx); err != nil {
 		return r.report, err
 	}
@@ -202,6 +204,7 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	if err := r.rows(ctx); err != nil {
 		return r.report, err
 	}
+	r.report.Gaps = r.gaps.result()
 	if r.report.Unique, err = BuildIndexes(ctx, o); err != nil {
 		return r.report, err
 	}

@@ -26,6 +26,7 @@ type content struct {
 
 	name     string // in the source
 	number   int64
+	byKey    bool
 	replaces bool // the cluster has other content for it
 }
 
@@ -45,6 +46,7 @@ type contents struct {
 	waiting  []*content          // to be offered
 	unhashed map[string]*content // by name: to be hashed and offered again
 	wanted   map[string]*content // by name: to be uploaded
+	sums     map[string]string   // by objectId: of wanted files that were saved by key, perhaps under several domains
 }
 
 func isFile(part string) bool { return strings.HasPrefix(part, filesPrefix) }
@@ -53,7 +55,7 @@ func isFile(part string) bool { return strings.HasPrefix(part, filesPrefix) }
 func (r *run) files(ctx context.Context, s *opened) error {
 	c := &contents{
 		run: r, source: s, part: r.report.Parts[s.uploadsName()], said: clock.System(),
-		records: map[string]*filecheck.Record{}, unhashed: map[string]*content{}, wanted: map[string]*content{},
+		records: map[string]*filecheck.Record{}, unhashed: map[string]*content{}, wanted: map[string]*content{}, sums: map[string]string{},
 	}
 	if c.part == nil {
 		return nil
@@ -109,8 +111,9 @@ func (c *contents) offerAll(ctx context.Context) error {
 	return c.source.Each(isFile, func(f *source.File) error {
 		c.part.Lines++
 		c.progress("compared", began, int(c.part.Lines), c.part.Files)
-		one := &content{Offer: filecheck.Offer{ID: source.UploadID(f.Part)}, name: f.Name, number: c.part.Lines}
+		one := &content{Offer: filecheck.Offer{ID: source.UploadID(f.Part)}, name: f.Name, number: c.part.Lines, byKey: f.ByKey}
 		switch record := c.records[path.Join(path.Dir(f.Name), one.ID)]; {
+		case f.ByKey: // never forced: a shell pattern names such files too
 		case f.Name == "":
 			one.Trust = filecheck.Forced
 		case record == nil && c.indexed: // probably deleted, which the node can tell without a hash
@@ -188,6 +191,13 @@ func (c *contents) progress(verb string, began time.Time, done, total int) {
 
 func (c *contents) remark(one *content, r Remark) {
 	r.File, r.Line = c.source.uploadsName()+one.ID, one.number
+	if one.byKey { // the node's advice is for a fetched directory
+		r.File = c.source.name(one.name)
+		problem, _, advised := strings.Cut(r.Text, ": fetch again")
+		if advised {
+			r.Text = fmt.Sprintf("%s: %s: if this copy is right, copy it to files/%s and import that path", r.File, problem, one.ID)
+		}
+	}
 	c.part.remark(r)
 	c.Left(r)
 }
@@ -254,6 +264,16 @@ func (c *contents) answered(one *content, text string) {
 
 // want notes that the cluster needs a file's content.
 func (c *contents) want(one *content, why string) {
+	switch sum, twice := c.sums[one.ID]; {
+	case twice && sum == one.SHA256:
+		c.part.count(&intake.Answer{There: 1})
+		return
+	case twice:
+		c.remark(one, Remark{Text: one.name + ": another file with the same key has other content, and is imported instead"})
+		return
+	case one.byKey:
+		c.sums[one.ID] = one.SHA256
+	}
 	if one.replaces = why == filecheck.Replaceable; c.Mode == Take {
 		c.wanted[one.name] = one
 		return

@@ -57,7 +57,8 @@ func nothingIn(s *source.Source) error {
 	if len(files) > 0 {
 		only = ", only " + strings.Join(files, ", ")
 	}
-	return fmt.Errorf(`%s has nothing to import%s: name the output of "quorate leancloud fetch", or an export from LeanCloud's console`, s.Path, only)
+	return fmt.Errorf(`%s has nothing to import%s: name the output of "quorate leancloud fetch", or an export from LeanCloud's console. `+
+		"Files that were saved by key need their rows of _File in the same command", s.Path, only)
 }
 
 func (r *run) listEntry(s *opened, e *source.Entry) {

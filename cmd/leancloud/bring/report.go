@@ -24,6 +24,8 @@ type Report struct {
 
 	Unserved []Unserved `json:"unserved,omitempty"` // features that the data shows, ordered by class
 
+	Gaps []Gap `json:"gaps,omitempty"` // what no source has
+
 	Conflicts     []intake.Conflict `json:"conflicts,omitempty"` // the first 1,000
 	ConflictCount int64             `json:"conflictCount,omitempty"`
 

@@ -140,6 +140,7 @@ func (s *sender) read(ctx context.Context, f *source.File, ways []chan *batch) e
 			s.remark(i.key, Remark{File: s.file, Line: l.Number, Gone: true, Text: intake.DeletedThere})
 			return nil
 		}
+		s.observeGaps(f, &i)
 		for _, warning := range l.Warnings {
 			s.remark(i.key, Remark{File: s.file, Line: l.Number, Taken: true, Text: warning})
 		}

@@ -60,7 +60,7 @@ func isArchive(f *File) bool {
 		return false
 	}
 	start, _ := r.Peek(tarHeader)
-	return isZip(start) || isTar(start)
+	return isZip(start) || isTar(start) || isWaline(f, r)
 }
 
 // unpacker visits the files in one archive. Their names follow the archive's own.
@@ -85,10 +85,13 @@ func (w *walker) unpack(f *File, depth int) error {
 		return err
 	}
 	u := &unpacker{walker: w, file: f, depth: depth + 1, seen: map[string]int{}}
-	if start, _ := r.Peek(tarHeader); isZip(start) {
+	switch start, _ := r.Peek(tarHeader); {
+	case isZip(start):
 		err = u.zip(r)
-	} else {
+	case isTar(start):
 		err = u.tar(r)
+	default:
+		err = u.waline(r)
 	}
 	torn, ok := errors.AsType[tornError](err)
 	if !ok {
@@ -111,14 +114,20 @@ func (u *unpacker) name(inner string) string {
 	return path.Join(u.file.Name, strings.TrimPrefix(path.Clean("/"+inner), "/"))
 }
 
+// unique renames a member whose name has come before, since each needs its own entry.
+func (u *unpacker) unique(name string) string {
+	if u.seen[name]++; u.seen[name] > 1 {
+		return path.Join(path.Dir(name), fmt.Sprintf("(%d)", u.seen[name]), path.Base(name))
+	}
+	return name
+}
+
 func (u *unpacker) member(inner string, info fs.FileInfo, r io.Reader) error {
 	name := u.name(inner)
 	dir := path.Dir(strings.TrimPrefix(name, u.file.Name))
 	upload := isUploadDir(dir) && path.Base(path.Dir(dir)) != earlierDir
 	if !upload {
-		if u.seen[name]++; u.seen[name] > 1 { // an archive can hold a name twice, and each needs its own entry
-			name = path.Join(path.Dir(name), fmt.Sprintf("(%d)", u.seen[name]), path.Base(name))
-		}
+		name = u.unique(name)
 	}
 	f := &File{Name: name, Size: info.Size(), modified: info.ModTime(), budget: u.file.budget, stored: counter{Reader: r}}
 	return u.walker.file(f, upload, u.depth)

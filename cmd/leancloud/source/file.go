@@ -9,6 +9,8 @@ import (
 	"os"
 	"path"
 	"time"
+
+	"github.com/quorate/quorate/cmd/leancloud"
 )
 
 // File is a file in a source.
@@ -16,6 +18,8 @@ type File struct {
 	Name string // in its source; a source that is one file has none
 	Part string // what it has, as leancloud fetch names it: "messages", "lists/muted", "classes/_User", "files/ID.png"
 	Size int64  // bytes, as it is stored
+
+	ByKey bool // it is an upload that was saved under its key
 
 	source   *Source
 	entry    *Entry
@@ -25,7 +29,15 @@ type File struct {
 	text     *bufio.Reader // without its compression, once it was looked at
 	openErr  error         // why there is no text
 	gzipped  bool
+
+	walineClass string // of a table in Waline's export
 }
+
+// Entry says what the file holds. It is nil for an upload.
+func (f *File) Entry() *Entry { return f.entry }
+
+// Manifest returns the manifest of the file's source, or nil.
+func (f *File) Manifest() *leancloud.Manifest { return f.source.Manifest }
 
 // counter tells how far a file was read.
 type counter struct {

@@ -192,7 +192,7 @@ func skipUnknown(e *Entry) {
 	case otherData.MatchString(e.base()) && e.Size > 0:
 		e.skip(true, "it is not JSON, CSV, BSON or a complete tar or zip archive: convert it, download it again, or move it away")
 	default:
-		e.skip(false, "it is not JSON, CSV, BSON or an archive")
+		e.skip(false, "it is not JSON, CSV, BSON or an archive, and no row of _File has its key")
 	}
 }
 
@@ -207,6 +207,9 @@ func (set *Set) settle(e *Entry) {
 		return
 	case e.Class != "":
 		e.Part, e.join = classesPart+e.Class, parseJoin(e.Class)
+	}
+	if e.waline {
+		set.addWalineSchema(e)
 	}
 	if e.join != nil {
 		e.Part = set.completeJoin(e.join)

@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -59,7 +60,7 @@ type content struct {
 // scan lists the files of the source and looks at the beginning of each.
 func (s *Source) scan() error {
 	s.findFetchedAbove()
-	w := &walker{source: s}
+	w := &walker{source: s, listing: true}
 	w.skip = func(name string, data bool, reason string) {
 		s.Entries = append(s.Entries, &Entry{Name: name, location: path.Join(s.absolute, name), Skipped: reason, Data: data})
 	}
@@ -113,20 +114,31 @@ func (s *Source) add(f *File) error {
 	if f.Part != "" {
 		s.Uploads, s.UploadBytes = s.Uploads+1, s.UploadBytes+f.Size
 		s.holds(f.Name, uploadsPart)
+		s.set.uploads[UploadID(f.Part)] = true
 		return nil
 	}
 	if len(s.Entries) >= maxEntries {
-		return fmt.Errorf("%s has more than %d files", s.Path, maxEntries)
+		tooMany := fmt.Errorf("%s has more than %d files", s.Path, maxEntries)
+		if len(s.Entries) >= 2*maxEntries {
+			return tooMany
+		}
+		if s.fault = tooMany; !strings.Contains(f.Name, fileClass) { // its rows may show that the others are uploads
+			return nil
+		}
 	}
 	e := &Entry{Name: f.Name, Size: f.Size, location: f.location(), modified: f.modified}
-	if e.base() == manifestFile {
-		return s.addManifest(f, e)
+	if e.waline = f.walineClass != ""; e.waline {
+		e.Class, e.origin = f.walineClass, fromRule
+	} else if e.base() == manifestFile {
+		s.fault = cmp.Or(s.fault, s.addManifest(f, e))
+		return nil
 	}
 	s.Entries, s.byName[e.Name] = append(s.Entries, e), e
 	err := s.inspect(f, e)
 	switch {
 	case errors.Is(err, errOtherArchive) && f.Name == "":
-		return fmt.Errorf("%s: %w", s.Path, err)
+		s.fault = fmt.Errorf("%s: %w", s.Path, err)
+		e.skip(true, "%v", err)
 	case errors.Is(err, errOtherArchive):
 		e.skip(true, "%v", err)
 	case err != nil && !damaged(err): // damage is reported with the row at which it begins

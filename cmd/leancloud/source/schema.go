@@ -24,6 +24,7 @@ type Schema struct {
 	Permissions json.RawMessage            `json:"permissions,omitzero"`
 	More        map[string]json.RawMessage `json:"more,omitzero"` // the other keys of an export
 	Indexes     []Index                    `json:"-"`
+	Closed      bool                       `json:"-"` // no source has its permissions, and the import admits no client
 
 	exported map[string]*Entry // the export file that each column, and the permissions, came from
 

@@ -45,6 +45,8 @@ type Set struct {
 	schemas map[string]*Schema
 	unread  map[string]string // by class, or "" for any: a file with rules that could not be read
 	known   map[string]bool   // classes that a schema, a header line or a fetched directory names
+	saved   savedFiles
+	uploads map[string]bool // by objectId
 }
 
 // Source is a file, directory or archive that somebody has named.
@@ -63,7 +65,9 @@ type Source struct {
 	archives map[string][]string            // the parts in each archive
 	fetched  map[string]*leancloud.Manifest // by the absolute path of their directory
 
-	tornArchives []string // their names
+	tornArchives []string     // their names
+	listed       []listedFile // until they are matched with keys
+	fault        error        // why it cannot be imported, unless the file at fault turns out to be an upload
 }
 
 // Entry says what a file holds, or why it is not read.
@@ -82,6 +86,7 @@ type Entry struct {
 	modified time.Time
 	content  content
 	origin   origin
+	waline   bool              // it is a table of Waline's export
 	join     *join             // of a file with the members of a relation
 	inferred map[string]column // types of CSV columns that no schema has
 }
@@ -107,10 +112,52 @@ func (e *Entry) note(format string, args ...any) {
 
 func (e *Entry) base() string { return path.Base(e.location) }
 
+// Exported reports whether the file is from a data export or a backup, which have ACLs and password hashes.
+func (e *Entry) Exported() bool { return e.content.header != nil || e.content.format == bsonFormat }
+
+// Fetched reports whether leancloud fetch has written the file's lines.
+func (e *Entry) Fetched() bool { return e.origin == fromLeanCloud && !e.Exported() }
+
+// Relation returns CLASS.COLUMN if the file has the members of one relation, and else "".
+func (e *Entry) Relation() string {
+	if e.join == nil {
+		return ""
+	}
+	return e.join.owner + "." + e.join.key
+}
+
 // OpenAll lists the files behind some paths and decides what each one holds. The result does
 // not depend on the order of the paths.
 func OpenAll(paths []string, o Options) (*Set, error) {
-	set := &Set{options: o, schemas: map[string]*Schema{}, known: map[string]bool{}}
+	set, err := listAll(paths, o, savedFiles{})
+	if err != nil {
+		return nil, err
+	}
+	saved, err := set.findSavedFiles()
+	if err == nil && len(saved.ids) > 0 {
+		set, err = listAll(paths, o, saved)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range set.Sources {
+		if s.listed = nil; s.fault != nil {
+			return nil, s.fault
+		}
+		if err := s.survey(func(e *Entry) bool { return !isFileTable(e) }); err != nil {
+			return nil, err
+		}
+	}
+	set.findUnreadRules()
+	return set, nil
+}
+
+// isFileTable reports whether a file has keys of uploads that cannot be read before its survey.
+func isFileTable(e *Entry) bool { return e.Class == fileClass && e.content.format == csvFormat }
+
+// listAll scans and resolves the sources, so that the rows of _File can be read.
+func listAll(paths []string, o Options, saved savedFiles) (*Set, error) {
+	set := &Set{options: o, saved: saved, uploads: map[string]bool{}, schemas: map[string]*Schema{}, known: map[string]bool{}}
 	for _, name := range paths {
 		absolute, err := filepath.Abs(name)
 		if err != nil {
@@ -134,13 +181,15 @@ func OpenAll(paths []string, o Options) (*Set, error) {
 		return nil, err
 	}
 	for _, s := range set.Sources {
-		if err := s.survey(); err != nil {
+		if err := s.survey(isFileTable); err != nil {
 			return nil, err
 		}
 	}
-	set.findUnreadRules()
 	return set, nil
 }
+
+// HasUpload reports whether any source has content for a row of _File.
+func (set *Set) HasUpload(id string) bool { return set.uploads[id] }
 
 // Schemas returns what all sources say about each class, ordered by class.
 func (set *Set) Schemas() []*Schema {

@@ -14,9 +14,9 @@ import (
 
 // survey reads the files whose import depends on all of their rows, before any row is sent: a
 // CSV file needs a type for each column, and a class of the app's own may turn out to hold accounts.
-func (s *Source) survey() error {
+func (s *Source) survey(wanted func(*Entry) bool) error {
 	needs := func(e *Entry) bool {
-		return e.Part != "" && e.Class != "" && (e.content.format == csvFormat || mayLeak(e))
+		return wanted(e) && e.Part != "" && e.Class != "" && (e.content.format == csvFormat || mayLeak(e))
 	}
 	parts := map[string]bool{}
 	for _, e := range s.Entries {
@@ -98,16 +98,20 @@ func (set *Set) protect(e *Entry, columns []string) {
 	default:
 		s = set.schema(e.Class)
 		for _, name := range columns {
-			definition, ok := asObject(s.Columns[name])
-			if !ok {
-				definition = map[string]json.RawMessage{"type": quote(typeString)}
-			}
-			definition["hidden"] = json.RawMessage("true")
-			text, _ := json.Marshal(definition) // its values are valid
-			s.Columns = put(s.Columns, name, text)
+			s.hide(name)
 		}
 		e.note("class %s has password hashes or session tokens, and no source has its schema export: hidden from clients are %s", e.Class, list)
 	}
+}
+
+func (s *Schema) hide(name string) {
+	definition, ok := asObject(s.Columns[name])
+	if !ok {
+		definition = map[string]json.RawMessage{"type": quote(typeString)}
+	}
+	definition["hidden"] = json.RawMessage("true")
+	text, _ := json.Marshal(definition) // its values are valid
+	s.Columns = put(s.Columns, name, text)
 }
 
 func isHidden(definition json.RawMessage) bool {

@@ -22,6 +22,7 @@ type walker struct {
 	visit   func(*File) error
 	skip    func(name string, data bool, reason string)
 	only    string // the name of the one file that is wanted; "": all are
+	listing bool   // it fills source.listed
 
 	torn         error
 	tornArchives []string // their names
@@ -141,8 +142,14 @@ func UploadID(name string) string {
 // file visits a file that lies inside depth archives.
 func (w *walker) file(f *File, upload bool, depth int) error {
 	f.source = w.source
-	base := path.Base(f.location())
-	switch {
+	location, saved := f.location(), &w.source.set.saved
+	if w.listing {
+		w.source.listed = append(w.source.listed, listedFile{location, f.Size})
+	}
+	base := path.Base(location)
+	switch id := saved.ids[location]; {
+	case id != "" && (!upload || id != UploadID(base)):
+		f.Part, f.ByKey = uploadsPart+id, true
 	case f.Name != "" && isJunk(f.Name):
 		w.skip(f.Name, false, reasonJunk)
 		return nil
@@ -151,6 +158,9 @@ func (w *walker) file(f *File, upload bool, depth int) error {
 		return nil
 	case upload:
 		f.Part = uploadsPart + base
+	case f.Name != "" && saved.isStray(location):
+		w.skip(f.Name, hasDataExtension(base), reasonStray)
+		return nil
 	case w.archive(f):
 		return w.unpack(f, depth)
 	}
