@@ -150,7 +150,7 @@ func (g *gapFinder) observe(f *source.File, i *item) {
 		c.add(i.key, hasACLs(m, e) || hasColumn(i.text, "ACL"))
 	}
 	if e.Class == classes.UserClass && g.passwords != nil {
-		g.passwords.add(i.key, hasPasswords(m, e) || hasColumn(i.text, "password", "bcryptPassword", "_hashed_password"))
+		g.passwords.add(i.key, hasPasswords(m, e) || hasColumn(i.text, "password", "bcryptPassword"))
 	}
 	if !g.parts[relationsPart] && bytes.Contains(i.text, []byte(`"Relation"`)) {
 		for name, value := range jsontext.Members(i.text) {
