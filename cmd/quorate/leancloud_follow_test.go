@@ -63,3 +63,16 @@ func TestFollowRefusesItsTarget(t *testing.T) {
 		}
 	}
 }
+
+func TestFollowRemindsOfAddOnly(t *testing.T) {
+	for day, want := range map[int]string{8: "", 9: "On 2027-01-11, restart", 11: "--add-only now", 20: "--add-only now"} {
+		for _, addOnly := range []bool{false, true} {
+			var out strings.Builder
+			f := follower{env: &env{stdout: &out}, imports: bring.Options{AddOnly: addOnly}}
+			err := f.round(t.Context(), &leancloud.Round{Manifest: &leancloud.Manifest{}, Now: func() time.Time { return time.Date(2027, 1, day, 0, 0, 0, 0, time.UTC) }})
+			if reminds := strings.Contains(out.String(), "--add-only"); err != nil || reminds != (want != "" && !addOnly) || reminds && !strings.Contains(out.String(), want) {
+				t.Errorf("on day %d with add-only=%v: %v\n%s", day, addOnly, err, &out)
+			}
+		}
+	}
+}

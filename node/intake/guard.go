@@ -71,7 +71,7 @@ func (p *conversationPlan) overwrite() merge.Overwrite {
 func (t *taking) guardConversation(ctx context.Context, b *Batch, p *conversationPlan) error {
 	o := p.overwrite()
 	if t.keep.Forbids(o.Kind) {
-		joins := t.keep == loss.Edited && o.Kind < loss.Erased
+		joins := t.keep == loss.Edited && o.Kind < loss.Erased && (len(p.here.Members) == 0 || len(among(p.here.Members, p.row.Members)) > 0)
 		users := slices.DeleteFunc(p.users, func(c *state.MergeUsers) bool { return !joins || c.Op != state.MergeAdd })
 		p = &conversationPlan{row: p.row, here: p.here, base: p.here.Base, users: users}
 	}
