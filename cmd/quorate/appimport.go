@@ -59,7 +59,7 @@ func (appImportCmd) Help() string {
   quorate app import backup export.tar.gz     # with an export from LeanCloud's console
   quorate app import users.json --class users.json=_User
 
-Reads data exports, schema exports, BSON backups, JSON and CSV, also inside archives, in any order. The report names every file that it does not read.
+Reads data exports, schema exports, BSON backups, JSON, CSV, waline.json and files saved by key, also inside archives, in any order. The report names every file that it does not read.
 
 Imports conversations with their messages and members, users with their passwords and sessions, files, and the objects of your own classes, with their ids and times. The app can be in use during the import. Run it again after an interruption or another fetch: changes and deletions on both sides are merged column by column, and conflicts are listed.
 

@@ -2,7 +2,10 @@ package bring
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+
+	"github.com/quorate/quorate/node/classes"
 )
 
 // Gap is something that the app had at LeanCloud, or may have had, and that no source has.
@@ -32,7 +35,7 @@ const (
 
 var gapAdvice = map[string]Gap{ //nolint:gochecknoglobals // a table
 	gapPermissions: {
-		Effect: "Anybody with the app key can %s, with the columns that LeanCloud hid, unless an ACL or a rule set here forbids it.",
+		Effect: "Anybody with the app key can %s, unless an ACL or a rule set here forbids it. Columns that LeanCloud hid are visible.",
 		Remedy: "Add the schema export, or close this and then grant what your clients need.",
 	},
 	gapACLs: {
@@ -68,7 +71,7 @@ var gapAdvice = map[string]Gap{ //nolint:gochecknoglobals // a table
 }
 
 func putCommand(path, body string) string {
-	return `curl -X PUT "$SERVER/1.1/` + path + `" -H "X-LC-Id: $QUORATE_APP" -H "X-LC-Key: $QUORATE_MASTER_KEY,master" -H 'Content-Type: application/json' -d '` + body + `'`
+	return `curl -sS -X PUT "$SERVER/1.1/` + path + `" -H "X-LC-Id: $QUORATE_APP" -H "X-LC-Key: $QUORATE_MASTER_KEY,master" -H 'Content-Type: application/json' -d '` + body + `'`
 }
 
 func explain(what string, found Gap) Gap {
@@ -86,6 +89,9 @@ func explainAccess(what string, found Gap, restricted bool) Gap {
 	}
 	gap := explain(what, found)
 	gap.Effect = fmt.Sprintf(gap.Effect, open)
+	if slices.Contains(gap.Names, classes.InstallationClass) {
+		gap.Effect += " Whoever knows an installation's id can also change it, which devices need for push."
+	}
 	gap.Command = fmt.Sprintf("for class in %s; do %s; done", strings.Join(gap.Names, " "), putCommand("classes/_Permission/$class", rules))
 	return gap
 }

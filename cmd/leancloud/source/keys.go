@@ -26,7 +26,8 @@ type savedFiles struct {
 	tables  []string          // locations of the rows of _File
 }
 
-const reasonStray = "it is among files that were saved by key, but no row of _File has its key: if it is not an upload, move it out of that folder"
+const reasonStray = "it is among files that were saved by key, but no row of _File has its key: " +
+	"name the export that has its row too, or move it out of that folder"
 
 // listedFile is a file or archive that the scan has met.
 type listedFile struct {
@@ -70,8 +71,11 @@ func (set *Set) findSavedFiles() (saved savedFiles, err error) {
 		return saved, nil
 	}
 	rows, err := set.hostedFiles()
-	if err != nil || len(rows) == 0 {
+	if err != nil {
 		return saved, err
+	}
+	if len(rows) == 0 {
+		return savedFiles{roots: guessRoots(files)}, nil
 	}
 	first := matchKeys(files, rows)
 	if !slices.ContainsFunc(first.tables, first.covers) {
@@ -83,6 +87,24 @@ func (set *Set) findSavedFiles() (saved savedFiles, err error) {
 		return saved, fmt.Errorf("%s have rows of _File and list each other as uploads: move away the one that is not your export", strings.Join(disputed, " and "))
 	}
 	return saved, nil
+}
+
+// guessRoots recognises downloads that were named without their rows, so that none is read as data.
+// The sign is a file such as a picture that is alone in a directory with a generated name.
+func guessRoots(files []listedFile) (roots map[string]bool) {
+	sign := map[string]bool{} // by directory
+	for _, f := range files {
+		if dir := path.Dir(f.location); isGenerated(path.Base(dir)) && !isJunk(f.location) {
+			_, others := sign[dir]
+			sign[dir] = !others && path.Ext(f.location) != "" && !hasDataExtension(f.location)
+		}
+	}
+	for dir, is := range sign {
+		if is {
+			roots = put(roots, path.Dir(dir), true)
+		}
+	}
+	return roots
 }
 
 // writtenByFetch reports whether a file belongs to the layout of a fetched directory.

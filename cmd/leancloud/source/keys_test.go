@@ -60,6 +60,13 @@ func TestSavedByKey(t *testing.T) {
 	}
 }
 
+func TestSavedFilesWithoutRows(t *testing.T) {
+	const picture, upload = "0123456789abcdef/cat.png", "fedcba9876543210/Post.json"
+	wantOutcomes(t, open(t, Options{}, write(t, map[string]string{picture: "x", upload: aRow})),
+		map[string]string{picture: "ignored: " + reasonStray, upload: "NOT READ: " + reasonStray})
+	wantOutcomes(t, open(t, Options{}, write(t, map[string]string{upload: aRow})), map[string]string{upload: "classes/Post"})
+}
+
 func TestKeysThatMatchNothing(t *testing.T) {
 	set := open(t, Options{}, write(t, map[string]string{
 		"Post.json": aRow, "Tea.json": aRow, "0123456789abcdef/_.png": "x",

@@ -134,7 +134,7 @@ func OpenAll(paths []string, o Options) (*Set, error) {
 		return nil, err
 	}
 	saved, err := set.findSavedFiles()
-	if err == nil && len(saved.ids) > 0 {
+	if err == nil && len(saved.roots) > 0 {
 		set, err = listAll(paths, o, saved)
 	}
 	if err != nil {
