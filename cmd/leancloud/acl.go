@@ -41,6 +41,12 @@ func hasACL(object json.RawMessage) bool { return readRow(object).hasACL() }
 
 func isClass(part string) bool { return strings.HasPrefix(part, classesPrefix) }
 
+// classOf returns the class of a part, without the suffix that nameParts may add.
+func classOf(part string) string {
+	class, _, _ := strings.Cut(strings.TrimPrefix(part, classesPrefix), "~")
+	return class
+}
+
 func isExport(part string) bool { return strings.HasPrefix(part, exportDir) }
 
 // findACLs looks in the saved exports for the ACLs that classes lack. A class becomes complete if

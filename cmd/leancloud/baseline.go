@@ -61,8 +61,12 @@ func (d *folder) link(from, to string, regular bool) error {
 	if regular && os.Link(d.at(from), d.at(to)) == nil {
 		return nil
 	}
+	return d.copyFrom(d.at(from), to)
+}
+
+func (d *folder) copyFrom(source, to string) error {
 	return d.replace(to, func(w io.Writer) error {
-		file, err := os.Open(d.at(from))
+		file, err := os.Open(source)
 		if err != nil {
 			return err
 		}

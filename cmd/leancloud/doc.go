@@ -7,15 +7,15 @@
 // lists.go with the answers to questions about the objects that are there already. exports.go
 // gets LeanCloud's own exports. folder.go keeps all on the disk, and quota.go counts the requests.
 // refresh.go decides what a continued run reads again, and follow.go does that for a live app.
+// checkpoint.go records each fetch in the history, and assessment.go judges what it has lost.
 //
 // What always holds:
 //
 //   - The manifest counts lines only after they are synced, and what stands behind the
 //     counted ones is cut off when a part is opened. So the process may end anywhere,
 //     and nothing is there twice or missing when it is started again.
-//   - A part is complete only if nothing is known to be missing, and a new file never makes a
-//     line of an earlier run disappear from the directory (earlier.go). The exceptions: an edited
-//     message replaces its old text, and Follow keeps only some earlier versions of a file.
+//   - A part is complete only if nothing is known to be missing, and the app does not look emptied.
+//   - No line of an earlier fetch ever disappears from the directory. AsOf restores each fetch.
 //   - A moment or a snapshot never claims a later time than the first read that it rests on.
 //   - Objects stay as the server gave them, to the last digit; only white space
 //     between their parts goes, so that each is one line. A file without a URL gets one.

@@ -1,34 +1,38 @@
 package leancloud
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
-// keptAs returns the content of the one earlier version of a file.
-func keptAs(t *testing.T, files map[string]string, name string) (content string) {
+// asOf restores a directory, and checks its sums.
+func asOf(t *testing.T, dir string, at time.Time) string {
 	t.Helper()
-	n := 0
-	for path, text := range files {
-		if strings.HasPrefix(path, earlierDir+name+".") {
-			n, content = n+1, text
+	into := filepath.Join(t.TempDir(), "view")
+	if _, err := AsOf(dir, at, into); err != nil {
+		t.Fatal(err)
+	}
+	files := read(t, into)
+	for line := range strings.Lines(files[sumsFile]) {
+		if sum, name, _ := strings.Cut(strings.TrimSpace(line), "  "); sum != fmt.Sprintf("%x", sha256.Sum256([]byte(files[name]))) {
+			t.Errorf("as of %v, %s does not have the digest in its manifest", at, name)
 		}
 	}
-	if n != 1 {
-		t.Errorf("%d earlier versions of %s are kept, want 1", n, name)
-	}
-	return content
+	return into
 }
 
-// TestDeletedLinesAreKept: the directory follows the server, and earlier/ has what that drops.
+// TestDeletedLinesAreKept: the directory follows the server, and the history has what that drops.
 func TestDeletedLinesAreKept(t *testing.T) {
 	c, dir := newCloud(t), t.TempDir()
-	mustFetch(t, options(c, dir))
-	before := read(t, dir)
+	first := mustFetch(t, options(c, dir))
+	before := contents(t, dir)
 	c.classes["Post"] = c.classes["Post"][:19]
 	c.put("Post", object{"title": "makes up the number"})
 	c.relate("Post", c.id("Post", 0), "likes", userClass, c.id(userClass, 0))
@@ -36,25 +40,27 @@ func TestDeletedLinesAreKept(t *testing.T) {
 	c.unread["tom"][c.id(conversations, 6)]++
 
 	m := mustFetch(t, options(c, dir))
-	wantPart(t, m, "classes/Post", Complete, "1 line of the last run is gone from the server; the earlier file is kept as earlier/classes/Post.jsonl.")
-	after := read(t, dir)
+	wantPart(t, m, "classes/Post", Complete, "1 line of the last run is gone from the server, and kept in the history")
+	after, restored := contents(t, dir), contents(t, asOf(t, dir, first.Moment))
 	kept := []string{"classes/Post.jsonl", "lists/relations.jsonl", "export/data-1.tar.gz", "export/schema-1.tar.gz"}
 	for _, name := range kept {
-		if keptAs(t, after, name) != before[name] || after[name] == before[name] {
+		if restored[name] != before[name] || after[name] == before[name] {
 			t.Errorf("%s is not replaced, or not kept", name)
 		}
 	}
-	if want := len(before) + len(kept); len(after) != want {
+	if want := len(before); len(after) != want {
 		t.Errorf("%d files, want %d", len(after), want)
 	}
 }
 
 func TestACLsAreKept(t *testing.T) {
 	c, dir := newCloud(t), t.TempDir()
-	mustFetch(t, options(c, dir))
+	first := mustFetch(t, options(c, dir))
 	c.noACLs = true
-	mustFetch(t, options(c, dir))
-	wantText(t, keptAs(t, read(t, dir), "classes/Diary.jsonl"), `"ACL"`)
+	if m := mustFetch(t, options(c, dir)); m.Loss != nil {
+		t.Errorf("the switch counts as %+v", m.Loss)
+	}
+	wantText(t, read(t, asOf(t, dir, first.Moment))["classes/Diary.jsonl"], `"ACL"`)
 }
 
 // TestIncompleteFileTakesOverTheRest, whatever the server refuses with.

@@ -2,12 +2,9 @@ package leancloud
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -292,7 +289,7 @@ func (x *exports) save(ctx context.Context, e *export, state Export, link string
 	if a.Classes, err = inventory(d.at(unverified), e.part == schemaExport); err != nil {
 		return &refusal{status: incomplete, text: fmt.Sprintf("the download, kept as %s, is not a whole %s archive: %v", unverified, archiveEnding, err)}
 	}
-	if err := os.Rename(d.at(unverified), d.at(a.File)); err != nil {
+	if err := d.log.Replace(a.File, unverified); err != nil {
 		return err
 	}
 	kept, err := x.supersede(state.Archives, a)
@@ -326,7 +323,7 @@ func (x *exports) lacks(e *export, a Archive) string {
 	return ""
 }
 
-// supersede moves older archives to earlier/, since importing them would bring back deleted
+// supersede moves older archives into the history, since importing them would bring back deleted
 // objects. It returns those that stay, because they have a class that the new one lacks and the app
 // still has. An empty archive supersedes nothing.
 func (x *exports) supersede(older []Archive, a Archive) (kept []Archive, err error) {
@@ -338,7 +335,7 @@ func (x *exports) supersede(older []Archive, a Archive) (kept []Archive, err err
 		if !covered {
 			x.f.api.Say("%s stays beside %s, which lacks some of its classes.", old.File, a.File)
 			kept = append(kept, old)
-		} else if _, err := x.f.folder.retire(old.File, old.SHA256); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		} else if err := x.f.folder.log.Retire(old.File, a.File, old.Started); err != nil {
 			return nil, err
 		}
 	}

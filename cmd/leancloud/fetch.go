@@ -27,6 +27,8 @@ const (
 	messagesPart  = "messages"
 	schemasPart   = "schemas"
 	classesPrefix = "classes/" // of the parts that are a class
+
+	installationsPart = classesPrefix + "_Installation"
 )
 
 // Skippable returns the parts that can be left out, beside classes.
@@ -67,7 +69,8 @@ type fetch struct {
 	noLimit    sync.Map          // groups of questions whose endpoint refuses the parameter limit
 	reversible map[relation]bool // results of trials
 
-	warned map[string][]string // by reason, the exports that were reported as not started
+	warned     map[string][]string // by reason, the exports that were reported as not started
+	warnedLoss string              // what the last warning about a Loss was about
 }
 
 // Fetch takes an app into a directory, or goes on with that. What a server does not give
@@ -84,7 +87,7 @@ func Fetch(ctx context.Context, o Options) (m *Manifest, err error) {
 			return nil, err
 		}
 		if !o.Wait || d.manifest.Resume.IsZero() {
-			return &d.manifest, nil
+			return d.manifest.reported(), nil
 		}
 		if err := f.wait(ctx); err != nil {
 			return nil, err
@@ -154,7 +157,7 @@ func (f *fetch) round(ctx context.Context) error {
 		return err
 	}
 	if err := f.all(ctx); err != nil {
-		return errors.Join(err, d.save()) // with the requests that were sent
+		return errors.Join(err, d.checkpoint(d.manifest.unrecorded(), false), d.save()) // with the requests that were sent
 	}
 	return f.conclude()
 }
@@ -170,7 +173,11 @@ func (f *fetch) begin(ctx context.Context, began time.Time) error {
 	if err := errors.Join(d.keepBaseline(), d.finishRewrite()); err != nil {
 		return err
 	}
-	f.moment = d.stamp(f.api.serverTime(began))
+	if err := d.catchUp(); err != nil {
+		return err
+	}
+	f.moment = d.stamp(latest(f.api.serverTime(began), d.last.Time.Add(time.Millisecond)))
+	d.manifest.Round = f.moment
 	if f.rounds == 0 || following {
 		f.since = f.moment
 		if f.needsRun() {
@@ -251,10 +258,12 @@ func (f *fetch) conclude() error {
 		f.api.Say("Stopped: %v.", r)
 		m.Resume = nextDay(now)
 	}
-	if f.unfinished() || f.behind || f.exports.running() {
-		return f.folder.save()
+	round := Fetched{Time: f.moment}
+	if f.following == nil && (!f.api.Wait || m.Resume.IsZero()) {
+		round.Moment = m.Moment
 	}
-	return f.folder.end()
+	defer f.warnOfLoss()
+	return f.folder.end(round, !f.unfinished() && !f.behind && !f.exports.running())
 }
 
 // keepSchemas writes what the server has said of its classes.

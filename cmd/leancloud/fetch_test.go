@@ -396,16 +396,16 @@ func TestNothingBegins(t *testing.T) {
 // TestAnEmptyServerTakesNothingAway fetches again when LeanCloud has destroyed the data.
 func TestAnEmptyServerTakesNothingAway(t *testing.T) {
 	c, dir := newCloud(t), t.TempDir()
-	mustFetch(t, options(c, dir))
+	first := mustFetch(t, options(c, dir))
 	want := data(t, dir)
 	for class := range c.classes {
 		c.classes[class] = []object{}
 	}
 	c.messages, c.lists, c.unread, c.files, c.threads, c.relations = nil, nil, nil, nil, nil, nil
 	mustFetch(t, options(c, dir))
-	got := read(t, dir)
+	got, kept := read(t, dir), read(t, asOf(t, dir, first.Moment))
 	for name, text := range want {
-		if got[name] != text && (got[name] != "" || keptAs(t, got, name) != text) {
+		if got[name] != text && (got[name] != "" || kept[name] != text) {
 			t.Errorf("%s is neither unchanged, nor empty and kept in %s", name, earlierDir)
 		}
 	}

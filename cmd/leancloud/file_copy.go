@@ -14,7 +14,7 @@ import (
 )
 
 // fileCopy checks and repairs the directory's copy of one file. Content that loses against other
-// content moves to earlier/, unless a checksum proves it wrong.
+// content moves to earlier/.
 type fileCopy struct {
 	folder *folder
 	object *fileObject
@@ -65,6 +65,7 @@ func (c *fileCopy) load(recheck bool) error {
 	if err != nil {
 		return err
 	}
+	recheck = recheck || c.folder.has(earlierContent(c.name, c.last.SHA256)) // an interrupted run may have replaced it
 	if !recheck && c.last.MD5 != "" && c.last.Error == "" && info.Size() == c.last.Size && info.ModTime().Equal(c.stamp()) {
 		c.digest = c.last.Digest
 		return nil
@@ -112,9 +113,9 @@ func (c *fileCopy) choose(download string) error {
 		return err
 	}
 	switch {
-	case !c.exists(), got == c.digest, c.object.Meta.Confirms(got):
-	case c.mismatch(got) == "", c.digest.HTML && !got.HTML:
-		if err := c.move(c.name, fmt.Sprintf("%s%s.%.8s", earlierDir, c.name, c.digest.SHA256)); err != nil {
+	case !c.exists(), got == c.digest:
+	case c.object.Meta.Confirms(got), c.mismatch(got) == "", c.digest.HTML && !got.HTML:
+		if err := c.move(c.name, earlierContent(c.name, c.digest.SHA256)); err != nil {
 			return err
 		}
 	default: // named by its size, so that an error page with a timestamp does not add a file in each run
@@ -129,6 +130,9 @@ func (c *fileCopy) choose(download string) error {
 	c.stampIfGood()
 	return nil
 }
+
+// earlierContent is where a replaced upload is kept.
+func earlierContent(name, sum string) string { return fmt.Sprintf("%s%s.%.8s", earlierDir, name, sum) }
 
 func (c *fileCopy) move(from, to string) error {
 	if err := os.MkdirAll(filepath.Dir(c.folder.at(to)), 0o700); err != nil {

@@ -22,6 +22,11 @@ const mostFile = int64(16) << 30 // bytes: what has no end must not fill the dis
 // stored is what became of a file.
 type stored = filecheck.Record
 
+func readStored(line []byte) (s stored) {
+	_ = json.Unmarshal(line, &s) // this command has written it
+	return s
+}
+
 // fileObject is what is read of a file's object.
 type fileObject struct {
 	ID      string `json:"objectId"`

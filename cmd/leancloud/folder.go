@@ -19,6 +19,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
 	"github.com/quorate/quorate/textfile"
 )
 
@@ -35,16 +36,43 @@ type folder struct {
 	sync func(*os.File) error
 	lock *os.File
 
-	usage   func() Usage // is saved with every change of the manifest
-	rotates bool         // only some earlier versions of each file are kept
+	usage func() Usage                     // is saved with every change of the manifest
+	say   func(format string, args ...any) // nil in a reader
+
+	log      *versions.Log
+	scratch  string      // the directory for temporary files
+	last     *checkpoint // nil before catchUp
+	verified bool        // this process has compared last with the files
 
 	mu       sync.Mutex // parts grow side by side
 	manifest Manifest
 }
 
+var errLocked = errors.New("another fetch works")
+
+func newFolder(dir string) *folder {
+	d := &folder{path: dir, scratch: dir, step: func(string) error { return nil }, sync: (*os.File).Sync}
+	d.usage = func() Usage { return d.manifest.Usage }
+	return d
+}
+
+// readFolder opens a fetched directory without locking or changing it.
+func readFolder(dir, scratch string) (d *folder, err error) {
+	if d = newFolder(dir); !d.has(manifestFile) {
+		return nil, fmt.Errorf(`%s is not a fetched directory: name the output of "quorate leancloud fetch", unpacked if it is an archive`, dir)
+	}
+	if err := d.readManifest(); err != nil {
+		return nil, err
+	}
+	d.scratch = scratch
+	d.log, err = versions.Open(dir, versions.Disk{})
+	return d, err
+}
+
 // openFolder makes the directory, or goes on in one of this app.
 func openFolder(o *Options) (*folder, error) {
-	d := &folder{path: o.Dir, step: o.step, sync: o.sync}
+	d := newFolder(o.Dir)
+	d.step, d.sync, d.say = o.step, o.sync, o.Say
 	entries, err := os.ReadDir(o.Dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("open the directory: %w", err)
@@ -64,7 +92,7 @@ func openFolder(o *Options) (*folder, error) {
 		return nil, fmt.Errorf("open the lock of %s: %w", o.Dir, err)
 	}
 	if err := syscall.Flock(int(d.lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		return nil, errors.Join(fmt.Errorf("another fetch works in %s: let it end, or name another directory", o.Dir), d.close())
+		return nil, errors.Join(fmt.Errorf("%w in %s: let it end, or name another directory", errLocked, o.Dir), d.close())
 	}
 	if err := d.load(o); err != nil {
 		return nil, errors.Join(err, d.close())
@@ -84,7 +112,22 @@ func (d *folder) has(name string) bool {
 
 // load reads the manifest. The server may be another one than before: apps have several
 // addresses.
-func (d *folder) load(o *Options) error {
+func (d *folder) load(o *Options) (err error) {
+	m := &d.manifest
+	if err := d.readManifest(); err != nil {
+		return err
+	}
+	if m.App != "" && m.App != o.App {
+		return fmt.Errorf("%s has the data of app %s, not of %s: name another directory", d.path, m.App, o.App)
+	}
+	m.Format, m.Server, m.App, m.Never = format, o.Server, o.App, never()
+	if d.log, err = versions.Open(d.path, versions.Disk{Step: d.step, Sync: d.sync}); err != nil {
+		return err
+	}
+	return d.inferOrigin()
+}
+
+func (d *folder) readManifest() error {
 	m := &d.manifest
 	text, err := os.ReadFile(d.at(manifestFile))
 	if err == nil {
@@ -97,12 +140,9 @@ func (d *folder) load(o *Options) error {
 		return fmt.Errorf("%s is not of this command: name a new directory", d.at(manifestFile))
 	case m.Format > format:
 		return fmt.Errorf("%s is of a newer version of this program", d.path)
-	case m.App != "" && m.App != o.App:
-		return fmt.Errorf("%s has the data of app %s, not of %s: name another directory", d.path, m.App, o.App)
 	}
-	m.Format, m.Server, m.App, m.Never = format, o.Server, o.App, never()
 	m.initMaps()
-	return d.inferOrigin()
+	return nil
 }
 
 func (m *Manifest) initMaps() {
@@ -151,12 +191,17 @@ func (d *folder) begin() error {
 	return d.save()
 }
 
-// end ends the run.
-func (d *folder) end() error {
-	if err := d.replace(sumsFile, d.sums); err != nil {
+// end ends a round, and perhaps the run.
+func (d *folder) end(round Fetched, run bool) error {
+	if run {
+		if err := d.replace(sumsFile, d.sums); err != nil {
+			return err
+		}
+		d.manifest.Ended = true
+	}
+	if err := d.checkpoint(round, true); err != nil {
 		return err
 	}
-	d.manifest.Ended = true
 	return d.save()
 }
 
@@ -213,17 +258,30 @@ func (d *folder) skip(name, why string) error {
 // save writes the manifest.
 func (d *folder) save() error {
 	d.manifest.Usage = d.usage()
-	return d.replace(manifestFile, func(w io.Writer) error {
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		e.SetEscapeHTML(false)
-		return e.Encode(&d.manifest)
-	})
+	return d.replace(manifestFile, func(w io.Writer) error { return writeJSON(w, d.manifest.reported()) })
+}
+
+func writeJSON(w io.Writer, value any) error {
+	e := json.NewEncoder(w)
+	e.SetIndent("", "  ")
+	e.SetEscapeHTML(false)
+	return e.Encode(value)
 }
 
 // replace writes a file as a whole: whoever reads it, also after a crash, sees the old
 // one or the new one.
 func (d *folder) replace(name string, write func(io.Writer) error) error {
+	if err := d.stage(name, write); err != nil {
+		return err
+	}
+	if err := d.step("rename " + name); err != nil {
+		return err
+	}
+	return os.Rename(d.at(name+".part"), d.at(name))
+}
+
+// stage writes and syncs NAME.part.
+func (d *folder) stage(name string, write func(io.Writer) error) error {
 	if err := d.step("write " + name); err != nil {
 		return err
 	}
@@ -239,10 +297,7 @@ func (d *folder) replace(name string, write func(io.Writer) error) error {
 	if err = errors.Join(err, f.Close()); err != nil {
 		return errors.Join(fmt.Errorf("write %s: %w", name, err), os.Remove(path+".part"))
 	}
-	if err := d.step("rename " + name); err != nil {
-		return err
-	}
-	return os.Rename(path+".part", path)
+	return nil
 }
 
 // append writes to the end of a file, and syncs it.

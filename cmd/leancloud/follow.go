@@ -56,7 +56,7 @@ func Follow(ctx context.Context, o Options, follow FollowOptions) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.close()) }()
-	f.following, f.folder.rotates = &follow, true
+	f.following = &follow
 	for {
 		r := f.followRound(ctx)
 		if ctx.Err() != nil {
@@ -77,8 +77,8 @@ func Follow(ctx context.Context, o Options, follow FollowOptions) (err error) {
 func (f *fetch) followRound(ctx context.Context) *Round {
 	q, began := f.api.quota, f.api.now()
 	q.resume()
-	r := &Round{Manifest: &f.folder.manifest, Now: f.api.serverNow, Err: f.round(ctx)}
-	r.Requests = q.sentInRound()
+	r := &Round{Now: f.api.serverNow, Err: f.round(ctx)}
+	r.Manifest, r.Requests = f.folder.manifest.reported(), q.sentInRound()
 	now := f.api.now()
 	r.Next = began.Add(f.following.Interval)
 	switch stopped := q.stopped(); {

@@ -96,8 +96,8 @@ func TestFollowForDays(t *testing.T) {
 			t.Errorf("%d requests on %s", n, day)
 		}
 	}
-	for _, name := range []string{rotatedDir + "classes/_User.jsonl", rotatedDir + "export/data.tar.gz", exportDir} {
-		if files, err := os.ReadDir(filepath.Join(dir, name)); err != nil || len(files) > keptVersions+2 {
+	for _, name := range []string{earlierDir, earlierDir + "history", exportDir} {
+		if files, err := os.ReadDir(filepath.Join(dir, name)); err != nil || len(files) > 5 {
 			t.Errorf("%s has %d files: %v", name, len(files), err)
 		}
 	}

@@ -2,6 +2,9 @@ package leancloud
 
 import (
 	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
 	"time"
 )
 
@@ -44,6 +47,30 @@ type Manifest struct {
 	Allowed   int64  `json:"allowed,omitempty"`   // the day's requests when the last round met code 140
 	Extended  bool   `json:"extended,omitempty"`  // the run was kept open for a day to refresh its classes
 	Rewriting bool   `json:"rewriting,omitempty"` // messages.jsonl is being replaced, and may not match its part
+
+	Round   time.Time `json:"round,omitzero"` // the start of a fetch or round that the history does not have yet
+	Loss    *Loss     `json:"loss,omitempty"`
+	Expired int64     `json:"expired,omitempty"` // conversations that LeanCloud has removed by age; see Retained
+}
+
+const emptiedNote = "the app looks emptied or anonymised"
+
+// reported returns the manifest as it is saved and shown. The affected parts of an emptied app are
+// refused there. The fetch itself treats them as complete, so it reads no more and no less than usual.
+func (m *Manifest) reported() *Manifest {
+	if m.Loss == nil || !m.Loss.Emptied {
+		return m
+	}
+	shown := *m
+	shown.Moment, shown.Parts = time.Time{}, maps.Clone(m.Parts)
+	for name, p := range m.Parts {
+		if p.State == Complete && (name == dataExport || slices.Contains(m.Loss.Parts, name)) {
+			refused := *p
+			refused.State, refused.Emptied, refused.Note = Refused, true, strings.TrimSuffix(emptiedNote+"; "+p.Note, "; ")
+			shown.Parts[name] = &refused
+		}
+	}
+	return &shown
 }
 
 // revision grows when fetch takes more than before. A run of an earlier revision is not
@@ -94,10 +121,24 @@ type Part struct {
 
 	Began time.Time `json:"began,omitzero"`  // no later than the first read for these lines
 	Probe string    `json:"probe,omitempty"` // digest of the class's count and latest objects at that time
+
+	Emptied bool `json:"emptied,omitempty"` // it has all that the server has, and is refused only because of Manifest.Loss
+}
+
+// UnmarshalJSON reads an Emptied part as complete: the next fetch and a confirmed import rely on its file.
+func (p *Part) UnmarshalJSON(text []byte) error {
+	type plain Part
+	err := json.Unmarshal(text, (*plain)(p))
+	if p.Emptied {
+		p.State, p.Emptied, p.Note = Complete, false, strings.TrimPrefix(strings.TrimPrefix(p.Note, emptiedNote), "; ")
+	}
+	return err
 }
 
 // whole tells that the file has all lines.
-func (p Part) whole() bool { return p.State == Complete || p.State == Refused && p.NoACL }
+func (p Part) whole() bool {
+	return p.State == Complete || p.State == Refused && (p.NoACL || p.Emptied)
+}
 
 // State is how far a part is.
 type State string

@@ -143,7 +143,7 @@ func (s *editScan) rewrite(d *folder) error {
 	if err := d.save(); err != nil {
 		return err
 	}
-	err := d.replace(messagesFile, func(w io.Writer) error {
+	err := d.revise(messagesFile, func(w io.Writer) error {
 		out := bufio.NewWriter(w)
 		write := func(line []byte) { _, _ = out.Write(line); _ = out.WriteByte('\n') } // Flush reports errors
 		writeMissed := func(before int64) {

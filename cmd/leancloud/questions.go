@@ -15,6 +15,7 @@ const (
 	blockedPart       = "lists/blocked"
 	blockingPart      = "lists/blocking"
 	threadsPart       = "lists/threads"
+	broadcastsPart    = "lists/broadcasts"
 	rolesPart         = "lists/roles"
 
 	subscribersPath = "/subscribers"
@@ -32,7 +33,7 @@ func lists() []list {
 		{roleMembersPart, classesPrefix + roleClass, roleMembers},
 		{filesPart, classesPrefix + fileClass, files},
 		{subscribersPart, conversationsPart, ofConversations(service, subscribersPath, bySubscriber)},
-		{"lists/broadcasts", conversationsPart, broadcasts},
+		{broadcastsPart, conversationsPart, broadcasts},
 		{relationsPart, "", relations},
 		{threadsPart, subscribersPart, threads},
 		{rolesPart, conversationsPart, roles},

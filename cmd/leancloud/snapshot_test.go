@@ -82,7 +82,7 @@ func (c *cloud) unblockFirst() {
 
 func TestEmptiedAndDroppedParts(t *testing.T) {
 	c, dir := newCloud(t), t.TempDir()
-	mustFetch(t, options(c, dir))
+	first := mustFetch(t, options(c, dir))
 	before := read(t, dir)
 	c.classes["Post"], c.classes[conversations] = []object{}, []object{}
 	delete(c.classes, "Diary")
@@ -91,7 +91,7 @@ func TestEmptiedAndDroppedParts(t *testing.T) {
 		since := c.now()
 		doubtful, after := unproven(t, mustFetch(t, options(c, dir)), dir, since), read(t, dir)
 		for _, part := range []string{"classes/Post", "classes/Diary", roleMembersPart, relationsPart} {
-			if file := part + ".jsonl"; after[file] != "" || slices.Contains(doubtful, part) || keptAs(t, after, file) != before[file] {
+			if file := part + ".jsonl"; after[file] != "" || slices.Contains(doubtful, part) || read(t, asOf(t, dir, first.Moment))[file] != before[file] {
 				t.Errorf("%s is not empty, proven and kept", part)
 			}
 		}

@@ -97,9 +97,8 @@ func (f *fetch) nameParts() {
 	first := []string{userClass, roleClass, fileClass, conversations}
 	names := slices.Concat(first, []string{memberInfos, "_SysMessage", "_Installation"}, f.api.Classes, slices.Collect(maps.Keys(f.schemas)))
 	for part := range f.folder.manifest.Parts {
-		if class, ok := strings.CutPrefix(part, classesPrefix); ok {
-			class, _, _ = strings.Cut(class, "~")
-			names = append(names, class)
+		if isClass(part) {
+			names = append(names, classOf(part))
 		}
 	}
 	slices.Sort(names)

@@ -21,8 +21,10 @@ import (
 )
 
 type leancloudCmd struct {
-	Fetch  leancloudFetchCmd  `cmd:"" help:"Export all data of an app to a directory of plain files."`
-	Follow leancloudFollowCmd `cmd:"" help:"Fetch and import a live app repeatedly, until you stop it."`
+	Fetch   leancloudFetchCmd   `cmd:"" help:"Export all data of an app to a directory of plain files."`
+	Follow  leancloudFollowCmd  `cmd:"" help:"Fetch and import a live app repeatedly, until you stop it."`
+	History leancloudHistoryCmd `cmd:"" help:"List the fetches into a directory, with what each added, changed and dropped."`
+	Confirm leancloudConfirmCmd `cmd:"" help:"Accept the loss of data that fetches into a directory have found."`
 }
 
 // leancloudFlags say which app is fetched, and where to.
@@ -114,7 +116,10 @@ func (c *leancloudFetchCmd) Run(ctx context.Context, e *env) error {
 // outcome is an error unless everything is there.
 func (c *leancloudFetchCmd) outcome(m *leancloud.Manifest) error {
 	var errs []error
-	if missing := partsIn(m, leancloud.Refused); len(missing) > 0 {
+	if m.Loss != nil && m.Loss.Emptied {
+		errs = append(errs, fmt.Errorf(`the app looks emptied or anonymised, and %s keeps what it had: see "quorate leancloud history %[1]s"`, c.Dir))
+	}
+	if missing := slices.DeleteFunc(partsIn(m, leancloud.Refused), func(part string) bool { return m.Parts[part].Emptied }); len(missing) > 0 {
 		errs = append(errs, fmt.Errorf("the server did not return all of %s: see the notes for what to do", strings.Join(missing, ", ")))
 	}
 	switch {
@@ -205,6 +210,9 @@ func asOf(moment time.Time) string {
 
 // momentLines say how current a directory is.
 func momentLines(m *leancloud.Manifest) []string {
+	if m.Loss != nil && m.Loss.Emptied {
+		return []string{"No moment is stated, because the app looks emptied or anonymised."}
+	}
 	lines := []string{fmt.Sprintf("Every change before %s is in the directory. Run the same command again to fetch later ones.", asOf(m.Moment))}
 	if m.Moment.IsZero() {
 		lines[0] = "The directory is not complete as of any moment. Each part has every change before its time in the table."
