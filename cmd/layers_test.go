@@ -159,6 +159,7 @@ var layers = map[string]int{
 	"node/internal/tasks":             1,
 	"node/internal/transient":         16,
 	"node/internal/tunnel":            11,
+	"node/internal/undo":              12,
 	"node/internal/userban":           9,
 	"node/internal/webhookdoc":        0,
 	"node/internal/webtransport":      4,

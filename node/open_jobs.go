@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"time"
 
 	"github.com/quorate/quorate/node/identity"
@@ -29,9 +30,10 @@ func (n *Node) newDataJobs() {
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
 }
 
-// runRetention starts the expiry of idle conversations and the retention of messages.
+// runRetention starts the expiry of idle conversations and of undo data, and the retention of messages.
 func (n *Node) runRetention() {
 	jobs := retention.New(n.table, n.shards, n.shardClient, n.clock.Trusted, n.env.Logger)
 	n.parts.run("idle conversations", jobs.RunIdleExpiry)
 	n.parts.run("retention", jobs.RunMessageRetention)
+	n.parts.run("undo data of imports", func(ctx context.Context) error { return jobs.RunUndoExpiry(ctx, n.shardClient.Objects(), n.files) })
 }

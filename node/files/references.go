@@ -11,7 +11,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Two kinds of rows refer to content: an object of [Class], and the file of a message.
+// Three kinds of rows refer to content: an object of [Class] or [RetainedClass], and the file of a message.
+
+// RetainedClass keeps the content of a file that an import has deleted, while that can be undone.
+// Its objects have the file's id and [ColumnContent]. No client can reach them.
+const RetainedClass = "_RetainedFile"
+
+// EachContent visits the contents that an app's objects in a shard refer to, until visit returns false.
+func EachContent(st *state.State, app wire.AppID, visit func(Place, Content) bool) error {
+	more := true
+	for _, class := range []string{Class, RetainedClass} {
+		if err := st.Documents.Each(app, class, func(d *document.Document) bool {
+			content, ok := ContentOf(d.Column(ColumnContent))
+			more = !ok || visit(Place{App: app, ID: d.ID}, content)
+			return more
+		}); err != nil || !more {
+			return err
+		}
+	}
+	return nil
+}
 
 // blobPrefix begins the ID of a place in a message's file. The slot and the blob's name follow.
 const blobPrefix = "messages/"
@@ -63,7 +82,7 @@ func InRow(key, value []byte) iter.Seq2[Place, Content] {
 	return func(yield func(Place, Content) bool) {
 		if file, ok := state.FileInRow(key, value); ok {
 			BlobsOf(file)(yield)
-		} else if at, object := document.InRow(key, value, Class); object != nil {
+		} else if at, object := document.InRow(key, value, Class, RetainedClass); object != nil {
 			if content, ok := ContentOf(object.Column(ColumnContent)); ok {
 				yield(Place{App: at.App, ID: at.ID}, content)
 			}

@@ -2,6 +2,7 @@ package intake
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -69,6 +70,8 @@ type Batch struct {
 	// Import is the id under which deletions and overwrites are recorded, or the one that OpUndo undoes.
 	// [Take] records nothing without one, and must not get one below [UndoLevel].
 	Import int64 `json:"import,omitempty"`
+	// Source names the import in the list of imports.
+	Source string `json:"source,omitempty"`
 
 	// Superseded are the objects or conversations that a later fetch may lack. They can complete what
 	// is here. One that is missing and was last updated before Origin.Proven is not created.
@@ -137,6 +140,9 @@ type Answer struct {
 
 	Conflicts []Conflict `json:"conflicts,omitempty"`
 
+	Import  int64    `json:"import,omitempty"`  // the id for an import that begins now; 0 below [UndoLevel]
+	Imports []Import `json:"imports,omitempty"` // of OpImports
+
 	Watermark Watermark `json:"watermark,omitzero"` // of OpWatermark, afterwards
 
 	// In a comparison of objects, Changes name what an import would change, and Edits what was changed here and stays.
@@ -185,6 +191,8 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	}
 	set := door.ParseSettings(app.Settings)
 	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files, importID: b.Import}
+	t.listing.source = fmt.Sprintf("%.200s", cmp.Or(b.Source, b.Origin.App))
+	defer t.countImport(ctx, b)
 	if set.Allow.Roles {
 		t.rules = state.RulesRoles
 	}

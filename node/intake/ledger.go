@@ -29,6 +29,8 @@ const (
 	OpTally Op = "tally"
 	// OpUndo undoes a page of Batch.Import, from Batch.After on. The part is Objects or Conversations.
 	OpUndo Op = "undo"
+	// OpImports returns a page of the imports that can be undone, from Batch.After on.
+	OpImports Op = "imports"
 )
 
 // Origin describes the file that a batch comes from. Times are milliseconds since 1970.
@@ -117,6 +119,12 @@ func KeyOf(part string, line []byte) string {
 func (t *taking) useLedger(ctx context.Context, b *Batch) (err error) {
 	if b.Op == OpTally {
 		return t.tally(ctx, b)
+	}
+	if b.Op == OpImports {
+		return t.imports(ctx, b)
+	}
+	if b.Op == OpUndo {
+		return t.undoImport(ctx, b)
 	}
 	l := ledgerOf(b.Part)
 	if l == nil || !slices.Contains([]Op{OpList, OpRetract, OpWatermark}, b.Op) {

@@ -62,6 +62,9 @@ func (t *taking) listObjects(ctx context.Context, b *Batch) ([]Entry, string, er
 		if !imported {
 			return []Entry{{Unrecorded: o.ID}}, nil
 		}
+		if from.Restored { // no fetch is late enough to prove its deletion
+			from.Updated, from.Legacy = 1<<53, false
+		}
 		return []Entry{{Key: o.ID, Updated: from.Updated, Fetched: from.Source == merge.Fetched, Legacy: from.Legacy, Related: len(importedRelations(o)) > 0}}, nil
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/internal/merge"
 	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/undo"
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
@@ -104,7 +105,8 @@ func (t *objects) unrelate(ctx context.Context, at data.Place, items map[string]
 		if !compare && edit.changed {
 			s := edit.save(at)
 			s.Changes = slices.DeleteFunc(s.Changes, func(c data.Change) bool { return merge.RelationOf(owner.Columns[c.Path]) == nil })
-			_, err = t.store.Save(ctx, s)
+			lost := membersWhere(owner, func(column, id string) bool { return edit.columns[column] != nil && !edit.columns[column].in[id] })
+			err = t.recordSave(ctx, undo.Relations, lost, s)
 		}
 		if !errors.Is(err, data.ErrCondition) {
 			return removed, err
@@ -127,6 +129,7 @@ func (e *relationEdit) retract(column string, items map[string]int, removed map[
 	c.Objects = slices.DeleteFunc(c.Objects, func(id string) bool {
 		item, ok := retracted[memberDigest(id)]
 		if ok {
+			delete(c.in, id)
 			removed[item] = fmt.Sprintf("member %s of the relation %s of %s %s", id, column, e.owner.Class, e.owner.ID)
 		}
 		return ok

@@ -146,13 +146,7 @@ func (t *objects) revoke(ctx context.Context, l *membership, compare bool) error
 	if l.state.err != nil && !errors.Is(l.state.err, data.ErrNotFound) {
 		return l.state.err
 	}
-	var held, imported bool
-	err := classes.NewRoster(t.store).Merge(ctx, l.who, compare, func(m *classes.Memberships) {
-		held, imported = slices.Contains(m.Held, l.role), slices.Contains(m.Imported, l.role) || l.state.legacy && !l.state.edited
-		if is := func(id string) bool { return id == l.role }; imported {
-			m.Held, m.Imported = slices.DeleteFunc(m.Held, is), slices.DeleteFunc(m.Imported, is)
-		}
-	})
+	held, imported, err := t.endMembership(ctx, l, compare)
 	switch {
 	case err != nil || !held || l.state.err != nil:
 	case imported:
@@ -162,4 +156,24 @@ func (t *objects) revoke(ctx context.Context, l *membership, compare bool) error
 			"the member was added here or removed in the source, and stays")
 	}
 	return err
+}
+
+// endMembership removes a membership if it was imported, and returns what it was before.
+func (t *objects) endMembership(ctx context.Context, l *membership, compare bool) (held, imported bool, err error) {
+	end := func(dryRun bool) error {
+		return classes.NewRoster(t.store).Merge(ctx, l.who, dryRun, func(m *classes.Memberships) {
+			held, imported = slices.Contains(m.Held, l.role), slices.Contains(m.Imported, l.role) || l.state.legacy && !l.state.edited
+			if is := func(id string) bool { return id == l.role }; imported {
+				m.Held, m.Imported = slices.DeleteFunc(m.Held, is), slices.DeleteFunc(m.Imported, is)
+			}
+		})
+	}
+	switch err = end(true); {
+	case err != nil || compare || !imported:
+	case held && l.state.err == nil:
+		err = t.recordMembership(ctx, l.role, l.who, func() error { return end(false) })
+	default: // it was revoked here, or recorded with the deletion of its role
+		err = end(false)
+	}
+	return held, imported, err
 }

@@ -200,8 +200,8 @@ func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare b
 			return nil, false, err
 		}
 		_ = json.Unmarshal(old.Secrets[secretImported], &m.imported) // else nothing was imported yet
-		if m.apply(source.rules); !compare && len(m.changed) > 0 {
-			_, err = t.store.Save(ctx, m.save(at, old))
+		if m.apply(m.withoutUndone(source.rules)); !compare && len(m.changed) > 0 {
+			err = t.saveRules(ctx, m, at, old)
 		} else if !compare && old.Version == 0 && source.class[0] != '_' { // the schema has no rule
 			err = classes.Declare(ctx, t.store, t.app, source.class)
 		}

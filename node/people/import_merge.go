@@ -30,6 +30,7 @@ func ImportRules(unlisted bool) merge.Rules {
 		Obsolete:     []string{columnBcrypt},
 		DeletionWins: true,
 		Unique:       uniqueColumn,
+		Derived:      []string{columnSession, columnThirds},
 		Read:         readImported,
 		Write: func(s *data.Save, o *data.Object, changes merge.Values) error {
 			if o == nil && unlisted {

@@ -281,6 +281,7 @@ func (r *run) remember(ctx context.Context) error {
 	if err := r.checkGuards(node); err != nil {
 		return err
 	}
+	r.identify(node)
 	dir := r.Memory
 	if r.Mode == DryRun {
 		dir = ""

@@ -40,7 +40,12 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	if !httpjson.ReadUpTo(rw, r, intake.MaxBytes+batchOverhead, &batch) {
 		return
 	}
-	if !cluster.KnowsMerge(h.meta.Table()) {
+	var nextImport int64
+	if cluster.Knows(h.meta.Table(), intake.UndoLevel) {
+		nextImport = h.host.Millis()
+		batch.AssignImport(nextImport)
+	}
+	if !cluster.KnowsMerge(h.meta.Table()) || batch.Import != 0 && nextImport == 0 {
 		rw.Header().Set(adminapi.HeaderDone, "no")
 		httpjson.Error(rw, http.StatusServiceUnavailable, errImportDuringUpgrade)
 		return
@@ -66,6 +71,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
 	result.Guards = true
+	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
 }
 

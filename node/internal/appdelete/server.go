@@ -15,7 +15,6 @@ import (
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/shard"
-	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -228,10 +227,8 @@ func (s *Server) sharedFiles(ctx context.Context, r *replicas.Replica, q Request
 }
 
 func eachFile(ctx context.Context, r *replicas.Replica, app wire.AppID, visit func(id string, content files.Content) error) (failed error) {
-	err := r.State.Documents.Each(app, files.Class, func(d *document.Document) bool {
-		if content, ok := files.ContentOf(d.Column(files.ColumnContent)); ok {
-			failed = visit(d.ID, content)
-		}
+	err := files.EachContent(r.State, app, func(at files.Place, content files.Content) bool {
+		failed = visit(at.ID, content)
 		return failed == nil && ctx.Err() == nil
 	})
 	if err == nil && failed == nil {

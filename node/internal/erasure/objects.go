@@ -25,13 +25,17 @@ func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches boo
 	if d == nil || at.App != e.App {
 		return data.Place{}, false
 	}
+	return data.Place{App: at.App, Class: at.Class, ID: at.ID}, matchDocument(e, at.Class, d)
+}
+
+func matchDocument(e *state.Erasure, class string, d *document.Document) (matches bool) {
 	column := func(name string, into any) {
 		if i := slices.IndexFunc(d.Columns, func(c document.Column) bool { return c.Name == name }); i >= 0 {
 			_ = json.Unmarshal(d.Columns[i].Value, into) // an invalid value names nobody
 		}
 	}
 	var users []wire.UserID
-	switch at.Class {
+	switch class {
 	case classes.InstallationClass:
 		column("channels", &users)
 	case moderation.ReportClass:
@@ -42,10 +46,10 @@ func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches boo
 		matches = files.BelongsTo(d, e.User)
 	case announcement.Class:
 		matches = e.User != "" && announcement.ErasedWith(d, e.User)
-	default:
-		users = append(users, wire.UserID(at.ID))
+	case people.Class, classes.ChannelClass:
+		users = append(users, wire.UserID(d.ID))
 	}
-	return data.Place{App: at.App, Class: at.Class, ID: at.ID}, matches || e.User != "" && slices.Contains(users, e.User)
+	return matches || e.User != "" && slices.Contains(users, e.User)
 }
 
 // eraseObject erases an object that [matchObject] has matched. It may be gone by now.

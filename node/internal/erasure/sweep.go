@@ -112,6 +112,10 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 		s.Found++
 		return false, w.eraseObject(ctx, at, s.User)
 	}
+	if record := matchUndoRecord(&s.Erasure, key, value); record != nil {
+		s.Found++
+		return false, w.eraseUndoRecord(ctx, s.App, record)
+	}
 	if file, ok := state.FileInRow(key, value); ok && s.Concerns(key, value) {
 		s.Found++
 		return false, attachments.Drop(ctx, w.router, file, state.DropAlways, w.eraseBlob)
@@ -135,5 +139,5 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 // Concerns reports whether an erasure would delete or change a row.
 func Concerns(e *state.Erasure, key, value []byte) bool {
 	_, object := matchObject(e, key, value)
-	return object || matchHookEvent(e, key, value) != nil || e.Concerns(key, value)
+	return object || matchUndoRecord(e, key, value) != nil || matchHookEvent(e, key, value) != nil || e.Concerns(key, value)
 }

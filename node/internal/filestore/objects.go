@@ -61,10 +61,7 @@ func (o *Objects) eachIn(r *replicas.Replica, visit func(files.Place, files.Cont
 		if err = cmp.Or(checkInService(r), err); err != nil || !more {
 			break
 		}
-		err = r.State.Documents.Each(app.ID, files.Class, func(d *document.Document) bool {
-			content, ok := files.ContentOf(d.Column(files.ColumnContent))
-			return !ok || count(files.Place{App: app.ID, ID: d.ID}, content)
-		})
+		err = files.EachContent(r.State, app.ID, count)
 	}
 	if err = cmp.Or(checkInService(r), err); err != nil || !more {
 		return false, err

@@ -17,11 +17,8 @@ var (
 )
 
 // mayCreate returns an error if the row's object, which is missing, must stay deleted.
-func (a *attempt) mayCreate(ctx context.Context) (err error) {
-	var t *document.Tombstone
-	if store, ok := a.Store.(data.Tombstones); ok {
-		t, err = store.Tombstone(ctx, a.row.Place)
-	}
+func (a *attempt) mayCreate(ctx context.Context) error {
+	t, err := tombstoneOf(ctx, a.Store, a.row.Place)
 	switch {
 	case err != nil:
 		return err
@@ -37,6 +34,13 @@ func (a *attempt) mayCreate(ctx context.Context) (err error) {
 		return nil
 	}
 	return a.setTombstone(ctx, a.row.Place, 0, nil)
+}
+
+func tombstoneOf(ctx context.Context, store data.Store, at data.Place) (t *document.Tombstone, err error) {
+	if tombstones, ok := store.(data.Tombstones); ok {
+		t, err = tombstones.Tombstone(ctx, at)
+	}
+	return t, err
 }
 
 func (m *Importer) setTombstone(ctx context.Context, at data.Place, version uint64, to *document.Tombstone) error {
@@ -70,7 +74,7 @@ func (m *Importer) Retract(ctx context.Context, at data.Place, proven int64) (Re
 		}
 		result := m.retraction(o, proven)
 		if result.Deleted {
-			err = m.setTombstone(ctx, at, o.Version, &document.Tombstone{Proven: proven})
+			err = m.remove(ctx, o, proven, func() error { return m.setTombstone(ctx, at, o.Version, &document.Tombstone{Proven: proven}) })
 		}
 		if !errors.Is(err, data.ErrCondition) && !errors.Is(err, data.ErrNotFound) {
 			return result, err
@@ -79,7 +83,7 @@ func (m *Importer) Retract(ctx context.Context, at data.Place, proven int64) (Re
 }
 
 func (m *Importer) retraction(o *data.Object, proven int64) Retraction {
-	if from, imported := ProvenanceOf(o); !imported || from.Source == Loose || from.Updated >= proven {
+	if from, imported := ProvenanceOf(o); !imported || from.Restored || from.Source == Loose || from.Updated >= proven {
 		return Retraction{}
 	}
 	if r := recordOf(o); !r.Edited && r.describes(o) {

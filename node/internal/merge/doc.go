@@ -14,4 +14,5 @@
 //   - A value that was changed here stays. If the source has changed it too, that is a conflict, which
 //     is reported until the value is changed again. Of an ACL, only what both sides grant stays.
 //   - An object that was deleted here is not created again.
+//   - What an undo has restored is not deleted again, nor overwritten by the value that was undone.
 package merge

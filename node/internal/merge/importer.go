@@ -20,6 +20,7 @@ type Importer struct {
 	Store  data.Store
 	Millis func() int64 // the time since 1970
 	Rules  Rules
+	Run    Run
 	DryRun bool // nothing is written
 
 	Restore bool // deleted objects are created again
@@ -117,11 +118,14 @@ func (a *attempt) try(ctx context.Context, o *data.Object) (*Result, error) {
 	result := p.result(o)
 	s := newSave(a.row.Place, o)
 	if s.Updated = p.updated; o == nil {
-		s.Created = a.row.Created
+		s.Created, p.record.Import = a.row.Created, a.Run.ID
+	}
+	if max(a.row.Updated, a.row.Taken) > p.record.Restored { // the source has it again
+		p.record.Restored = 0
 	}
 	s.Secrets[secretRecord] = jsonOf(p.record)
-	if a.noRecord {
-		s.Secrets[secretRecord] = jsonOf(record{Updated: p.record.Updated, Source: p.record.Source, Edited: p.record.Edited})
+	if r := &p.record; a.noRecord {
+		s.Secrets[secretRecord] = jsonOf(record{Updated: r.Updated, Source: r.Source, Edited: r.Edited, Import: r.Import, Restored: r.Restored, Undone: r.Undone})
 	}
 	if result.Outcome == Unchanged && (a.noRecord || bytes.Equal(s.Secrets[secretRecord], o.Secrets[secretRecord])) {
 		return result, nil
@@ -139,7 +143,7 @@ func (a *attempt) try(ctx context.Context, o *data.Object) (*Result, error) {
 		return result, a.checkUnique(ctx, s)
 	}
 	var err error
-	result.Object, err = a.Store.Save(ctx, s)
+	result.Object, err = a.overwrite(ctx, s, o, p.changes, result.Replaced)
 	return result, err
 }
 

@@ -164,7 +164,7 @@ func (p *plan) merge(column string, order int, taken int64, from *origin) (newer
 		from.Conflict, from.Pending = false, false
 	}
 	switch {
-	case order < 0:
+	case order < 0, p.keepsUndone(column, order):
 	case p.row.blocked[column]:
 		from.Pending, p.edited = true, append(p.edited, column)
 		p.report(ValueTaken, column)

@@ -31,6 +31,11 @@ type record struct {
 
 	Source SourceKind `json:"source,omitempty"` // the most trusted one that had the object
 	Edited bool       `json:"edited,omitempty"` // here, at Stored or before
+
+	// These are written from format level 21: see revert.go.
+	Import   int64               `json:"import,omitempty"`   // the id of the one that created the object
+	Restored int64               `json:"restored,omitempty"` // the time of the fetch whose deletion was undone
+	Undone   map[string][]string `json:"undone,omitempty"`   // digests of the source's values that were undone, by column
 }
 
 // origin says where the value of a column came from.
@@ -98,12 +103,14 @@ type Provenance struct {
 	Updated int64 // of the latest row
 	Source  SourceKind
 	Legacy  bool // an earlier release has imported it, and this one has not yet
+
+	Restored bool // its deletion was undone, and the source has not had it since
 }
 
 // ProvenanceOf returns false for an object without a record.
 func ProvenanceOf(o *data.Object) (Provenance, bool) {
 	r := recordOf(o)
-	return Provenance{Updated: cmp.Or(r.Updated, o.Created), Source: r.Source, Legacy: r.Base == nil}, o.Secrets[secretRecord] != nil
+	return Provenance{Updated: cmp.Or(r.Updated, o.Created), Source: r.Source, Legacy: r.Base == nil, Restored: r.Restored != 0}, o.Secrets[secretRecord] != nil
 }
 
 // digestOf is the same for all spellings of a value, and "" for null or none.

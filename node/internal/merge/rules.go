@@ -34,6 +34,8 @@ type Rules struct {
 	// Unique maps each column whose value no two objects may share to itself, and each
 	// other unique path to the column that it is derived from; "" if there is none.
 	Unique func(path string) string
+	// Derived are the columns that Write derives, in which every string is unique.
+	Derived []string
 	// Shared lets an object keep a unique value that another one has. Only the first is found by it.
 	Shared bool
 

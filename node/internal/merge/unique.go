@@ -75,7 +75,7 @@ func (a *attempt) release(ctx context.Context, holder *data.Object, column strin
 	}
 	err := a.Rules.write(s, holder, Values{column: nil})
 	if err == nil {
-		_, err = a.Store.Save(ctx, s)
+		_, err = a.overwrite(ctx, s, holder, Values{column: a.Rules.defaults()[column]}, []string{column})
 	}
 	if errors.Is(err, data.ErrCondition) || errors.Is(err, data.ErrNotFound) { // the next try looks again
 		return nil

@@ -23,7 +23,7 @@ type Proposer interface {
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 }
 
-// Jobs are the two background jobs of this package.
+// Jobs are the background jobs of this package.
 type Jobs struct {
 	table    func() *cluster.Table
 	replicas *replicas.Set

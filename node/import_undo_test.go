@@ -1,0 +1,183 @@
+package node
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/node/internal/filestore"
+	"github.com/quorate/quorate/node/internal/retention"
+	"github.com/quorate/quorate/node/internal/undo"
+	"github.com/quorate/quorate/shard/document"
+)
+
+// emptiedApp has had its objects overwritten and then deleted by a client that names no import.
+type emptiedApp struct {
+	*testCluster
+
+	n                *testNode
+	fileURL, session string
+}
+
+// undoMarker is in everything that the user ann has.
+const undoMarker = "zqxundoz"
+
+func (a *emptiedApp) batch(format string, args ...any) (answer intake.Answer) {
+	a.t.Helper()
+	rw := a.web(a.n, http.MethodPost, "/v1/app/import", fmt.Sprintf(`{"part":"objects",`+format+`}`, args...), testMaster)
+	if err := json.Unmarshal(rw.Body.Bytes(), &answer); err != nil || rw.Code != http.StatusOK || len(answer.Remarks)+len(answer.Again) > 0 {
+		a.t.Fatalf("%s: %d %s", format, rw.Code, rw.Body)
+	}
+	return answer
+}
+
+func newEmptiedApp(c *testCluster) *emptiedApp {
+	a := &emptiedApp{testCluster: c, n: c.nodes[0]}
+	rows := map[string]string{
+		"_User":         `"username":"ann","authData":{"qq":{"openid":"1"}},"text":"TEXT"`,
+		"_Installation": `"deviceToken":"token","channels":["ann"],"text":"TEXT"`,
+		"_File":         `"url":"https://files.example.com/a.txt","metaData":{"owner":"ann"},"text":"TEXT"`,
+		"Diary":         `"by":{"__type":"Pointer","className":"_User","objectId":"ann"},"text":"TEXT"`,
+		"Large":         `"a":"DAY` + strings.Repeat("<", document.MaxObjectBytes-4) + `"`,
+	}
+	for day, text := range []string{undoMarker, "***"} {
+		for class, columns := range rows {
+			a.batch(`"class":%q,"items":[{"objectId":"ann","createdAt":"1998-01-01T00:00:00Z","updatedAt":"1998-02-0%dT00:00:00Z",%s}]`,
+				class, day+1, strings.NewReplacer("TEXT", text, "DAY", fmt.Sprint(day)).Replace(columns))
+		}
+	}
+	a.fileURL = "/files/" + testApp + "/ann." + files.Secret(a.get(files.Class), files.SecretURLToken) + "/a.txt"
+	leave := auth.IssueUpload(auth.Upload{App: testApp, File: "ann", Until: time.UnixMilli(a.n.node.host().Millis()).Add(time.Hour)}, auth.Keys{MasterKey: testMaster})
+	c.rest(a.n, "PUT "+a.fileURL+"?leave="+leave, undoMarker, nil)
+	c.rest(a.n, "PUT /1.1/users/ann", `{"password":"set here"}`, &struct{}{})
+	a.session = files.Secret(a.get("_User"), "sessionToken")
+	for class := range rows {
+		if answer := a.batch(`"class":%q,"op":"retract","origin":{"proven":900000000000},"items":["ann"]`, class); len(answer.Deleted) != 1 {
+			c.t.Fatalf("%s was not deleted: %+v", class, answer)
+		}
+	}
+	return a
+}
+
+func (a *emptiedApp) get(class string) *data.Object {
+	o, _ := a.n.node.host().Objects().Get(a.t.Context(), data.Place{App: testApp, Class: class, ID: "ann"}, data.Asker{Node: true})
+	return o
+}
+
+func (a *emptiedApp) undoAll() (restored int) {
+	imports := a.batch(`"op":"imports"`).Imports
+	for i := len(imports) - 1; i >= 0; i-- {
+		restored += a.batch(`"op":"undo","import":%d`, imports[i].ID).Changed
+	}
+	return restored
+}
+
+// collectFiles removes the contents that nothing has named for two days.
+func (a *emptiedApp) collectFiles() {
+	n, now := a.n.node, time.Now().AddDate(100, 0, 0)
+	steward := files.NewSteward(n.files.Disks, filestore.NewObjects(n.meta, n.shards), func() time.Time { return now }, 1)
+	for range 2 {
+		if now = now.Add(48 * time.Hour); steward.Walk(a.t.Context()) != nil {
+			a.t.Fatal("the files were not collected")
+		}
+	}
+}
+
+func (a *emptiedApp) wantNoMarker(place string, content []byte) {
+	if bytes.Contains(content, []byte(undoMarker)) {
+		a.t.Errorf("%s has the marker", place)
+	}
+}
+
+func TestUndoRestoresObjects(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		a := newEmptiedApp(c)
+		a.collectFiles()
+		if status := c.rest(a.n, "GET "+a.fileURL, "", nil); status != http.StatusNotFound {
+			t.Errorf("the deleted file has status %d", status)
+		}
+		for _, class := range undo.Classes() {
+			if c.rest(a.n, "GET /1.1/classes/"+class, "", nil) == http.StatusOK {
+				t.Errorf("%s can be read", class)
+			}
+		}
+		if first, second := a.undoAll(), a.undoAll(); first != 10 || second != 0 {
+			t.Errorf("%d changes were undone, and then %d", first, second)
+		}
+		for call, body := range map[string]string{
+			"GET /1.1/users/me": "", "POST /1.1/login": `{"username":"ann","password":"set here"}`, "POST /1.1/users": `{"authData":{"qq":{"openid":"1"}}}`,
+		} {
+			var user struct{ Text string }
+			if c.rest(a.n, call, body, &user, "X-LC-Session", a.session); user.Text != undoMarker {
+				t.Errorf("%s: %+v", call, user)
+			}
+		}
+		a.collectFiles()
+		if got := c.web(a.n, http.MethodGet, a.fileURL, "", "").Body.String(); got != undoMarker {
+			t.Errorf("the file has %q", got)
+		}
+		if devices := sure(classes.NewDevices(a.n.node.host().Objects()).Of(t.Context(), testApp, []string{"ann"})); len(devices["ann"]) != 1 {
+			t.Errorf("the devices are %v", devices)
+		}
+		if got := a.get("Large").Columns["a"]; got[1] != '0' {
+			t.Errorf("the large object has %.9s", got)
+		}
+	})
+}
+
+func TestUndoAfterErasure(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		a := newEmptiedApp(c)
+		if rw := c.web(a.n, http.MethodPost, "/v1/app/erase", `{"user":"ann"}`, testMaster); rw.Code != http.StatusOK {
+			t.Fatal(rw.Body)
+		}
+		c.eachFile(a.n, a.wantNoMarker)
+		if restored := a.undoAll(); restored != 2 || a.get("Large") == nil {
+			t.Errorf("%d changes were undone, want only the two of the large object", restored)
+		}
+	})
+}
+
+func TestUndoDataExpires(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		a := newEmptiedApp(c)
+		n := a.n.node
+		for _, age := range []time.Duration{undo.Period - time.Hour, undo.Period + time.Hour} {
+			later := func() (time.Time, bool) { return n.clock.Now().Add(age), true }
+			retention.New(n.table, n.shards, n.shardClient, later, n.env.Logger).ExpireUndo(t.Context(), n.host().Objects(), n.files)
+			stored := sure(n.host().Objects().Classes(t.Context(), testApp))
+			for _, class := range undo.Classes() {
+				if _, kept := stored[class]; kept != (age < undo.Period) {
+					t.Errorf("after %v, %s is kept: %v", age, class, kept)
+				}
+			}
+		}
+		c.eachRow(a.n, a.wantNoMarker)
+	})
+}
+
+func TestUndoNeedsItsLevel(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n := c.nodes[0].node
+		old, _ := n.table().Node("n3")
+		old.FormatMax = intake.UndoLevel - 1
+		if err := n.meta.Wait(t.Context(), sure(n.meta.Propose(t.Context(), cluster.PutNode{Node: old})).Index); err != nil {
+			t.Fatal(err)
+		}
+		a := newEmptiedApp(c)
+		if answer := a.batch(`"op":"imports"`); answer.Import != 0 || len(answer.Imports) > 0 {
+			t.Errorf("imports were recorded: %+v", answer)
+		}
+		c.eachRow(a.n, a.wantNoMarker)
+	})
+}

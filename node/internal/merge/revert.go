@@ -1,0 +1,255 @@
+package merge
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/shard/jsonop"
+)
+
+// maxUndone bounds the undone values that a record remembers of one column.
+const maxUndone = 8
+
+// ErrDeletedLater is why a snapshot is not restored until another import has been undone.
+var ErrDeletedLater = errors.New("a later import has deleted it, and must be undone first")
+
+// Reversal is what came of a [Snapshot].
+type Reversal struct {
+	Object  *data.Object // afterwards; in a dry run as it is stored, or nil
+	Created bool
+	Columns []string // that have their old values again
+	Kept    []Kept
+}
+
+// Kept is a column that does not get its old value back. Secret values are replaced by a placeholder.
+type Kept struct {
+	Column, Why  string
+	Here, Before json.RawMessage
+}
+
+// Revert restores what a snapshot has, except for values that have changed since. A repeated call changes nothing.
+func (m *Importer) Revert(ctx context.Context, at data.Place, s *Snapshot) (*Reversal, error) {
+	taken := map[string]bool{} // columns whose old value another object has
+	for ctx.Err() == nil {
+		var result *Reversal
+		o, err := m.Store.Get(ctx, at, node())
+		if err == nil {
+			result, err = m.revertColumns(ctx, at, o, m.Rules.lostValues(o, s), taken)
+		} else if errors.Is(err, data.ErrNotFound) {
+			result, err = m.recreate(ctx, at, s)
+		}
+		if e, ok := errors.AsType[*data.TakenError](err); ok && o != nil && !taken[m.Rules.unique(e.Column)] {
+			taken[m.Rules.unique(e.Column)] = true
+		} else if !errors.Is(err, data.ErrCondition) && !errors.Is(err, data.ErrExists) && !errors.Is(err, data.ErrNotFound) {
+			return result, err
+		}
+	}
+	return nil, ctx.Err()
+}
+
+// lostValues turns the snapshot of a deletion into that of an overwrite, for an object that exists. If a
+// later import has created it again, it lacks what had been changed here. Otherwise it lacks nothing.
+func (r *Rules) lostValues(o *data.Object, s *Snapshot) *Snapshot {
+	if s.Proven == 0 {
+		return s
+	}
+	old := &data.Object{ID: o.ID, Columns: s.Columns, Secrets: s.Secrets}
+	p := &plan{rules: r, row: &Row{}, here: r.read(old, &Row{}), record: recordOf(old)}
+	if p.record.Base == nil || !Reimported(o, s) {
+		return &Snapshot{}
+	}
+	imported := map[string]string{}
+	for _, column := range p.columns() {
+		if p.isEdited(column) && !s.Done(column) {
+			imported[column] = p.record.Base[column]
+		}
+	}
+	return r.snapshot(old, imported)
+}
+
+// Reimported reports whether an import has created an object again since the snapshot of its deletion.
+func Reimported(o *data.Object, s *Snapshot) bool {
+	return recordOf(o).Import != recordOf(&data.Object{Secrets: s.Secrets}).Import
+}
+
+// WhyMissing returns why an object that an import has changed is gone.
+func WhyMissing(ctx context.Context, store data.Store, at data.Place) error {
+	t, err := tombstoneOf(ctx, store, at)
+	if t != nil && t.Proven != 0 {
+		return ErrDeletedLater
+	}
+	return cmp.Or(err, ErrDeletedHere)
+}
+
+// recreate stores a deleted object as it was. A missing tombstone means that an earlier call was interrupted.
+func (m *Importer) recreate(ctx context.Context, at data.Place, from *Snapshot) (*Reversal, error) {
+	if from.Proven == 0 {
+		return nil, WhyMissing(ctx, m.Store, at)
+	}
+	t, err := tombstoneOf(ctx, m.Store, at)
+	if err != nil || t != nil && t.Proven == 0 {
+		return nil, cmp.Or(err, ErrDeletedHere)
+	}
+	s, result := m.Rules.recreation(at, from), &Reversal{Created: true}
+	if m.DryRun {
+		return result, (&attempt{Importer: m, row: &Row{Place: at}}).checkUnique(ctx, s)
+	}
+	if err := m.setTombstone(ctx, at, 0, nil); err != nil {
+		return nil, err
+	}
+	if result.Object, err = m.saveReverted(ctx, s); errors.Is(err, data.ErrTaken) {
+		err = cmp.Or(m.setTombstone(ctx, at, 0, &document.Tombstone{Proven: from.Proven}), err)
+	}
+	return result, err
+}
+
+func (m *Importer) saveReverted(ctx context.Context, s *data.Save) (*data.Object, error) {
+	o, err := m.Store.Save(ctx, s)
+	if errors.Is(err, data.ErrTaken) && m.Rules.Shared {
+		s.Unique, s.Token = nil, newSave(s.Place, nil).Token
+		return m.Store.Save(ctx, s)
+	}
+	return o, err
+}
+
+func (r *Rules) recreation(at data.Place, from *Snapshot) *data.Save {
+	s := newSave(at, nil)
+	s.Created, s.Updated = from.Created, from.Updated
+	for name, value := range from.Secrets {
+		if !document.IsIndexKey(name) { // the store derives those
+			s.Secrets[name] = value
+		}
+	}
+	restored := recordOf(&data.Object{Secrets: from.Secrets})
+	restored.Restored = from.Proven
+	s.Secrets[secretRecord] = jsonOf(restored)
+	for _, column := range slices.Sorted(maps.Keys(from.Columns)) {
+		s.Changes = append(s.Changes, data.Change{Path: column, Op: jsonop.Set, Value: from.Columns[column]})
+		if r.unique(column) == column {
+			s.Unique = append(s.Unique, column)
+		} else if slices.Contains(r.Derived, column) {
+			s.Unique = append(s.Unique, textPaths(column, from.Columns[column])...)
+		}
+	}
+	return s
+}
+
+// textPaths returns the paths of all strings in a value.
+func textPaths(path string, value json.RawMessage) (paths []string) {
+	if textOf(value) != "" {
+		return []string{path}
+	}
+	for key, entry := range entriesOf(value) {
+		paths = append(paths, textPaths(path+"."+key, entry)...)
+	}
+	return paths
+}
+
+// revertColumns leaves the object's updatedAt alone, so that it does not count as edited here.
+func (m *Importer) revertColumns(ctx context.Context, at data.Place, o *data.Object, from *Snapshot, taken map[string]bool) (*Reversal, error) {
+	changes, kept := m.Rules.reversal(o, from, taken)
+	result := &Reversal{Object: o, Columns: slices.Sorted(maps.Keys(changes)), Kept: kept}
+	if len(changes) == 0 {
+		return result, nil
+	}
+	s, r := newSave(at, o), recordOf(o)
+	r.undo(changes, from)
+	s.Secrets[secretRecord] = jsonOf(r)
+	err := m.Rules.write(s, o, changes)
+	switch {
+	case err != nil:
+	case m.DryRun:
+		err = (&attempt{Importer: m, row: &Row{Place: at}}).checkUnique(ctx, s)
+	default:
+		result.Object, err = m.saveReverted(ctx, s)
+	}
+	return result, err
+}
+
+// reversal decides column by column.
+func (r *Rules) reversal(o *data.Object, from *Snapshot, taken map[string]bool) (changes Values, kept []Kept) {
+	here, base, before := r.read(o, &Row{}), recordOf(o).Base, Values{}
+	maps.Copy(before, from.Columns)
+	maps.Copy(before, from.Secrets)
+	has := func(column, digest string) bool {
+		return digestOf(here.Values[column]) == digest || o.Columns[column] != nil && digestOf(o.Columns[column]) == digest ||
+			here.Reencoded[column] && base[column] == digest
+	}
+	changes = Values{}
+	for _, column := range slices.Sorted(maps.Keys(from.Written)) {
+		why, subject := "it has been changed here since, and stays", r.Describes[column]
+		switch {
+		case from.Done(column), has(column, digestOf(before[column])):
+			continue
+		case subject != "" && !has(subject, digestOf(before[subject])):
+			continue // it goes with that column
+		case taken[column]:
+			why = "another object has the old value now: change it there, and undo again"
+		case has(column, from.Written[column]):
+			changes[column] = before[column]
+			continue
+		case has(column, base[column]):
+			why = "a later import has changed it, and must be undone first"
+		}
+		kept = append(kept, Kept{column, why, r.shown(column, here.Values[column]), r.shown(column, before[column])})
+	}
+	r.revertFlags(changes, here.Values, before)
+	return changes, kept
+}
+
+// revertFlags adds the columns that describe a reverted one: an address must not inherit the verification of another.
+func (r *Rules) revertFlags(changes, here, before Values) {
+	for flag, column := range r.Describes {
+		if _, reverted := changes[column]; reverted && !Equal(here[flag], before[flag]) {
+			changes[flag] = before[flag]
+		}
+	}
+}
+
+// undo gives reverted columns their old base, and remembers which value the source has in them.
+func (r *record) undo(reverted Values, from *Snapshot) {
+	if r.Undone == nil {
+		r.Undone = map[string][]string{}
+	}
+	for column := range reverted {
+		if len(r.Undone[column]) < maxUndone {
+			r.Undone[column] = append(r.Undone[column], cmp.Or(r.Base[column], from.Written[column]))
+		}
+	}
+	isReverted := func(name, _ string) bool {
+		_, ok := reverted[columnOfBase(name)]
+		return ok
+	}
+	maps.DeleteFunc(r.Base, isReverted)
+	for name, digest := range from.Base {
+		if r.Base != nil && isReverted(name, digest) {
+			r.Base[name] = digest
+		}
+	}
+}
+
+// keepsUndone reports whether the row has a value whose import was undone. The first that was undone is
+// the source's latest, which newer rows repeat. Any other newer value ends the protection.
+func (p *plan) keepsUndone(column string, order int) bool {
+	undone := p.record.Undone[column]
+	if undone == nil {
+		return false
+	}
+	digest := digestOf(p.row.Values[column])
+	if i := slices.Index(undone, digest); i == 0 || i > 0 && p.age <= 0 {
+		if digest != digestOf(p.here.Values[column]) {
+			p.edited = append(p.edited, column)
+		}
+		return true
+	}
+	if order > 0 {
+		delete(p.record.Undone, column)
+	}
+	return false
+}

@@ -1,0 +1,39 @@
+package undo
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+)
+
+// Period is how long after its start an import can be undone.
+const Period = 14 * 24 * time.Hour
+
+// Classes returns the classes whose objects expire. That of files comes last, because a bucket may fail.
+func Classes() []string {
+	return []string{importClass, recordClass, deletionClass, files.RetainedClass}
+}
+
+// Expired reports whether the period has passed since a time. Both are milliseconds since 1970.
+func Expired(since, now int64) bool { return since <= now-Period.Milliseconds() }
+
+// Expire deletes an object of one of [Classes] if it has expired. Retained content is removed from
+// its bucket first, unless the file exists again. The nodes' own disks are collected as usual.
+func (j Journal) Expire(ctx context.Context, contents files.Store, class, id string, now int64) error {
+	o, err := j.Store.Get(ctx, j.place(class, id), node())
+	if err != nil || !Expired(o.Updated, now) {
+		return unlessNotFound(err)
+	}
+	if content, ok := files.ContentOf(o.Columns[files.ColumnContent]); ok && class == files.RetainedClass {
+		if _, err = j.Store.Get(ctx, j.place(files.Class, id), node()); errors.Is(err, data.ErrNotFound) {
+			err = contents.Remove(ctx, files.Place{App: j.App, ID: id}, content)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return j.delete(ctx, class, id)
+}
