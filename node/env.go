@@ -77,6 +77,8 @@ type Env struct {
 	Logger *slog.Logger
 
 	public *acme.Server // of the client ports; nil unless the node runs on a machine
+
+	bucketTransport http.RoundTripper // to the store of Config.Files; nil: the network
 }
 
 // Listeners observe what happens in the node.

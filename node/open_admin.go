@@ -44,6 +44,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Settings:    admin.NewClusterSettings(n.meta),
 		Backups:     admin.NewBackups(n.backupSource, n.restorer, n.files.Disks, logger),
 		Apps:        apps,
+		FileOwner:   admin.NewFileOwner(n.table, n.files.TakeOver),
 		AppSettings: admin.NewAppSettings(n.meta, apps, host, wall),
 		Keys:        admin.NewAppKeys(n.meta, wall),
 		Import:      admin.NewImport(n.meta, host),

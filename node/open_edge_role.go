@@ -79,7 +79,8 @@ func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
 		return err
 	}
 	n.files, err = filestore.New(filestore.Options{
-		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), S3: secrets.Bucket, Cluster: n.cfg.Cluster, Wall: n.env.Wall, Logger: n.env.Logger,
+		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks),
+		S3: secrets.Bucket, Cluster: n.cfg.Cluster, Copies: n.restoredCopies(nil), Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 	n.hasFiles.Store(err == nil)
 	return err

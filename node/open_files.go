@@ -7,7 +7,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/wire"
 )
@@ -19,9 +21,11 @@ func (n *Node) openFiles(context.Context) error {
 		return fmt.Errorf("open the files in %s: %w", n.cfg.Dir, err)
 	}
 	objects := filestore.NewObjects(n.meta, n.shards)
+	bucket := n.cfg.Files.s3()
+	bucket.Transport = n.env.bucketTransport
 	stores, err := filestore.New(filestore.Options{
 		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
-		S3: n.cfg.Files.s3(), Cluster: n.cfg.Cluster,
+		S3: bucket, Cluster: n.cfg.Cluster, Copies: n.restoredCopies(n.auditLog()),
 		Generation: n.store.Generation(), Logger: n.env.Logger,
 		Wall: func() time.Time { return n.clock.Read().System }, // a purge compares it with the times of files
 	})
@@ -44,6 +48,10 @@ func (n *Node) openFiles(context.Context) error {
 		return nil
 	})
 	return nil
+}
+
+func (n *Node) restoredCopies(log *audit.Log) *filestore.Copies {
+	return &filestore.Copies{Objects: func() data.Store { return n.shardClient.Objects() }, Table: n.table, Audit: log}
 }
 
 func (n *Node) appIDs() (ids []wire.AppID) {

@@ -21,6 +21,7 @@ func (n *Node) newDataJobs() {
 	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
 	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
 	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)
+	n.restorer.MarkCopy = n.files.MarkCopy
 	n.restorer.AdaptSettings = func(settings map[string]string, saved time.Time) map[string]string {
 		return retention.Restart(settings, saved, n.clock.Now())
 	}

@@ -34,6 +34,8 @@ type appCmd struct {
 	Imports  appImportsCmd  `cmd:"" help:"List the imports that deleted or overwrote something."`
 	Undo     appUndoCmd     `cmd:"" name:"import-undo" help:"Restore what imports deleted or overwrote."`
 	Index    appIndexCmd    `cmd:"" help:"Apply unique indexes to existing objects, and list duplicates."`
+
+	ClaimFiles appClaimFilesCmd `cmd:"" help:"Take over a restored app's files in a bucket, so that this cluster may delete them."`
 }
 
 type appShowCmd struct {

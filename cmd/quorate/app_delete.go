@@ -65,7 +65,7 @@ func (c *appDeleteCmd) await(ctx context.Context, e *env) error {
 			return err
 		}
 		if seconds%90 == 0 {
-			e.say(`still deleting. It waits for nodes that are down: see "quorate cluster status"`)
+			e.say(`still deleting. It waits for nodes that are down (see "quorate cluster status"), and for files in a bucket that another cluster owns (see "quorate app claim-files --help")`)
 		}
 	}
 	return ctx.Err()

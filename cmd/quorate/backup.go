@@ -241,6 +241,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 		return adviseChoice(err, "--backup")
 	}
 	e.say("The restored apps have their original ids and keys. To use one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY. \"quorate store keys\" reads lost keys from a node's directory.")
+	e.say(`Files in a bucket still belong to the cluster that made the backup: see "quorate app claim-files --help".`)
 	if c.OnlyConversation == "" && slices.Contains(r.Apps, r.OperatorApp) {
 		adviseOperatorApp(e, p, r.OperatorApp)
 	}

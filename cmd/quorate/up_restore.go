@@ -210,7 +210,7 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 	if err == nil {
 		e.say("Restored apps: %d, rows: %d, files: %d, operator keys: %d, audit entries: %d.", len(r.Apps), r.Rows, r.Files, r.OperatorKeys, r.AuditEntries)
 		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
-		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, delete .quorate/owner/APP there, so that this cluster may delete files.`)
+		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, run "quorate app claim-files APP", so that this cluster may delete files.`)
 		for i := range m.Apps {
 			if s := m.Apps[i].Settings; s[door.SettingRetention+door.PendingSuffix]+s[door.SettingIdle+door.PendingSuffix] != "" {
 				e.say(`App %s had its retention shortened before this backup. If that can still be undone, "quorate doctor" says until when.`, m.Apps[i].ID)

@@ -32,6 +32,10 @@ type Step struct {
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
 	Settings     map[string]string   `json:"settings,omitempty"` // of the cluster, for StepSettings
 
+	// Cluster and Disks are as in the backup's [Catalog]. Release 0.4.0 and earlier ones send neither.
+	Cluster string   `json:"cluster,omitempty"`
+	Disks   []string `json:"disks,omitempty"`
+
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"` // for StepOperatorKeys
 	Audit        []byte                `json:"audit,omitempty"`         // encoded entries, for StepAudit
 }
@@ -177,7 +181,8 @@ func (r *restoration) step(do string) func(context.Context) error {
 			if !slices.Contains(r.done.Apps, app.ID) {
 				continue
 			}
-			if err := r.to.Step(ctx, Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation}); err != nil {
+			s := Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation, Cluster: r.m.Cluster, Disks: r.m.Disks}
+			if err := r.to.Step(ctx, s); err != nil {
 				return err
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -34,8 +35,11 @@ type S3 struct {
 
 	bucket  *objectstore.Bucket
 	name    string // of the bucket
-	cluster string // see [S3.SetCluster]
 	through *places
+
+	cluster string // see [S3.SetCluster]
+	copies  Copies
+	recheck atomic.Bool // [S3.Claim] is to forget what it has found
 }
 
 var _ Store = (*S3)(nil)

@@ -65,7 +65,7 @@ func checkBucketOwner(t *testing.T, o S3Options) {
 		}
 		err = s.Remove(ctx, place, content)
 		left, _ := original.bucket.Read(ctx, place.key(), 100)
-		if (len(left) == 0) != want || errors.Is(err, errForeign) == want || (s.ownership.Load() == "") != want {
+		if (len(left) == 0) != want || errors.Is(err, ErrNotOwner) == want || (s.ownership.Load() == "") != want {
 			t.Errorf("%s: %v; %q is left, with the warning %q; want it removed: %t", s.cluster, err, left, s.ownership.Load(), want)
 		}
 	}

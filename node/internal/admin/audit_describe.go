@@ -132,7 +132,7 @@ func describeOperation(body []byte, q *audit.Request) {
 func describeRestore(body []byte, q *audit.Request) {
 	var step backup.Step
 	_ = json.Unmarshal(body, &step) // the handler reports it
-	q.Target = q.Target.With("do", step.Do).With("app", string(step.App.ID)).With("conversation", string(step.Conversation))
+	q.Target = q.Target.With("do", step.Do).With("app", string(step.App.ID)).With("conversation", string(step.Conversation)).With("from", step.Cluster)
 }
 
 func describeErasure(body []byte, q *audit.Request) {

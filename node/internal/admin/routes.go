@@ -56,6 +56,7 @@ type Handlers struct {
 	Settings    *ClusterSettings
 	Backups     *Backups
 	Apps        *Apps
+	FileOwner   *FileOwner
 	AppSettings *AppSettings
 	Stats       *AppStats
 	Keys        *AppKeys
@@ -108,6 +109,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /v1/apps", Access: Operator, Effect: audit.Reads, Handle: h.Apps.list},
 		{Pattern: "POST /v1/apps", Access: MasterKey, Describe: fields("name", "id"), Handle: h.Apps.create}, // only the operator, once one is chosen
 		{Pattern: "DELETE /v1/apps/{app}", Access: Operator, Handle: h.Apps.delete},
+		{Pattern: "PUT /v1/apps/{app}/file-owner", Access: Operator, Describe: fields("bucket"), Handle: h.FileOwner.claim},
 		{Pattern: "PUT /v1/operator", Access: Operator, Describe: fields("app"), Handle: h.Apps.chooseOperator},
 
 		{Pattern: whoamiPattern, Access: MasterKey, Effect: audit.Reads, Handle: h.Operators.whoami},

@@ -40,6 +40,8 @@ type MemberReplayer interface {
 type Restorer struct {
 	// AdaptSettings returns what becomes of an app's settings that were saved at a time, which is zero if unknown.
 	AdaptSettings func(settings map[string]string, saved time.Time) map[string]string
+	// MarkCopy records that an app comes from another cluster, which owns its files in a bucket. It may be repeated.
+	MarkCopy func(ctx context.Context, app wire.AppID, original string) error
 
 	meta    *cluster.Meta
 	router  *route.Router
@@ -67,8 +69,18 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
 		return r.restoreAdmin(ctx, table, s)
 	default:
-		return r.appStep(ctx, table, s)
+		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || isOwnBackup(table, s) {
+			return err
+		}
+		return r.MarkCopy(ctx, s.App.ID, s.Cluster) // no row is sent until this step succeeds
 	}
+}
+
+// isOwnBackup reports whether this cluster has certainly made the backup. The name is not enough,
+// because a cluster that is set up from the same configuration has it too.
+func isOwnBackup(table *cluster.Table, s *backup.Step) bool {
+	own := backup.CatalogOf(table)
+	return s.Cluster == own.Cluster && slices.ContainsFunc(s.Disks, func(disk string) bool { return slices.Contains(own.Disks, disk) })
 }
 
 func (r *Restorer) appStep(ctx context.Context, table *cluster.Table, s *backup.Step) error {

@@ -62,6 +62,8 @@ func storeFailed(err error) error {
 		later.text, later.after = "too many files are on their way at this node: ask again", busyTime
 	case errors.Is(err, files.ErrFull):
 		later.text = "the disks of the cluster are full"
+	case errors.Is(err, files.ErrNotOwner):
+		later.text = `another cluster owns the app's files, so this one does not delete them: the operator can change that with "quorate app claim-files"`
 	case errors.Is(err, files.ErrBucket):
 		later.text = "the store with the app's files does not answer: ask again"
 	case errors.Is(err, files.ErrTooFew), errors.Is(err, files.ErrAbsent):

@@ -1,0 +1,40 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/wire"
+)
+
+// FileOwner makes this cluster the one that deletes an app's files in a bucket.
+type FileOwner struct {
+	table    func() *cluster.Table
+	takeOver func(ctx context.Context, app wire.AppID, bucket string) error
+}
+
+// NewFileOwner returns the handler.
+func NewFileOwner(table func() *cluster.Table, takeOver func(context.Context, wire.AppID, string) error) *FileOwner {
+	return &FileOwner{table: table, takeOver: takeOver}
+}
+
+// claim also takes an app that is being deleted, because the deletion waits for it.
+func (h *FileOwner) claim(rw http.ResponseWriter, r *http.Request) {
+	var body struct {
+		Bucket string `json:"bucket"`
+	}
+	if !httpjson.Read(rw, r, &body) {
+		return
+	}
+	app, table := wire.AppID(r.PathValue("app")), h.table()
+	if _, open := table.App(app); !open && !table.Deleting(app) {
+		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf("there is no app %q, or its restore is not finished", app))
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), restoreTimeout)
+	defer cancel()
+	respondIdempotent(rw, struct{}{}, h.takeOver(ctx, app, body.Bucket))
+}
