@@ -62,7 +62,7 @@ shellcheck:
 	shellcheck e2e/drill/*.sh .ci/path/npm
 
 # Fails if the exported Go API of a release is broken. It needs the git history.
-RELEASES ?= b89b61ff 917f1b5 88eceed
+RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 

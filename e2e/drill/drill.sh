@@ -145,7 +145,7 @@ upgrade_with_hold() {
 	on 1 sudo quorate cluster rebalance
 	check_hold
 	upload_file during-hold
-	# Without the hold, a shorter retention is stored in a form that release 0.3.0 cannot read.
+	# The old version must read what these commands store during the hold.
 	on 1 sudo quorate conversation retention "$(head -1 conversations)" 30d --yes
 	on 1 sudo quorate app set messages.retention=90d >/dev/null
 	on 1 sudo quorate backup create $BACKUPS
