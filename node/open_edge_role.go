@@ -78,6 +78,7 @@ func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
 	if err != nil {
 		return err
 	}
+	secrets.Bucket.Transport = n.env.bucketTransport
 	n.files, err = filestore.New(filestore.Options{
 		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks),
 		S3: secrets.Bucket, Cluster: n.cfg.Cluster, Copies: n.restoredCopies(nil), Wall: n.env.Wall, Logger: n.env.Logger,

@@ -158,8 +158,18 @@ func TestCopyOfRecoveredClusterWaitsToDeleteApp(t *testing.T) {
 		c.operate(http.MethodPut, testAppPath+"/file-owner", struct{}{}, nil)
 		sure(second.Create(t.Context(), c.remote(testApp)))
 		replace(second)
+		store.wantDeletes(c, false)
 
-		store.Store(photoPath, "photo")
+		edge := c.addEdge()
+		c.crash(edge)
+		edge.tune = c.nodes[0].tune
+		c.start(edge)
+		c.awaitServing(edge)
+		store.Delete(markerPath)
+		uploads := files.Uploads{Store: edge.node.files, Objects: edge.objects()}
+		if err := uploads.Forget(t.Context(), files.Place{App: testApp, ID: "photo"}, nil); !errors.Is(err, files.ErrNotOwner) {
+			t.Errorf("a deletion at an edge: %v", err)
+		}
 		c.handOverOperator()
 		c.asOtherOperator(http.MethodDelete, testAppPath, "", http.StatusOK)
 		time.Sleep(2 * time.Minute) // of the bubble's clock
