@@ -132,7 +132,7 @@ func (s *S3) TakeOver(ctx context.Context, app wire.AppID, bucketName string) er
 }
 
 func writeMarker(ctx context.Context, bucket *objectstore.Bucket, app wire.AppID, owner string) error {
-	return bucket.Put(ctx, ownerPrefix+string(app), objectstore.Upload{Body: strings.NewReader(owner), Size: int64(len(owner))}) //nolint:wrapcheck // it says what was done
+	return bucket.Put(ctx, ownerPrefix+string(app), objectstore.Upload{Body: strings.NewReader(owner), Size: int64(len(owner))})
 }
 
 // Disclaim is called when an app is restored from the backup of a cluster, whose name may be unknown.
@@ -145,7 +145,7 @@ func (s *S3) Disclaim(ctx context.Context, app wire.AppID, original string) erro
 	if owner, err := s.readMarker(ctx, Content{Bucket: s.name}, app); owner != s.cluster {
 		return err
 	}
-	return s.bucket.Delete(ctx, ownerPrefix+string(app)) //nolint:wrapcheck // it says what was done
+	return s.bucket.Delete(ctx, ownerPrefix+string(app))
 }
 
 // Claim marks the files of the cluster's own apps, unless they have an owner, until ctx is done.
