@@ -45,6 +45,7 @@ type appImportCmd struct {
 	AddOnly          bool `help:"Import only new rows, members and messages. Delete and overwrite nothing."`
 	RestoreDeleted   bool `help:"Also import objects, accounts and members of roles and relations that have been deleted, here or in a later fetch. Deletes nothing."`
 
+	AsOf       string   `help:"Import fetched directories as they were after the last fetch at or before this time. \"quorate leancloud history\" lists the fetches." placeholder:"TIME"`
 	Class      []string `help:"The class of a file whose name does not show it. FILE may contain wildcards. Repeatable." placeholder:"FILE=CLASS" sep:"none"`
 	TimeZone   string   `help:"Time zone for dates without one, such as Asia/Shanghai or +08:00." placeholder:"ZONE"`
 	Encoding   string   `help:"Encoding of files that are not Unicode, such as gb18030." placeholder:"NAME"`
@@ -91,7 +92,12 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 		defer func() { err = errors.Join(err, left.w.Flush(), f.Close()) }()
 	}
 	e.say("target: app %s at %s", p.App, strings.Join(p.Servers, ", "))
-	report, err := bring.In(ctx, o)
+	var report *bring.Report
+	if c.AsOf != "" {
+		report, err = importAsOf(ctx, o, c.AsOf)
+	} else {
+		report, err = importLatest(ctx, o)
+	}
 	if errors.Is(err, source.ErrRule) {
 		return misused("%v", err)
 	}

@@ -205,8 +205,10 @@ func asOf(moment time.Time) string {
 	if moment.IsZero() {
 		return "-"
 	}
-	return moment.Local().Format("2006-01-02 15:04:05 MST")
+	return moment.Local().Format(asOfLayout)
 }
+
+const asOfLayout = "2006-01-02 15:04:05 MST"
 
 // momentLines say how current a directory is.
 func momentLines(m *leancloud.Manifest) []string {

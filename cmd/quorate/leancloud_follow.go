@@ -122,6 +122,7 @@ type follower struct {
 	imports       bring.Options
 	importCommand string
 
+	caughtUp  bool // the cluster has the previous round, and so all that the directory retains
 	imported  importedMoments
 	said      repeats
 	conflicts repeats
@@ -139,7 +140,12 @@ func (f *follower) round(ctx context.Context, r *leancloud.Round) error {
 	defer f.said.nextRound()
 	s := newFollowStatus(r)
 	if len(r.Manifest.Snapshots) > 0 {
-		report, err := bring.In(ctx, f.imports)
+		run := importLatest
+		if f.caughtUp {
+			run = bring.In
+		}
+		report, err := run(ctx, f.imports)
+		f.caughtUp = err == nil
 		f.noteImport(s, r.Manifest, report, err)
 		if ctx.Err() != nil && s.Deleted == 0 && len(s.NewConflicts) == 0 { // a later round would not name these
 			return context.Cause(ctx)

@@ -96,7 +96,7 @@ func (r *run) deleteAbsent(ctx context.Context, l *ledger) error {
 	if r.AddOnly {
 		r.report.NotDeleted += g.round.Count(loss.Deleted)
 	}
-	if (r.AddOnly || g.keep != loss.None) && len(l.absent) > 0 {
+	if r.AddOnly || g.keep != loss.None && len(l.absent) > 0 {
 		l.fetch.Proven, l.absent = 0, nil
 	}
 	if err := r.advance(ctx, l, l.fetch); err != nil {

@@ -1,0 +1,120 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cmd/leancloud"
+	"github.com/quorate/quorate/cmd/leancloud/bring"
+)
+
+func isFetched(path string) bool {
+	_, err := os.Stat(filepath.Join(path, "manifest.json"))
+	return err == nil
+}
+
+// importViews imports with each fetched directory replaced by a view, which build writes into a temporary
+// directory. The report is nil if build has made none.
+func importViews(ctx context.Context, o bring.Options, build func(dir, into string) (bool, error)) (_ *bring.Report, err error) {
+	named := o.Paths
+	o.Paths = slices.Clone(named)
+	for i, dir := range named {
+		if !isFetched(dir) {
+			continue
+		}
+		into, failure := os.MkdirTemp("", "quorate-import-")
+		if failure != nil {
+			return nil, failure
+		}
+		defer func() { err = errors.Join(err, os.RemoveAll(into)) }()
+		if built, failure := build(dir, into); failure != nil {
+			return nil, failure
+		} else if built {
+			o.Paths[i] = into
+		}
+	}
+	if slices.Equal(o.Paths, named) {
+		return nil, nil
+	}
+	report, err := bring.In(ctx, o)
+	if report != nil {
+		report.Paths = named
+	}
+	return report, err
+}
+
+// importAsOf imports the fetched directories as they were at a time.
+func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Report, error) {
+	at, ok := parsePastTime(text)
+	if printed, err := time.ParseInLocation(asOfLayout, text, time.Local); err == nil && asOf(printed) == text {
+		at, ok = printed, true
+	}
+	if !ok {
+		return nil, misused(`--as-of is %q, expected a time such as "2027-01-11 09:00:00" or 2027-01-11T01:00:00Z, or an age such as 2h`, text)
+	}
+	if !slices.ContainsFunc(o.Paths, isFetched) {
+		return nil, misused(`--as-of needs a directory that "quorate leancloud fetch" has written`)
+	}
+	return importViews(ctx, o, func(dir, into string) (bool, error) {
+		fetched, err := leancloud.AsOf(dir, at, into)
+		if err == nil {
+			o.Say("%s is read as it was after the fetch of %s", dir, asOf(fetched))
+		}
+		return true, err
+	})
+}
+
+// importRetained adds the rows that a fetched directory had before an unconfirmed loss. Without it a
+// new cluster, which has nothing to lose, would take an emptied source as it is.
+func importRetained(ctx context.Context, o bring.Options, dir string) error {
+	o.AddOnly, o.Restore, o.Left = true, false, nil
+	// Other sources may have the rules of the rows. Expired conversations need none, and their view lacks
+	// the rules that the other sources need.
+	if _, lost, _ := leancloud.History(dir); lost != nil {
+		o.Paths = append([]string{dir}, slices.DeleteFunc(slices.Clone(o.Paths), isFetched)...)
+	} else {
+		o.Paths, o.Reading.Classes = []string{dir}, nil
+	}
+	report, err := importViews(ctx, o, leancloud.Retained)
+	if err != nil {
+		return fmt.Errorf("import the rows that the source has lost: %w", err)
+	}
+	if report == nil {
+		return nil
+	}
+	var added int64
+	for _, p := range report.Parts {
+		added += p.Added
+	}
+	if added > 0 {
+		verb := map[bool]string{true: "were", false: "would be"}[o.Mode == bring.Take]
+		o.Say("The source has lost rows that earlier fetches had, so those fetches come first: %d lines %s added.", added, verb)
+	}
+	return nil
+}
+
+// importLatest imports the sources as they are. A confirmation covers the fetched directories too.
+func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
+	dirs := slices.DeleteFunc(slices.Clone(o.Paths), func(path string) bool { return !isFetched(path) })
+	var failure error
+	for i := 0; i < len(dirs) && o.Mode != bring.Verify; i++ {
+		failure = errors.Join(failure, importRetained(ctx, o, dirs[i]))
+	}
+	o.AddOnly = o.AddOnly || failure != nil // a damaged history does not keep new rows out
+	report, err := bring.In(ctx, o)
+	if err = cmp.Or(err, failure); err != nil || o.Mode != bring.Take || o.ConfirmDeletions == 0 || o.Restore || report.Unconfirmed() > 0 {
+		return report, err
+	}
+	for _, dir := range dirs {
+		if err := leancloud.Confirm(dir); err != nil {
+			o.Say("The confirmation is not recorded in %s: %v", dir, err)
+		}
+	}
+	return report, nil
+}
