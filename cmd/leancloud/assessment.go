@@ -189,7 +189,7 @@ func (a *assessment) judge(parts []string, rounds []*loss.Round) *Loss {
 		l.Emptied = l.Emptied || was.Emptied
 	}
 	for part, t := range a.next.Tallies {
-		if l.Emptied && t.Rows > 0 && t.Before.IsZero() {
+		if l.Emptied && t.Rows+t.Expired > 0 && t.Before.IsZero() {
 			l.Parts = append(l.Parts, part)
 		}
 	}
@@ -203,7 +203,8 @@ func (f *fetch) warnOfLoss() {
 	l := m.Loss
 	if l == nil {
 		if f.warnedLoss = ""; f.rounds == 1 && !f.survey.cluster && !f.unfinished() && m.hasNoRows() {
-			f.api.Say("WARNING: the app has no objects and no messages. Check --app and --server. If LeanCloud has deleted its data, import an earlier copy or export instead.")
+			f.api.Say("WARNING: the app has no objects. Check --app and --server. If LeanCloud has deleted its data, "+
+				"import an earlier copy or export: see \"When the server loses data\" in docs/leancloud/export.md.")
 		}
 		return
 	}
@@ -223,7 +224,7 @@ func (f *fetch) warnOfLoss() {
 
 func (m *Manifest) hasNoRows() bool {
 	for name, p := range m.Parts {
-		if isClass(name) && (p.State == Skipped || p.State == Refused) || (isClass(name) || name == messagesPart) && p.Lines > 0 {
+		if isClass(name) && (p.State == Skipped || p.State == Refused || p.Lines > 0) {
 			return false
 		}
 	}

@@ -37,6 +37,9 @@ func Retained(dir, into string) (ok bool, err error) {
 	if ok, err = r.assess(); ok && err == nil {
 		err = r.build()
 	}
+	if errors.Is(err, versions.ErrDamaged) {
+		err = fmt.Errorf("%w: restore it from a copy, or move %s away to import only the present rows", err, d.at(versions.Dir))
+	}
 	if err != nil {
 		return false, errors.Join(fmt.Errorf("collect what %s has retained: %w", dir, err), v.discard())
 	} else if !ok {
