@@ -8,11 +8,13 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -98,15 +100,21 @@ func (o *cutover) fetch() []string {
 	return []string{"leancloud", "fetch", "--skip=lists/unread,lists/blocking,lists/muted,lists/blocked,lists/roles", o.dir}
 }
 
-// rest sends a request with the master key. The result is nil if it is refused.
-func (o *cutover) rest(method, path, body string) (answer map[string]any) {
+// request sends a request with the master key.
+func (o *cutover) request(method, path, body string, answer any) {
 	o.t.Helper()
 	r := must[*http.Request](o.t)(http.NewRequestWithContext(o.t.Context(), method, o.c.HTTP(0)+path, strings.NewReader(body)))
 	r.Header.Set("X-LC-Id", o.c.App.ID)
 	r.Header.Set("X-LC-Key", o.c.App.MasterKey+",master")
-	if err := json.Unmarshal([]byte(o.c.answerTo(r)), &answer); err != nil {
+	if err := json.Unmarshal([]byte(o.c.answerTo(r)), answer); err != nil {
 		o.t.Fatal(err)
 	}
+}
+
+// rest returns the response to a request, or nil if it is refused.
+func (o *cutover) rest(method, path, body string) (answer map[string]any) {
+	o.t.Helper()
+	o.request(method, path, body, &answer)
 	if answer["error"] != nil {
 		o.t.Logf("%s %s: %v", method, path, answer)
 		return nil
@@ -123,6 +131,11 @@ func (o *cutover) find(class, where string) map[string]map[string]any {
 		all[r.(map[string]any)["objectId"].(string)] = r.(map[string]any)
 	}
 	return all
+}
+
+// related returns the users in a relation.
+func (o *cutover) related(class, id, column string) []string {
+	return slices.Collect(maps.Keys(o.find("_User", fmt.Sprintf(`{"$relatedTo":{"key":%q,"object":{"__type":"Pointer","className":%q,"objectId":%q}}}`, column, class, id))))
 }
 
 // fresh returns a text that has not been used yet.

@@ -49,27 +49,35 @@ type cutoverModel struct {
 }
 
 // TestCutoverEqualsModel writes and deletes at random on both sides, between fetches and imports that
-// are killed at random requests. CUTOVER_SEEDS=N runs more seeds, and QUORATE_RELEASED another binary.
+// are killed at random requests. Then the source ends in one of four ways.
+// CUTOVER_SEEDS=N runs more seeds, and QUORATE_RELEASED another binary.
 func TestCutoverEqualsModel(t *testing.T) {
 	t.Parallel()
 	c := StartIn(t, cmp.Or(os.Getenv("QUORATE_RELEASED"), binary(t)), t.TempDir(), 22100)
 	seeds, _ := strconv.Atoi(os.Getenv("CUTOVER_SEEDS"))
-	for seed := range uint64(max(seeds, 2)) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+	for seed := range uint64(max(seeds, len(endings))) {
+		end := endings[int(seed)%len(endings)]
+		t.Run(fmt.Sprint("seed ", seed, " ", end.name), func(t *testing.T) {
 			m := &cutoverModel{cutover: newCutover(t, c), rng: rand.New(rand.NewPCG(seed, 0))}
-			m.play(rand.New(rand.NewPCG(seed, 1)))
+			steps, rounds := rand.New(rand.NewPCG(seed, 1)), 4
+			if seed >= 2 {
+				rounds = 1 + steps.IntN(4)
+			}
+			if m.play(steps, rounds); !t.Failed() {
+				m.sunset(end, steps)
+			}
 		})
 	}
 }
 
-func (m *cutoverModel) play(steps *rand.Rand) {
+func (m *cutoverModel) play(steps *rand.Rand, rounds int) {
 	m.locked(func() {
 		for _, class := range slices.Repeat(slices.Sorted(maps.Keys(memberColumns)), 5) {
 			m.add(class)
 		}
 	})
 	var older []string
-	for range 4 {
+	for range rounds {
 		m.locked(func() { m.between = m.sometimesWriteThere })
 		for range 3 {
 			m.writeBoth()
@@ -262,8 +270,7 @@ func (m *cutoverModel) checkMembers(r *modelRow, stored map[string]map[string]an
 			got = append(got, member.(string))
 		}
 	} else {
-		where := fmt.Sprintf(`{"$relatedTo":{"key":%q,"object":{"__type":"Pointer","className":%q,"objectId":%q}}}`, memberColumns[r.class], r.class, r.id)
-		got, want = slices.Collect(maps.Keys(m.find("_User", where))), slices.DeleteFunc(want, func(id string) bool { return stored[id] == nil })
+		got, want = m.related(r.class, r.id, memberColumns[r.class]), slices.DeleteFunc(want, func(id string) bool { return stored[id] == nil })
 	}
 	if slices.Sort(got); !slices.Equal(got, want) {
 		m.t.Errorf("%s %s has the members %v, want %v", r.class, r.id, got, want)

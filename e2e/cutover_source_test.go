@@ -61,8 +61,28 @@ func (r *cloudRow) document(secrets bool) map[string]any {
 
 // liveCloud is a fake of LeanCloud's REST API whose rows a test changes. Its caller serializes all access.
 type liveCloud struct {
-	rows    map[string]*cloudRow // by id
-	exports [][]byte
+	rows     map[string]*cloudRow // by id
+	exports  [][]byte
+	messages []cloudMessage // oldest first
+	frozen   bool           // clients may not create objects
+}
+
+type cloudMessage struct {
+	ID           string `json:"msg-id"`
+	Conversation string `json:"conv-id"`
+	From         string `json:"from"`
+	Data         string `json:"data"`
+	Timestamp    int64  `json:"timestamp"`
+}
+
+func (c *liveCloud) history(q url.Values) []cloudMessage {
+	page := append([]cloudMessage{}, c.messages...)
+	if !q.Has("reversed") {
+		slices.Reverse(page)
+		return page
+	}
+	from, _ := strconv.ParseInt(q.Get("timestamp"), 10, 64)
+	return slices.DeleteFunc(page, func(m cloudMessage) bool { return m.Timestamp < from || m.Timestamp == from && !q.Has("include_start") })
 }
 
 func (c *liveCloud) class(name string) (rows []*cloudRow) {
@@ -105,7 +125,7 @@ func (c *liveCloud) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case strings.Contains(at, "/classes/"):
 		answer = c.query(last, r.URL.Query())
 	case at == "/1.2/rtm/messages":
-		answer = []any{}
+		answer = c.history(r.URL.Query())
 	}
 	_ = json.NewEncoder(w).Encode(answer)
 }
@@ -146,7 +166,7 @@ func (c *liveCloud) export(schemas bool) []byte {
 		name := class + ".0.jsonl"
 		if schemas {
 			name = class + "_all.json"
-			_ = json.NewEncoder(&file).Encode(map[string]any{"schema": columns, "permissions": map[string]any{"get": map[string]bool{"*": true}}})
+			_ = json.NewEncoder(&file).Encode(map[string]any{"schema": columns, "permissions": map[string]any{"get": map[string]bool{"*": true}, "create": map[string]bool{"*": !c.frozen}}})
 		} else {
 			fmt.Fprintf(&file, "#filetype:JSON-streaming {\"type\":\"Class\",\"class\":%q}\n", class)
 			for _, r := range c.class(class) {
