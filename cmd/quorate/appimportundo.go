@@ -83,12 +83,18 @@ func (c *appUndoCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	restored, err := bring.Undo(ctx, o, ids, out.print)
+	restored, err := bring.Undo(ctx, o, ids, func(event bring.UndoEvent) {
+		if k := event.Kept; k != nil && c.DryRun && c.Since != "" && k.Resolution == intake.LaterImport { // which a real run has undone by then
+			event.Kept, event.Restored = nil, strings.TrimSpace(k.Class+" "+k.ID+" "+k.Column)
+			out.foreseen++
+		}
+		out.print(event)
+	})
 	if ctx.Err() != nil {
 		err = errors.New("interrupted: run the same command again to undo the rest")
 	}
 	if c.DryRun && len(ids) > 1 && out.kept > 0 {
-		e.say("a dry run looks at each import alone: what several of them changed is listed as kept, but will be restored")
+		e.say("a dry run looks at each import alone: what several of them changed may be listed as kept, and yet be restored")
 	}
 	return errors.Join(err, out.summary(len(ids), restored))
 }
@@ -118,6 +124,7 @@ type undoPrinter struct {
 	verb string
 
 	named, kept int
+	foreseen    int // conflicts of a dry run that count as restored
 	err         error
 }
 
@@ -148,6 +155,6 @@ func (p *undoPrinter) summary(imports, restored int) error {
 	if p.named > maxPrintedRows {
 		more = fmt.Sprintf("%s: %d more\n", p.verb, p.named-maxPrintedRows)
 	}
-	_, err := fmt.Fprintf(p.e.stdout, "%s%s: %d %s, %d kept\n", more, plural.Of(imports, "import", "imports"), restored, p.verb, p.kept)
+	_, err := fmt.Fprintf(p.e.stdout, "%s%s: %d %s, %d kept\n", more, plural.Of(imports, "import", "imports"), restored+p.foreseen, p.verb, p.kept)
 	return err
 }

@@ -9,11 +9,15 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/merge"
 	"github.com/quorate/quorate/node/internal/undo"
 )
 
 // UndoLevel is the format level from which imports can be undone.
 const UndoLevel = 21
+
+// LaterImport is the resolution of a conflict that ends when the later imports are undone too.
+const LaterImport = merge.LaterImport
 
 const (
 	// The batches of clients that name no import share an id for so many milliseconds.

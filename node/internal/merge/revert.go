@@ -16,8 +16,11 @@ import (
 // maxUndone bounds the undone values that a record remembers of one column.
 const maxUndone = 8
 
+// LaterImport is the reason for keeping what another import has changed again.
+const LaterImport = "a later import has changed or deleted it, and must be undone first"
+
 // ErrDeletedLater is why a snapshot is not restored until another import has been undone.
-var ErrDeletedLater = errors.New("a later import has deleted it, and must be undone first")
+var ErrDeletedLater = errors.New(LaterImport)
 
 // Reversal is what came of a [Snapshot].
 type Reversal struct {
@@ -195,7 +198,7 @@ func (r *Rules) reversal(o *data.Object, from *Snapshot, taken map[string]bool) 
 			changes[column] = before[column]
 			continue
 		case has(column, base[column]):
-			why = "a later import has changed it, and must be undone first"
+			why = LaterImport
 		}
 		kept = append(kept, Kept{column, why, r.shown(column, here.Values[column]), r.shown(column, before[column])})
 	}
