@@ -36,7 +36,7 @@ func (c *testCluster) bringIn(n *testNode, part string, lines ...string) intake.
 	if a.Place == "" || a.Revision != intake.MergeRevision {
 		c.t.Errorf("import of %s does not say where what it has taken is, and by which rules: %+v", part, a)
 	}
-	a.Revision = 0
+	a.Revision, a.Import, a.Guards = 0, 0, false
 	a.Place = "" // it has the stores' names, which are made at random
 	return a
 }

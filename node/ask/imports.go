@@ -15,6 +15,7 @@ type Imports struct {
 	Block      *state.MergeBlock     `json:"block,omitempty"`
 	Overridden *state.ImportMessages `json:"overridden,omitempty"`
 	Erased     []wire.UserID         `json:"erased,omitempty"` // at most MaxCandidates
+	Retraction wire.ConversationID   `json:"retraction,omitempty"`
 }
 
 // ImportCursor is a position among a conversation's members or messages.
@@ -33,6 +34,8 @@ type ImportsAnswer struct {
 	Preview    kernel.Result     `json:"preview,omitzero"` // of Users and Block
 	Overridden []bool            `json:"overridden,omitempty"`
 	Erased     []wire.UserID     `json:"erased,omitempty"`
+
+	Retraction *state.RetractConversation `json:"retraction,omitempty"`
 }
 
 func (q *Imports) answer(e executor, all *Answer) (err error) {
@@ -55,6 +58,8 @@ func (q *Imports) answer(e executor, all *Answer) (err error) {
 		a.Preview, err = imports.PreviewBlock(q.Block)
 	case q.Overridden != nil:
 		a.Overridden, err = imports.Overridden(q.Overridden)
+	case q.Retraction != "":
+		a.Retraction, err = imports.Retraction(q.Retraction)
 	default:
 		a.Erased, err = imports.Erased(q.Erased)
 	}

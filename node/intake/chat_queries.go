@@ -57,6 +57,9 @@ func (t *taking) changeOrPreview(ctx context.Context, c kernel.Command, preview 
 
 // commit applies a command, and returns a refusal as an error.
 func (t *taking) commit(ctx context.Context, c kernel.Command) (kernel.Result, error) {
+	if err := t.makeUndoable(ctx, c); err != nil {
+		return kernel.Result{}, err
+	}
 	result, err := t.change(ctx, c)
 	return result, cmp.Or(err, errorOf(&result))
 }

@@ -101,6 +101,7 @@ func (t *taking) compareMessages(ctx context.Context, lines []line, here map[wir
 		if m := &lines[i].message; messageDifference(here[m.ID], m) != "" {
 			different, q.Conversation = append(different, lines[i]), lines[i].conversation
 			q.Messages = append(q.Messages, state.ImportedMessage{ID: m.ID, Timestamp: m.Timestamp, Edited: m.Edited})
+			q.Digests = append(q.Digests, m.Digest())
 		}
 	}
 	if t.count(0, len(lines)-len(different), 0); len(different) == 0 {

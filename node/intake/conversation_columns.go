@@ -94,7 +94,7 @@ func (m *columnMerge) run(base []state.BaseColumn) {
 		if m.rowDecides(column) {
 			column = m.merge(column)
 		}
-		if column.Source != 0 || column.Conflict {
+		if column.Source != 0 || column.Conflict || column.Restored {
 			m.base = append(m.base, column)
 		}
 	}
@@ -125,6 +125,7 @@ func (m *columnMerge) rowDecides(base state.BaseColumn) bool {
 func (m *columnMerge) merge(base state.BaseColumn) state.BaseColumn {
 	name := base.Name
 	here, next := columnDigest(m.here[name]), state.BaseColumn{Name: name, Source: columnDigest(m.source[name])}
+	restored := base.Restored && here == base.Here // that is no edit, so the source's next value replaces it
 	switch {
 	case here == next.Source:
 		return next
@@ -132,8 +133,11 @@ func (m *columnMerge) merge(base state.BaseColumn) state.BaseColumn {
 		next.Undecided = m.undecided || base.Undecided
 	case next.Source == base.Source:
 		m.edits = append(m.edits, name)
+		if restored {
+			return base
+		}
 		return next
-	case here == base.Source && (!m.full || len(m.source[name]) <= len(m.here[name])):
+	case (here == base.Source || restored) && (!m.full || len(m.source[name]) <= len(m.here[name])):
 		m.changes[name] = m.source[name]
 		return next
 	}

@@ -129,6 +129,9 @@ func (p *conversationPlan) mergeOrigin() {
 	if p.row.origin.Seen > p.base.Orphaned && !p.row.superseded {
 		p.base.Orphaned = 0
 	}
+	if p.base.Orphaned != 0 { // after an undo, an old row must not expose it to the same deletion
+		p.base.Origin.Loose = p.here.Base.Origin.Loose
+	}
 }
 
 // reconstructBase makes a base for a conversation that was imported before format level 15. Only

@@ -50,12 +50,21 @@ func (t *taking) retractConversation(ctx context.Context, b *Batch, item int, id
 		return t.markOrphan(ctx, b, here)
 	}
 	if !b.Compare {
-		if _, err := t.commit(ctx, &state.DestroyConversation{ID: id, If: state.Known{Updated: here.Updated, Offset: here.LastOffset}}); err != nil {
+		if _, err := t.commit(ctx, t.deletionOf(b, here)); err != nil {
 			return err
 		}
 	}
 	t.deleted(item, "conversation "+string(id))
 	return nil
+}
+
+// deletionOf returns the command that deletes a conversation. Without an import's id, it is final.
+func (t *taking) deletionOf(b *Batch, here *state.MergeState) kernel.Command {
+	known := state.KnownOf(&here.Conversation, true)
+	if t.importID == 0 {
+		return &state.DestroyConversation{ID: here.ID, If: known}
+	}
+	return &state.RetractConversation{ID: here.ID, If: known, Proven: cmp.Or(b.Origin.Proven, t.host.Millis())}
 }
 
 // disproves reports whether a fetch that lacks a conversation shows that the source has deleted it.

@@ -21,6 +21,7 @@ type conversationRow struct {
 	origin       state.ImportOrigin
 	proven       int64 // the time of the last complete fetch
 	superseded   bool
+	revived      bool     // it has brought back a conversation that an import had deleted
 	listsMembers bool     // it has the column m
 	listsQuiet   bool     // it has the column mu
 	notes        []string // what is not imported as it was written

@@ -61,6 +61,8 @@ func (t *taking) conversation(ctx context.Context, b *Batch, row *conversationRo
 	case err == nil:
 		return t.guardConversation(ctx, b, planMerge(row, here, b.Op == OpAdopt))
 	case b.Op == OpAdopt && refusalOf(err) != kernel.None:
+	case refusalOf(err) == kernel.Gone && t.importID != 0:
+		return t.reviveConversation(ctx, b, row)
 	case refusalOf(err) != kernel.NotFound:
 		return err
 	case end != 0 && end <= t.host.Millis():
@@ -111,9 +113,12 @@ func (t *taking) mergeConversation(ctx context.Context, b *Batch, p *conversatio
 	} else if err := t.commitPlan(ctx, p); err != nil {
 		return err
 	}
-	if len(p.differences) == 0 {
+	switch {
+	case p.row.revived:
+		t.count(1, 0, 0)
+	case len(p.differences) == 0:
 		t.count(0, 1, 0)
-	} else {
+	default:
 		t.count(0, 0, 1)
 	}
 	t.reportPlan(p)
@@ -166,6 +171,9 @@ func (t *taking) commitPlan(ctx context.Context, p *conversationPlan) error {
 	if len(p.differences) > 0 {
 		c.Updated, c.Heard = p.row.version.Updated, p.row.Heard
 		c.Name, c.Properties = withColumns(&p.here.Info, p.changes)
+	}
+	if t.importID != 0 {
+		c.Undo = p.lostColumns()
 	}
 	if _, err := t.commit(ctx, c); err != nil {
 		return err

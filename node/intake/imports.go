@@ -52,6 +52,7 @@ type listing struct {
 	overwritten atomic.Int64
 
 	once   sync.Once
+	done   chan struct{} // closed once err is set
 	listed bool
 	err    error
 }
@@ -61,12 +62,16 @@ func (t *taking) journal() undo.Journal { return undo.Journal{Store: t.host.Obje
 // listImport puts the import on the list. Call it before a deletion or an overwrite, so that an
 // interrupted import is listed too. It writes at most once for a batch, and never if importID is 0.
 func (t *taking) listImport(ctx context.Context) error {
-	l := &t.listing
-	l.once.Do(func() {
-		if l.listed = t.importID != 0; l.listed {
-			l.err = t.journal().Add(ctx, undo.Import{ID: t.importID, Source: l.source})
-		}
-	})
+	if t.importID == 0 {
+		return nil
+	}
+	l, first := &t.listing, false
+	l.once.Do(func() { l.done, l.listed, first = make(chan struct{}), true, true })
+	if first { // outside of Do, which holds a lock
+		l.err = t.journal().Add(ctx, undo.Import{ID: t.importID, Source: l.source})
+		close(l.done)
+	}
+	<-l.done
 	return l.err
 }
 
@@ -101,7 +106,7 @@ func (t *taking) undoImport(ctx context.Context, b *Batch) error {
 	case undo.Expired(b.Import, t.host.Millis()):
 		return fmt.Errorf("%w: import %d is too old to be undone", ErrBatch, b.Import)
 	case b.Part == Conversations:
-		return nil // TODO: t.undoChats(ctx, b)
+		return t.undoChats(ctx, b)
 	case b.Part != Objects:
 		return fmt.Errorf("%w: the part %q has no operation %q", ErrBatch, b.Part, b.Op)
 	}

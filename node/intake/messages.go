@@ -296,7 +296,7 @@ func (t *taking) history(ctx context.Context, lines []line) {
 			c.Messages = append(c.Messages, m)
 		}
 		n := len(c.Messages)
-		result, err := t.change(ctx, c)
+		result, err := t.importMessages(ctx, c)
 		switch {
 		case err == nil:
 			t.came(lines[:n], &result)

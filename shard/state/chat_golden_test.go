@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -76,6 +76,9 @@ func chatCommands() []kernel.Command {
 		full(&ClearDirty{}), full(&AdvanceInbox{}),
 		full(&MarkThreadsRead{}), &StartCall{Conversation: "tea", Face: Face{"n", "a"}, Blockers: []wire.UserID{"bob"}}, &SendScheduled{Conversation: "tea", Face: &Face{"n", "a"}},
 		full(&StoreSearchFilters{}),
+		full(&RetractConversation{}), full(&UndoImport{}), &MergeUsers{Conversation: "tea", Import: 7}, &MergeBlock{User: "ann", Import: 7},
+		&MergeConversation{ID: "tea", Base: ImportBase{Columns: []BaseColumn{{Restored: true}}}, Import: 7, Undo: *full(&[]ColumnUndo{})},
+		&ImportMessages{Conversation: "tea", Messages: []ImportedMessage{{ID: "m1"}}, Import: 7, HoldChanges: true},
 	}
 }
 
@@ -96,6 +99,7 @@ func chatRows() []formed {
 		full(&unreadThreadRow{}), full(&callStop{}), &ThreadCursor{ReadAt: 1}, &Stream{Ended: 1, Barred: true}, &Call{Face: Face{"n", "a"}, Invitees: []Invitee{{User: "bob", State: CallRinging, Blocked: true}}},
 		&MessageMore{Carried: Carried{Traits: TraitMissed}, Missed: []wire.UserID{"bob"}}, &chatList{Totals: Totals{Threads: 1, Topics: 2}},
 		&chatNote{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}}, &ChatRow{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}},
+		full(&undoRow{}), &blockMarker{Import: 1, Until: 2, Version: 3}, &replacedRow{Undone: []uint64{1}},
 	}
 }
 

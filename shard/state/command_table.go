@@ -123,6 +123,10 @@ const (
 	kindMergeUsers        kernel.Kind = 156
 	kindMergeBlock        kernel.Kind = 157
 
+	// Of undoing imports.
+	kindRetractConversation kernel.Kind = 170
+	kindUndoImport          kernel.Kind = 171
+
 	// Of search.
 	kindStoreSearchFilters kernel.Kind = 158
 
@@ -256,6 +260,10 @@ var commandTable = [...]commandSpec{
 	kindMergeConversation: {"MergeConversation", 15, byNodes, empty[MergeConversation]},
 	kindMergeUsers:        {"MergeUsers", 15, byNodes, empty[MergeUsers]},
 	kindMergeBlock:        {"MergeBlock", 15, byNodes, empty[MergeBlock]},
+
+	// Undoing imports.
+	kindRetractConversation: {"RetractConversation", 21, byNodes, empty[RetractConversation]},
+	kindUndoImport:          {"UndoImport", 21, byNodes, empty[UndoImport]},
 
 	kindStoreSearchFilters: {"StoreSearchFilters", 20, byNodes, empty[StoreSearchFilters]},
 

@@ -437,6 +437,10 @@ func (c *conversation) update(t *txn) int64 {
 func (c *conversation) append(t *txn, e *Entry) wire.Offset { return c.appendAs(t, t.Header.Actor, e) }
 
 func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset {
+	if c.isRetracted(t) { // its log ends with the deletion
+		c.touch(t)
+		return c.head.offset
+	}
 	c.head.offset++
 	e.Offset, e.Seq = c.head.offset, c.head.seq
 	if e.Stamp == 0 {

@@ -73,6 +73,13 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 	if outboxFull(t, c, users) {
 		return 0, kernel.Backlogged
 	}
+	offset := c.markGone(t, expired)
+	c.remove(t, users)
+	return offset, kernel.None
+}
+
+// markGone ends the conversation for every reader and writer, and returns the offset of that entry.
+func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 	c.flushJournal(t) // the tombstone names nobody, and retries still find their responses
 	c.head.flags |= headGone
 	if expired {
@@ -84,8 +91,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 	c.tellCommunity(t, TopicDeleted)
 	c.endCalls(t)
 	c.destroyTopics(t)
-	c.remove(t, users)
-	return offset, kernel.None
+	return offset
 }
 
 // remove lets go of some members of a conversation that is gone; after the last
@@ -162,6 +168,9 @@ func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 // sweepRemoved lets go of the next members of a conversation that is gone; a
 // timer named its head. A refusal keeps the timer.
 func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
+	if kernel.KeyTable(headKey) == tableUndo {
+		return sweepAnnouncement(t, headKey)
+	}
 	c := t.conversationAt(headKey)
 	if c == nil || c.head.flags&headGone == 0 || c.head.members == 0 {
 		return kernel.None

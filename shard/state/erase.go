@@ -68,6 +68,8 @@ func eraseOf(c roster, key []byte) {
 	switch {
 	case c.conversation != nil && c.head.flags&headGone == 0:
 		c.destroy(c.t, false) // if it is refused, the next command does it
+	case c.isRetracted(c.t):
+		c.purge(c.t) // likewise
 	case rowKindOf(kernel.KeyTable(key)).conversation.action == keepTombstone, c.conversation != nil && c.head.members > 0:
 	default:
 		c.t.Discard(key)
@@ -121,7 +123,7 @@ func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
 
 // eraseMember removes a member, and passes on their ownership. In a destroyed conversation a timer does that.
 func eraseMember(c roster, user wire.UserID) {
-	if c.head.flags&headGone == 0 {
+	if c.head.flags&headGone == 0 || c.isRetracted(c.t) {
 		c.update(c.t)
 		// Without roles a LeanCloud conversation needs no owner, and a successor could never leave it.
 		if !c.info.Policy.creatorOwns() || c.head.flags&headRoles != 0 {
@@ -169,6 +171,7 @@ func anonymizeCreator(c roster, user wire.UserID, _ []byte) {
 		return
 	}
 	c.info.Name, c.info.Properties = "", nil
+	deleteAll(c.t, undoKey(c.scope, UndoColumns))
 	c.writeInfo(c.t)
 }
 

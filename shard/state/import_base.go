@@ -63,10 +63,24 @@ type BaseColumn struct {
 	Source    uint64 // digest of the value in the source
 	Conflict  bool   `json:",omitempty"` // both sides have changed it
 	Undecided bool   `json:",omitempty"` // with Conflict: there was no base to tell
-	Here      uint64 `json:",omitempty"` // with Conflict: digest of the value that was kept
+	Here      uint64 `json:",omitempty"` // with Conflict or Restored: digest of the value that was kept
+	Restored  bool   `json:",omitempty"` // an undo has replaced Source by Here; never with Undecided; needs format level 21
 }
 
-func (c *BaseColumn) fields(f *form) { f.of(&c.Name, &c.Source, &c.Conflict, &c.Undecided, &c.Here) }
+func (c *BaseColumn) fields(f *form) {
+	const undecided, restored, end = 1, 2, 3
+	var status byte
+	if c.Undecided {
+		status = undecided
+	} else if c.Restored {
+		status = restored
+	}
+	f.of(&c.Name, &c.Source, &c.Conflict)
+	if below(f, &status, end); f.in != nil {
+		c.Undecided, c.Restored = status == undecided, status == restored
+	}
+	f.of(&c.Here)
+}
 
 // BaseSet identifies the list of users that a set was last merged with.
 type BaseSet struct {

@@ -53,6 +53,10 @@ type MergeConversation struct {
 	Heard      int64 // the time of its last message in the source
 	Name       string
 	Properties []Property
+
+	// Unless Import is 0, Undo is recorded for it. They need format level 21.
+	Import int64        `json:",omitempty"`
+	Undo   []ColumnUndo `json:",omitempty"`
 }
 
 func (*MergeConversation) Kind() kernel.Kind         { return kindMergeConversation }
@@ -62,6 +66,10 @@ func (c *MergeConversation) Decode(in *bin.Reader)   { readForm(in, c) }
 
 func (c *MergeConversation) fields(f *form) {
 	f.of(&c.ID, &c.IfRevision, &c.IfColumns, &c.Base, &c.Updated, &c.Heard, &c.Name, &c.Properties)
+	if f.hasTail(c.Import != 0 || len(c.Undo) > 0) {
+		f.of(&c.Import)
+		several(f, &c.Undo)
+	}
 }
 
 func (c *MergeConversation) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -78,6 +86,9 @@ func (c *MergeConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	if r := checkInfo(c.Name, c.Properties); r.Refusal != kernel.None {
 		return r
+	}
+	if c.Import != 0 && len(c.Undo) > 0 {
+		conv.recordColumns(t, c.Import, c.Undo)
 	}
 	record.Edited = conv.editedHere(record)
 	if info, updated := &conv.info, min(c.Updated, t.Stamp); updated > 0 {

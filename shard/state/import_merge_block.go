@@ -13,6 +13,8 @@ type MergeBlock struct {
 	Conversation wire.ConversationID
 	Op           MergeOp
 	Origin       ImportOrigin
+
+	Import int64 `json:",omitempty"` // unless 0, [UndoImport] can revert a removal; needs format level 21
 }
 
 func (*MergeBlock) Kind() kernel.Kind         { return kindMergeBlock }
@@ -23,15 +25,28 @@ func (c *MergeBlock) Decode(in *bin.Reader)   { readForm(in, c) }
 func (c *MergeBlock) fields(f *form) {
 	f.of(&c.User, &c.Conversation, &c.Origin)
 	below(f, &c.Op, mergeOpEnd)
+	if f.hasTail(c.Import != 0) {
+		f.of(&c.Import)
+	}
 }
 
 // blockMarker is the row of [tableImportedBlock].
 type blockMarker struct {
 	InSource bool
 	Origin   ImportOrigin
+
+	// These are set if an import has lifted the block: see [undoRow].
+	Import, Until int64
+	Version       uint64 // of the [blockRow] that it has left
 }
 
-func (m *blockMarker) fields(f *form) { f.of(&m.InSource, &m.Origin) }
+func (m *blockMarker) isExtended() bool { return m.Import != 0 || m.Until != 0 || m.Version != 0 }
+
+func (m *blockMarker) fields(f *form) {
+	if f.of(&m.InSource, &m.Origin); f.extended {
+		f.of(&m.Import, &m.Until, &m.Version)
+	}
+}
 
 func (c *MergeBlock) apply(t *txn, h *kernel.Header) kernel.Result {
 	if h.Actor != "" {
@@ -41,8 +56,12 @@ func (c *MergeBlock) apply(t *txn, h *kernel.Header) kernel.Result {
 	result, marker := c.plan(t, scope)
 	if result.Count > 0 {
 		block := BlockConversation{User: c.User, Conversation: c.Conversation, Unblock: c.Op.removes()}
-		if r := block.apply(t, h); r.Refusal != kernel.None {
+		r := block.apply(t, h)
+		if r.Refusal != kernel.None {
 			return r
+		}
+		if block.Unblock && c.Import != 0 {
+			marker.Import, marker.Until, marker.Version = c.Import, t.Stamp+undoMillis, uint64(r.Offset)
 		}
 	}
 	if marker != nil {

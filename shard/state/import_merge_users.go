@@ -35,6 +35,8 @@ type MergeUsers struct {
 
 	IfRevision uint64 // unless 0, the revision must be this one, and advances
 	Last       bool   // with IfRevision: it clears [ImportBase.Pending]
+
+	Import int64 `json:",omitempty"` // unless 0, [UndoImport] can revert removals; needs format level 21
 }
 
 func (*MergeUsers) Kind() kernel.Kind         { return kindMergeUsers }
@@ -49,6 +51,9 @@ func (c *MergeUsers) fields(f *form) {
 	several(f, &c.Users)
 	several(f, &c.Since)
 	several(f, &c.Unblocked)
+	if f.hasTail(c.Import != 0) {
+		f.of(&c.Import)
+	}
 }
 
 func (c *MergeUsers) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -91,8 +96,7 @@ func (c *MergeUsers) asImport() *ImportUsers {
 	return &ImportUsers{Conversation: c.Conversation, As: c.As, Users: c.Users, Since: c.Since}
 }
 
-// change adds or removes users. Its entries get a time of their own, but Info.Updated stays, so
-// that it does not count as an edit made here.
+// change adds or removes users.
 func (c *MergeUsers) change(members roster, users []wire.UserID) {
 	if len(users) == 0 {
 		return
@@ -101,16 +105,27 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 		c.asImport().unread(members, users)
 		return
 	}
-	info := &members.info
+	members.withoutEdit(0, func() {
+		switch {
+		case !c.Op.removes():
+			c.add(members, users)
+		case c.Import != 0:
+			c.removeUndoably(members, users)
+		default:
+			c.remove(members, users)
+		}
+	})
+}
+
+// withoutEdit makes a change whose entries get a time of their own, from stamp on. Info.Updated
+// stays, so that it does not count as an edit made here.
+func (c roster) withoutEdit(stamp int64, change func()) {
+	info := &c.info
 	updated := info.Updated
-	info.Updated = info.next(0)
-	if c.Op.removes() {
-		c.remove(members, users)
-	} else {
-		c.add(members, users)
-	}
+	info.Updated = info.next(stamp)
+	change()
 	info.Updated, info.Patched = updated, info.Updated
-	members.writeInfo(members.t)
+	c.writeInfo(c.t)
 }
 
 func (c *MergeUsers) add(members roster, users []wire.UserID) {

@@ -1,18 +1,37 @@
 package state
 
-import "github.com/quorate/quorate/shard/kernel"
+import (
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+)
 
 // replacedRow is the row of [tableReplaced]. [ReplaceMessage] leaves no trace in the message, so
 // without it an import would restore the old content.
 type replacedRow struct {
-	At int64 // milliseconds since 1970
+	At     int64    // milliseconds since 1970; 0: it was not replaced
+	Undone []uint64 // digests of the contents that [UndoImport] has reverted
 }
 
-func (r *replacedRow) fields(f *form) { f.of(&r.At) }
+func (r *replacedRow) isExtended() bool { return len(r.Undone) > 0 }
+
+func (r *replacedRow) fields(f *form) {
+	if f.of(&r.At); f.extended {
+		several(f, &r.Undone)
+	}
+}
+
+func (c *conversation) changeReplaced(t *txn, m *Message, change func(*replacedRow)) {
+	var row replacedRow
+	key := c.scope.Number(nil, tableReplaced, uint64(m.Seq))
+	loadRow(t, key, &row)
+	change(&row)
+	t.Put(key, encodeRow(&row))
+}
 
 func (c *conversation) recordReplaced(t *txn, m *Message) {
 	if m.Brought != 0 && t.AtLevel(15) {
-		t.Put(c.scope.Number(nil, tableReplaced, uint64(m.Seq)), encodeRow(&replacedRow{At: t.Stamp}))
+		c.changeReplaced(t, m, func(r *replacedRow) { r.At = t.Stamp })
 	}
 }
 
@@ -31,7 +50,7 @@ func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 
 // overrides reports whether a change made here takes precedence over a message of the source.
 // Here is nil if the message is not stored.
-func (c *conversation) overrides(r kernel.Reader, here *Message, source *ImportedMessage) bool {
+func (c *conversation) overrides(r kernel.Reader, here *Message, source *ImportedMessage, digest func() uint64) bool {
 	if here == nil {
 		return c.head.floorSeq > 0 && source.Timestamp <= c.importRecord(r).Trimmed
 	}
@@ -39,5 +58,6 @@ func (c *conversation) overrides(r kernel.Reader, here *Message, source *Importe
 		return true
 	}
 	var replaced replacedRow
-	return loadRow(r, c.scope.Number(nil, tableReplaced, uint64(here.Seq)), &replaced) && source.Edited <= replaced.At
+	return loadRow(r, c.scope.Number(nil, tableReplaced, uint64(here.Seq)), &replaced) &&
+		(replaced.At != 0 && source.Edited <= replaced.At || slices.Contains(replaced.Undone, digest()))
 }

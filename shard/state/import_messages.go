@@ -18,6 +18,13 @@ import (
 type ImportMessages struct {
 	Conversation wire.ConversationID
 	Messages     []ImportedMessage // at most 256, oldest first
+
+	Import      int64 `json:",omitempty"` // unless 0, [UndoImport] can revert changes; needs format level 21
+	HoldChanges bool  `json:",omitempty"` // messages that would change are only reported; needs format level 21
+
+	// Digests has the [ImportedMessage.Digest] of each message for [Imports.Overridden], which gets
+	// no bodies. It is not part of the command.
+	Digests []uint64 `json:",omitempty"`
 }
 
 // ImportedMessage is a message as it was elsewhere.
@@ -77,6 +84,8 @@ func (m *ImportedMessage) Size() int {
 // Append appends | conversation | count |, and of each message
 //
 //	| id | from | timestamp | edited | flags, 1 | body | content type | mentions |
+//
+// and then | import | hold changes, 1 |, if either is set.
 func (c *ImportMessages) Append(b []byte) []byte {
 	b = bin.AppendUvarint(bin.AppendString(b, c.Conversation), uint64(len(c.Messages)))
 	for i := range c.Messages {
@@ -92,6 +101,9 @@ func (c *ImportMessages) Append(b []byte) []byte {
 		b = bin.AppendUvarint(bin.AppendUvarint(b, uint64(m.Timestamp)), uint64(m.Edited))
 		b = bin.AppendString(append(b, flags), m.Body)
 		b = kernel.AppendIDs(bin.AppendString(b, m.ContentType), m.Mentions)
+	}
+	if c.Import != 0 || c.HoldChanges {
+		b = bin.AppendBool(bin.AppendVarint(b, c.Import), c.HoldChanges)
 	}
 	return b
 }
@@ -120,6 +132,9 @@ func (c *ImportMessages) Decode(in *bin.Reader) {
 		}
 		c.Messages = append(c.Messages, m)
 	}
+	if in.Len() > 0 {
+		c.Import, c.HoldChanges = in.Varint(), in.Bool()
+	}
 }
 
 func (c *ImportMessages) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -140,7 +155,7 @@ func (c *ImportMessages) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Data: make([]byte, 0, len(c.Messages))}
 	for i := range c.Messages {
-		came := roster{conv, t}.bringMessage(&c.Messages[i])
+		came := roster{conv, t}.bringMessage(&c.Messages[i], c)
 		if came != ImportThere {
 			result.Count++
 		}
@@ -164,15 +179,18 @@ func (m *ImportedMessage) check(now int64) kernel.Result {
 }
 
 // bringMessage takes one message.
-func (c roster) bringMessage(from *ImportedMessage) Import {
+func (c roster) bringMessage(from *ImportedMessage, by *ImportMessages) Import {
 	t := c.t
 	old := c.findImported(t, from.ID)
-	if old != nil && from.says(old) || c.overrides(t, old, from) {
+	if old != nil && from.says(old) || c.overrides(t, old, from, from.Digest) {
 		return ImportThere
 	}
 	if old != nil {
-		from.fill(old)
-		c.writeMessage(t, old)
+		if !by.HoldChanges {
+			c.recordMessage(by.Import, old, from)
+			from.fill(old)
+			c.writeMessage(t, old)
+		}
 		return ImportChanged
 	}
 	h := &c.head

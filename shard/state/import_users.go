@@ -80,12 +80,7 @@ func (c *ImportUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	if outboxFull(t, conv, fresh) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	// Its entries have times of their own, as all have, but nobody has changed anything.
-	updated := conv.info.Updated
-	conv.info.Updated = conv.info.next(0)
-	result.Users = c.take(members, fresh)
-	conv.info.Updated, conv.info.Patched = updated, conv.info.Updated
-	conv.writeInfo(t)
+	members.withoutEdit(0, func() { result.Users = c.take(members, fresh) })
 	result.Existed, result.Count = false, uint64(len(fresh)-len(result.Users))
 	result.Offset, result.Timestamp = conv.head.offset, conv.info.Updated
 	return result

@@ -107,6 +107,8 @@ func (s *subjects) Apply(c kernel.Command, h *kernel.Header) kernel.Result {
 }
 
 // Sweep implements [kernel.Subjects].
+//
+//nolint:gocyclo // a flat table
 func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 	t := &s.txn
 	defer t.logRewrites()
@@ -115,6 +117,8 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 		sweepRoom(t, w.Row)
 	case timerCounters:
 		sweepCounters(t, w.Row)
+	case timerUndo:
+		return sweepUndo(t, w)
 	case timerDisappear, timerPoll:
 		return sweepMessage(t, w)
 	case timerScheduled:

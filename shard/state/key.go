@@ -83,6 +83,7 @@ const (
 	tableImportBase    byte = 0x6a // -                 the base of the three-way merge: import_base.go
 	tableReplaced      byte = 0x6b // | seq, 8 |        when an imported message was replaced here
 	tableImportedBlock byte = 0x6c // | conversation |  whether the source has this block
+	tableUndo          byte = 0x6e // | kind, 1 | … |   what an import has deleted or overwritten: import_undo_row.go
 
 	// Slots: rows between slots or without one subject.
 	tableUnique byte = 0x60 // | n, 1 | app, n | 32, 1 | SHA-256 of the member set, 32 |  candidates of a unique conversation

@@ -165,6 +165,7 @@ func (c roster) unban(user wire.UserID) kernel.Refusal {
 	if _, there := c.banOf(c.t, user); !there {
 		return kernel.NotFound
 	}
+	c.overrideUndo(ImportedBlocked, user)
 	c.head.bans--
 	c.touch(c.t)
 	c.t.Delete(c.scope.Name(nil, tableBanned, string(user)))

@@ -100,6 +100,7 @@ func (c roster) notify(m *member, quiet, ignores bool) {
 			topic.tellChanged(c.t)
 		}
 	}
+	c.overrideUndo(ImportedQuiet, m.User)
 	m.Quiet = quiet
 	c.t.writeMember(c.scope, m)
 	listing(c).updateMembers(m.User)

@@ -111,6 +111,7 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	offset := c.append(c.t, &Entry{Kind: EntryMembersRemoved, Users: users, Sent: text})
 	c.leaveTopics(users)
 	for _, u := range users {
+		c.overrideUndo(ImportedMember, u)
 		c.keepMute(&c.t.member(c.scope, u).Member)
 		c.forgetMember(u)
 		outboxMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})

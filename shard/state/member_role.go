@@ -101,6 +101,7 @@ func (p *Policy) givesRoles() Who {
 const maxManagers = 50
 
 func (c roster) setRole(m *member, role Role) wire.Offset {
+	c.overrideUndo(ImportedManager, m.User)
 	c.reindexRank(m.User, m.Role, role)
 	c.head.demoted(m)
 	if m.Role = role; role == RoleManager {

@@ -40,6 +40,7 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "the message has another sender")
 	}
 	if m.Recalled {
+		conv.dropMessageUndo(t, m) // an import may have recalled it
 		return kernel.Result{Existed: true, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Edited}
 	}
 	if m.Counted {
@@ -69,6 +70,7 @@ func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
 
 // strip takes from a message that is recalled or taken away what came with its content.
 func strip(t *txn, c *conversation, m *Message) {
+	c.dropMessageUndo(t, m)
 	if unquote(t, c, m); m.More == nil {
 		return
 	}

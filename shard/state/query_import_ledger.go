@@ -14,6 +14,9 @@ type LedgerQuery struct {
 	As     ImportedAs // the users in this set of each conversation
 	Blocks bool       // the conversations that users block
 	From   LedgerCursor
+
+	// Undo, unless 0, asks instead for what this import has deleted or overwritten: blocks, or all else.
+	Undo int64 `json:",omitempty"`
 }
 
 // LedgerCursor is a position in a ledger. It stays valid when shards split or merge.
@@ -34,6 +37,7 @@ type LedgerEntry struct {
 // LedgerPage answers a [LedgerQuery]. It may be empty although more follow.
 type LedgerPage struct {
 	Entries []LedgerEntry
+	Undo    []UndoEntry   `json:",omitempty"`
 	Next    *LedgerCursor // nil after the last slot
 }
 
@@ -47,6 +51,10 @@ func (s Imports) Ledger(q *LedgerQuery) (*LedgerPage, error) {
 	return page, s.view(func(v *kernel.View) {
 		w := &ledgerWalk{v: v, app: s.app, query: q}
 		switch {
+		case q.Undo != 0 && q.Blocks:
+			page.Next = w.walk(tableImportedBlock, slots.Last, w.liftedBlock)
+		case q.Undo != 0:
+			page.Next = w.walk(tableUndo, slots.Last, w.undoRow)
 		case q.Blocks:
 			page.Next = w.walk(tableImportedBlock, slots.Last, w.block)
 		case q.As != 0:
@@ -54,7 +62,7 @@ func (s Imports) Ledger(q *LedgerQuery) (*LedgerPage, error) {
 		default:
 			page.Next = w.walk(tableInfo, slots.Last, w.conversation)
 		}
-		page.Entries = w.entries
+		page.Entries, page.Undo = w.entries, w.undo
 	})
 }
 
@@ -64,6 +72,8 @@ type ledgerWalk struct {
 	app     wire.AppID
 	query   *LedgerQuery
 	entries []LedgerEntry
+	undo    []UndoEntry
+	bytes   int // about what undoing those writes
 
 	current *conversation // of the last row
 	base    *ImportBase   // of current
@@ -73,7 +83,7 @@ type ledgerWalk struct {
 func (w *ledgerWalk) walk(table byte, last wire.Slot, visit func(s kernel.Scope, rest, value []byte) []byte) *LedgerCursor {
 	prefix := func(slot wire.Slot) []byte { return kernel.AppendShort(kernel.AppendTable(nil, slot, table), w.app) }
 	at := append(prefix(w.query.From.Slot), w.query.From.Key...)
-	for range importPage {
+	for n := 0; n < importPage && w.bytes < pageBytes/2; n++ {
 		key, value := w.v.NextInTable(at)
 		if key == nil {
 			return cursorAfter(last)

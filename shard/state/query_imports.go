@@ -126,12 +126,16 @@ func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, ne
 }
 
 // Overridden reports for each message whether [ImportMessages] ignores it because of a change made
-// here. It needs only their ids and times.
+// here. It needs only their ids, times and digests.
 func (s Imports) Overridden(q *ImportMessages) (overridden []bool, err error) {
 	err = s.conversation(q.Conversation, func(c reading) {
 		for i := range q.Messages {
 			m := &q.Messages[i]
-			overridden = append(overridden, c.overrides(c.v, findMessage(c.v, c.scope, m.ID), m))
+			digest := m.Digest
+			if i < len(q.Digests) {
+				digest = func() uint64 { return q.Digests[i] }
+			}
+			overridden = append(overridden, c.overrides(c.v, findMessage(c.v, c.scope, m.ID), m, digest))
 		}
 	})
 	return overridden, err

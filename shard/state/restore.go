@@ -155,7 +155,7 @@ func (t *txn) adopt(o *RowOwner, r Row) error {
 		if err != nil {
 			return err
 		}
-		if h.flags&headGone == 0 {
+		if h.flags&headGone == 0 || t.Get(undoKey(o.conversationScope(), UndoDeletion)) != nil {
 			h.skip(lostOffsets)
 		}
 		r.Value, t.pastGrew = appendHead(nil, &h), true

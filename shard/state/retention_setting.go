@@ -42,7 +42,7 @@ func (c *Retain) Decode(in *bin.Reader) {
 func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv := t.conversation(conversationScope(h.App, c.Conversation))
 	switch r := conv.live(t.Stamp); {
-	case r != kernel.None:
+	case r != kernel.None && (c.Own || !conv.isRetracted(t)):
 		return kernel.Refuse(r, "")
 	case h.Actor != "":
 		return kernel.Refuse(kernel.Forbidden, "only the app says for how long messages are kept")
@@ -96,6 +96,6 @@ func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit in
 // until it returns false. They come in the order of [Listings.EachDetail].
 func (s *Listings) EachRetention(app wire.AppID, after wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
 	return s.each(app, after, func(c reading) bool {
-		return c.live(c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)
+		return c.stored(c.v, c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)
 	})
 }

@@ -136,6 +136,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	trimExceptions(t, c, users, upto)
 	trimDays(t, c, days, upto)
 	c.recordTrimmed(t, trimmed)
+	deleteBetween(t, undoKey(c.scope, UndoMessage), undoKey(c.scope, UndoMessage, uint64(upto)+1))
 	c.head.floorSeq, c.head.floorOffset, c.head.floorCount = upto, last.Offset, last.Count
 	c.head.gaps = c.head.gaps.since(last.Offset)
 	c.touch(t)
@@ -213,7 +214,7 @@ func sweepRetention(t *txn, headKey []byte) {
 		return
 	}
 	c, now := t.conversationAt(headKey), t.TrustedTime()
-	if c.live(now) != kernel.None || c.info.Policy.RetentionMillis == 0 {
+	if c.stored(t, now) != kernel.None || c.info.Policy.RetentionMillis == 0 {
 		return
 	}
 	upto := c.head.floorSeq

@@ -128,6 +128,15 @@ func (s *rowScenario) writeMessages() {
 		s.done("", &MergeBlock{User: forgotten, Conversation: "old", Origin: origin})
 		s.done("", &ReplaceMessage{Conversation: "old", ID: "m1", Body: []byte("ho")})
 	}
+	if s.level >= 21 {
+		s.done("", &MergeUsers{Conversation: "old", As: ImportedQuiet, Op: MergeRemove, Users: []wire.UserID{forgotten}, Import: 1})
+		s.done("", &ImportMessages{Conversation: "old", Import: 1, Messages: []ImportedMessage{
+			{ID: "m2", From: forgotten, Timestamp: 2001, Body: []byte(forgotten)},
+			{ID: "m3", From: "ann", Timestamp: 2002, Body: []byte("hi"), Mentions: []wire.UserID{forgotten}},
+			{ID: "m2", Timestamp: 2001, Recalled: true},
+			{ID: "m3", Timestamp: 2002, Body: []byte("***")},
+		}})
+	}
 	s.done(forgotten, &MoveCursors{Moves: []CursorMove{{Conversation: "old", User: forgotten, Read: 1, ReadAt: s.stamp}}})
 }
 

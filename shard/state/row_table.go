@@ -140,9 +140,15 @@ var rowTable = [256]rowKind{
 	},
 	tableReplaced: {
 		name: "Replaced", owner: ownerConversation, restore: restoreFirst,
-		user:         namesNoUser("it holds a time"),
+		user:         namesNoUser("it holds a time and digests"),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{action: trimBySequence},
+	},
+	tableUndo: {
+		name: "Undo", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{owns: undoIsUsers, names: usersInUndo, note: "a former text is deleted when its message is emptied"},
+		conversation: rule{action: deleteIfPresent},
+		retention:    rule{trimByOwnCode, "a former text goes with its message, and a timer deletes every row after undoMillis"},
 	},
 	tableAside: {
 		name: "Aside", owner: ownerConversation, restore: restoreFirst,

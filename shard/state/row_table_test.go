@@ -196,7 +196,7 @@ func TestRestoreOfEveryTableByte(t *testing.T) {
 		case slices.Contains([]byte{0x35, 0x36, 0x37, tableTag, tableWill, tableRoom, tableOnline}, table), table>>4 == 5:
 			want = 0
 		}
-		if !ok || o.Pass() != want || (o.Conversation != "") != (table>>4 == 1 || table>>4 == 2 || table == tableStream || table == tableCall || tableThread <= table && table <= tableJoinMark || table == tableScheduled || table == tableDisappeared || table == tableImportBase || table == tableReplaced || table == tableDirty || table == tableSearchFilter) || (o.User != "") != (table>>4 == 4 || table == tableUserCalls || table == tableImportedBlock) {
+		if !ok || o.Pass() != want || (o.Conversation != "") != (table>>4 == 1 || table>>4 == 2 || table == tableStream || table == tableCall || tableThread <= table && table <= tableJoinMark || table == tableScheduled || table == tableDisappeared || table == tableImportBase || table == tableReplaced || table == tableUndo || table == tableDirty || table == tableSearchFilter) || (o.User != "") != (table>>4 == 4 || table == tableUserCalls || table == tableImportedBlock) {
 			t.Errorf("table %#x: owner %+v, %v, in pass %d; want pass %d", table, o, ok, o.Pass(), want)
 		}
 	}

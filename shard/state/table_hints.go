@@ -51,6 +51,7 @@ func tableHints() *kernel.TableHints {
 
 		tableDisappeared:  {Filter: kernel.FilterSubject},
 		tableSearchFilter: {Filter: kernel.FilterSubject},
+		tableUndo:         {Filter: kernel.FilterSubject},
 
 		tableBegin: cached,
 	}

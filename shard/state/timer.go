@@ -10,7 +10,7 @@ import (
 // that of the row named.
 const (
 	timerExpire    kernel.TimerKind = 2  // a conversation's head: its time to live is over
-	timerRemove    kernel.TimerKind = 3  // a destroyed conversation's head: remove the next slice of its rows
+	timerRemove    kernel.TimerKind = 3  // a destroyed conversation's head: remove the next slice of its rows; or an undo row: see roster.announce
 	timerRoom      kernel.TimerKind = 4  // a room's row in the user's slot
 	timerRetention kernel.TimerKind = 5  // a conversation's head: messages are past retention
 	timerMuted     kernel.TimerKind = 7  // the row of a user who is muted for a time
@@ -25,18 +25,19 @@ const (
 	timerPoll      kernel.TimerKind = 19 // a message: its poll closes
 	timerScheduled kernel.TimerKind = 20 // a scheduled message: it is due, or has failed long ago
 	timerTopics    kernel.TimerKind = 17 // a community's head: changes of its topics are to be logged
+	timerUndo      kernel.TimerKind = 13 // an undo row: the change becomes final
 )
 
 // DeletesInSteps reports whether the sweep of a timer may leave rows for another that is due at once.
 func DeletesInSteps(w kernel.Timer) bool {
-	return w.Kind == timerExpire || w.Kind == timerRemove || w.Kind == timerRetention
+	return w.Kind == timerExpire || w.Kind == timerRemove || w.Kind == timerRetention || w.Kind == timerUndo
 }
 
 // DeletesByAge reports whether a timer deletes lasting data, and so must wait while the time is in
 // doubt. The other timers are deadlines that users wait for, such as that of a disappearing message.
 func DeletesByAge(w kernel.Timer) bool {
 	switch w.Kind {
-	case timerRetention, timerExpire, timerBanned:
+	case timerRetention, timerExpire, timerBanned, timerUndo:
 		return true
 	case timerCall:
 		s, _, err := kernel.SplitKey(w.Row)

@@ -87,7 +87,7 @@ func loadBlockRow(r kernel.Reader, key []byte) blockRow {
 // it, or does again. It tells whether that was news.
 func takeBlock(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
-	if c := t.conversation(s); c != nil && c.head.flags&headGone != 0 {
+	if c := t.conversation(s); c != nil && c.head.flags&headGone != 0 && !c.isRetracted(t) {
 		return false // nobody is added to it any more
 	}
 	key := s.Name(nil, tableBlocked, string(o.User))

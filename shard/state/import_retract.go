@@ -1,0 +1,193 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// RetractConversation deletes a conversation for an import, so that [UndoImport] can revive it.
+//
+// Its head is marked as gone and its members are notified, as after [DestroyConversation]. But its
+// rows stay in place for [undoMillis], so neither direction copies the history. Meanwhile erasure and
+// retention still change them, without log entries. Calls, scheduled messages, uploads and the
+// members' pins and drafts end as in any deletion.
+type RetractConversation struct {
+	ID     wire.ConversationID
+	If     Known // else it is refused
+	Import int64
+	Proven int64 // the time of the fetch that lacks it, in milliseconds since 1970
+}
+
+func (*RetractConversation) Kind() kernel.Kind         { return kindRetractConversation }
+func (c *RetractConversation) Subject() kernel.Subject { return ofConversation(c.ID) }
+func (c *RetractConversation) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *RetractConversation) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *RetractConversation) fields(f *form) {
+	f.of(&c.ID, &c.If.Updated, &c.If.Offset, &c.Import, &c.Proven)
+}
+
+// deletionUndo marks a retracted conversation. After a revival it stays until all members are notified.
+type deletionUndo struct {
+	Proven  int64
+	Offset  wire.Offset // of the [EntryDestroyed]
+	Revived bool
+	Next    wire.UserID // the first member who has yet to be notified; empty: none
+}
+
+func (d *deletionUndo) fields(f *form) { f.of(&d.Proven, &d.Offset, &d.Revived, &d.Next) }
+
+func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv := t.conversation(conversationScope(h.App, c.ID))
+	if r := conv.live(t.Stamp); r != kernel.None {
+		return kernel.Refuse(r, "")
+	}
+	switch r := c.If.check(conv); {
+	case h.Actor != "":
+		return refuseUserImport()
+	case conv.info.Brought == 0, conv.info.Expires != 0:
+		return kernel.Refuse(kernel.Invalid, "the conversation is temporary, or was not imported")
+	case r.Refusal != kernel.None:
+		return r
+	case outboxFull(t, conv, conv.someMembers(t, removedAtOnce)):
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	}
+	offset := conv.markGone(t, false)
+	conv.info.Patched = conv.info.next(t.Stamp)
+	conv.writeInfo(t)
+	deleteAll(t, conv.scope.Key(nil, tableCall))
+	deleteAll(t, conv.scope.Key(nil, tableScheduled))
+	roster{conv, t}.announce(&undoRow{Import: c.Import, Deletion: deletionUndo{Proven: c.Proven, Offset: offset}})
+	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: conv.info.Patched}
+}
+
+// isRetracted reports whether the conversation is gone but can be revived. For a live one it reads nothing.
+func (c *conversation) isRetracted(r kernel.Reader) bool {
+	if c == nil || c.head.flags&headGone == 0 {
+		return false
+	}
+	var row undoRow
+	return loadRow(r, undoKey(c.scope, UndoDeletion), &row) && !row.Deletion.Revived
+}
+
+// stored is [conversation.live] for what must also reach a retracted conversation.
+func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
+	if c.isRetracted(r) {
+		return kernel.None
+	}
+	return c.live(now)
+}
+
+// purge destroys a retracted conversation for good.
+func (c *conversation) purge(t *txn) kernel.Refusal {
+	users := c.someMembers(t, removedAtOnce)
+	if outboxFull(t, c, users) {
+		return kernel.Backlogged
+	}
+	t.Delete(undoKey(c.scope, UndoDeletion))
+	c.remove(t, users)
+	return kernel.None
+}
+
+// revive ends a retraction. Unless the source has the conversation again, imports do not delete it twice.
+func (c roster) revive(row *undoRow, inSource bool) {
+	t := c.t
+	if !inSource {
+		record := c.importRecord(t)
+		record.Base.Origin.Loose, record.Base.Orphaned = true, row.Deletion.Proven
+		record.Revision++
+		c.writeImportRecord(t, record)
+	}
+	// A client that catches up would stop at the entry of the deletion, and offsets can have no holes.
+	key := c.scope.Number(nil, tableEntry, uint64(row.Deletion.Offset))
+	if e, err := decodeEntryRow(row.Deletion.Offset, t.Get(key)); err == nil {
+		e.Kind = EntryUpdated
+		t.Put(key, appendEntryRow(nil, e))
+	}
+	c.head.flags, c.head.gone = c.head.flags&^headGone, 0
+	t.invalidate(c.scope.App, c.id(), 0)
+	if c.head.flags&headListed != 0 { // its timer may have run out meanwhile
+		listing(c).begin(atOnce)
+	}
+	c.withoutEdit(t.Stamp, func() { c.append(t, &Entry{Kind: EntryCreated}) })
+	row.Deletion.Revived, row.Deletion.Next = true, ""
+	c.announce(row)
+	// Clients may still have copies of messages that were trimmed or erased meanwhile.
+	if c.head.floorSeq > 0 {
+		c.logTrimmed(t)
+	}
+	if c.head.seq > c.head.floorSeq {
+		c.logRange(t, EntryRewritten, SeqRange{c.head.floorSeq + 1, c.head.seq})
+	}
+	offerMembers(t, c.conversation)
+}
+
+// announce notifies the next members of a retraction or revival, and sets a timer if there are more.
+func (c roster) announce(row *undoRow) {
+	t, key := c.t, undoKey(c.scope, UndoDeletion)
+	users, next := c.membersFrom(row.Deletion.Next)
+	if row.Deletion.Revived {
+		c.rejoin(users)
+	} else {
+		for _, u := range users {
+			outboxMembership(t, c.conversation, membershipChange{user: u, offset: c.head.offset, stamp: c.head.gone, gone: true})
+		}
+	}
+	if row.Deletion.Next = next; next != "" {
+		t.SetTimer(t.Stamp+1, timerRemove, key)
+	} else if row.Deletion.Revived {
+		t.deleteUndo(key, row)
+		return
+	}
+	t.writeUndo(key, row)
+}
+
+// rejoin gives memberships a new offset, by which users' slots order them. All else about them stays.
+func (c roster) rejoin(users []wire.UserID) {
+	if len(users) == 0 {
+		return
+	}
+	c.withoutEdit(c.t.Stamp, func() {
+		offset := c.append(c.t, &Entry{Kind: EntryMembersAdded, Users: users})
+		for _, u := range users {
+			m := c.t.member(c.scope, u)
+			m.JoinedOffset = offset
+			c.t.writeMember(c.scope, m)
+			outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated})
+		}
+	})
+}
+
+// membersFrom returns as many members as one command notifies, and the one who follows them.
+func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.UserID) {
+	prefix := c.scope.Key(nil, tableMember)
+	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removedAtOnce+1) {
+		users = append(users, wire.UserID(key[len(prefix):]))
+	}
+	if len(users) > removedAtOnce {
+		return users[:removedAtOnce], users[removedAtOnce]
+	}
+	return users, ""
+}
+
+// sweepAnnouncement continues [roster.announce]. A refusal keeps the timer.
+func sweepAnnouncement(t *txn, key []byte) kernel.Refusal {
+	var row undoRow
+	s, _, err := kernel.SplitKey(key)
+	if err != nil || !loadRow(t, key, &row) || row.Deletion.Next == "" {
+		return kernel.None
+	}
+	c := roster{t.conversation(s), t}
+	switch r := c.stored(t, t.Stamp); {
+	case r == kernel.Gone: // it was destroyed after its revival
+		return kernel.None
+	case r != kernel.None: // a restore has yet to write the head
+		return r
+	}
+	if users, _ := c.membersFrom(row.Deletion.Next); outboxFull(t, c.conversation, users) {
+		return kernel.Backlogged
+	}
+	c.announce(&row)
+	return kernel.None
+}

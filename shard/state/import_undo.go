@@ -1,0 +1,150 @@
+package state
+
+import (
+	"encoding/binary"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// UndoImport restores things of one kind that an import has deleted or overwritten in a
+// conversation. Result.Data has an [UndoOutcome] for each key.
+//
+// What cannot be restored keeps its row, since it may be once a later import is undone. Columns are
+// merged by the node, so for [UndoColumns] the command only deletes the row.
+type UndoImport struct {
+	Conversation wire.ConversationID
+	Import       int64
+	What         UndoKind
+	Keys         [][]byte    // of [UndoEntry]; distinct, at most MaxUndone
+	Blocker      wire.UserID // with UndoBlock, instead of Keys
+	InSource     bool        // with UndoDeletion: the source has the conversation again
+}
+
+// MaxUndone is how many things one command restores.
+const MaxUndone = 100
+
+// UndoOutcome is what an undo does with one thing. Its numbers are durable.
+type UndoOutcome byte
+
+// The outcomes. With all but the first, nothing changes.
+const (
+	UndoRestored  UndoOutcome = 1
+	UndoNotNeeded UndoOutcome = 2 // it is back already, or nothing is recorded
+	UndoChanged   UndoOutcome = 3 // it has changed since
+	UndoGone      UndoOutcome = 4 // its conversation is deleted
+	UndoFull      UndoOutcome = 5 // its list has no room
+)
+
+func (*UndoImport) Kind() kernel.Kind        { return kindUndoImport }
+func (c *UndoImport) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *UndoImport) Decode(in *bin.Reader)  { readForm(in, c) }
+
+func (c *UndoImport) Subject() kernel.Subject {
+	if c.What == UndoBlock {
+		return ofUser(c.Blocker)
+	}
+	return ofConversation(c.Conversation)
+}
+
+func (c *UndoImport) fields(f *form) {
+	f.of(&c.Conversation, &c.Import, &c.Blocker, &c.InSource)
+	below(f, &c.What, UndoBlock+1)
+	several(f, &c.Keys)
+}
+
+// undoItem is an [undoRow] with its key.
+type undoItem struct {
+	undoRow
+
+	kind UndoKind
+	rest []byte // of the key, after the kind
+}
+
+func (i *undoItem) key(s kernel.Scope) []byte { return append(undoKey(s, i.kind), i.rest...) }
+
+func (i *undoItem) user() wire.UserID { return wire.UserID(i.rest) }
+
+func (i *undoItem) seq() wire.Seq {
+	if len(i.rest) < 8 {
+		return 0
+	}
+	return wire.Seq(binary.BigEndian.Uint64(i.rest))
+}
+
+// outcome says what restoring the item would do after so many others. Applying and previewing share it.
+func (i *undoItem) outcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
+	switch {
+	case i.kind == UndoDeletion && !c.isRetracted(r):
+		return UndoNotNeeded
+	case i.kind == UndoMessage:
+		return i.Message.outcome(loadMessage(r, c.scope, i.seq()))
+	case i.kind.isSet():
+		return i.userOutcome(r, c, others)
+	default:
+		return UndoRestored
+	}
+}
+
+func (c *UndoImport) apply(t *txn, h *kernel.Header) kernel.Result {
+	switch {
+	case h.Actor != "":
+		return refuseUserImport()
+	case len(c.Keys) > MaxUndone:
+		return kernel.Refuse(kernel.Limit, "too much to undo in one command")
+	case c.What == UndoBlock:
+		return c.restoreBlock(t, h)
+	}
+	conv := roster{t.conversation(conversationScope(h.App, c.Conversation)), t}
+	if r := conv.live(t.Stamp); r != kernel.None && (c.What != UndoDeletion || !conv.isRetracted(t)) {
+		return kernel.Refuse(r, "")
+	}
+	items, outcomes := c.plan(conv)
+	if len(items) > 0 && !c.restore(conv, items) {
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
+	}
+	return kernel.Result{Conversation: c.Conversation, Count: uint64(len(items)), Data: outcomes}
+}
+
+// plan returns the items that can be restored, and the outcomes of all.
+func (c *UndoImport) plan(conv roster) (items []*undoItem, outcomes []byte) {
+	seen := map[string]bool{}
+	for _, rest := range c.Keys {
+		item, outcome := &undoItem{kind: c.What, rest: rest}, UndoNotNeeded
+		if !seen[string(rest)] && loadRow(conv.t, item.key(conv.scope), item) && item.Import == c.Import {
+			outcome = item.outcome(conv.t, conv.conversation, len(items))
+		}
+		if outcome == UndoRestored {
+			items = append(items, item)
+		}
+		seen[string(rest)], outcomes = true, append(outcomes, byte(outcome))
+	}
+	return items, outcomes
+}
+
+// restore returns false, and changes nothing, if the outbox is full.
+func (c *UndoImport) restore(conv roster, items []*undoItem) bool {
+	t := conv.t
+	switch {
+	case c.What == UndoDeletion:
+		if outboxFull(t, conv.conversation, conv.someMembers(t, removedAtOnce)) {
+			return false
+		}
+		conv.revive(&items[0].undoRow, c.InSource)
+		return true
+	case c.What.isSet():
+		if outboxFull(t, conv.conversation, usersOfUndo(items)) {
+			return false
+		}
+		conv.withoutEdit(t.Stamp, func() { conv.restoreUsers(ImportedAs(c.What), items) })
+	case c.What == UndoMessage:
+		for _, item := range items {
+			conv.restoreMessage(item)
+		}
+	}
+	for _, item := range items {
+		t.deleteUndo(item.key(conv.scope), &item.undoRow)
+	}
+	return true
+}

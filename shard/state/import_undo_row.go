@@ -1,0 +1,100 @@
+package state
+
+import (
+	"encoding/binary"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// undoMillis is how long an import can be undone.
+const undoMillis = 14 * dayMillis
+
+// UndoKind says what an import has deleted or overwritten. From 1 to 15 it is the [ImportedAs] of
+// a user who was removed from that set. Its numbers are durable, and give the order of an undo.
+type UndoKind byte
+
+// The other kinds, with what follows them in a key of [tableUndo]. A set is followed by | user |.
+const (
+	UndoDeletion UndoKind = 0  // nothing
+	UndoColumns  UndoKind = 16 // | import, 8 |
+	UndoMessage  UndoKind = 17 // | seq, 8 | import, 8 |
+	UndoBlock    UndoKind = 18 // it has no such row: see [blockMarker]
+)
+
+func (k UndoKind) isSet() bool { return k > UndoDeletion && k < UndoColumns }
+
+// undoRow is a row of [tableUndo]: what an import has deleted or overwritten in a conversation.
+//
+// The command that makes the change writes the row, so neither exists without the other. The row
+// lies with its conversation, so splits, backups, erasure and retention treat it like the original.
+// Only commands that name an import write such rows, and none does below format level 21. Without
+// them, the code that looks for them writes nothing, so it needs no check of the level.
+type undoRow struct {
+	Import int64
+	Until  int64 // when a timer deletes it, in milliseconds since 1970
+
+	// The kind in the key says which of these is set.
+	Deletion deletionUndo
+	User     userUndo
+	Columns  []ColumnUndo
+	Message  messageUndo
+}
+
+func (r *undoRow) fields(f *form) {
+	f.of(&r.Import, &r.Until, &r.Deletion, &r.User, &r.Message)
+	several(f, &r.Columns)
+}
+
+func undoKey(s kernel.Scope, kind UndoKind, numbers ...uint64) []byte {
+	key := append(s.Key(nil, tableUndo), byte(kind))
+	for _, n := range numbers {
+		key = binary.BigEndian.AppendUint64(key, n)
+	}
+	return key
+}
+
+// writeUndo writes a row, and starts its timer if it is new.
+func (t *txn) writeUndo(key []byte, row *undoRow) {
+	if row.Until == 0 {
+		row.Until = t.Stamp + undoMillis
+		t.SetTimer(row.Until, timerUndo, key)
+	}
+	t.Put(key, encodeRow(row))
+}
+
+func (t *txn) deleteUndo(key []byte, row *undoRow) {
+	t.ClearTimer(row.Until, timerUndo, key)
+	t.Delete(key)
+}
+
+// sweepUndo makes a change of an import final. A refusal keeps the timer.
+func sweepUndo(t *txn, w kernel.Timer) kernel.Refusal {
+	var row undoRow
+	s, rest, err := kernel.SplitKey(w.Row)
+	switch {
+	case err != nil, len(rest) == 0, !loadRow(t, w.Row, &row), row.Until > w.Due: // a later import has its own timer
+	case row.Until > t.TrustedTime():
+		return kernel.Conflict
+	case UndoKind(rest[0]) != UndoDeletion:
+		t.Delete(w.Row)
+	case t.conversation(s) == nil: // a restore has yet to write the head
+		return kernel.NotFound
+	case t.conversation(s).isRetracted(t):
+		return t.conversation(s).purge(t)
+	}
+	return kernel.None
+}
+
+func undoIsUsers(o *RowOwner, value []byte, user wire.UserID) bool {
+	return keyIsByteAndUser(o, value, user) && UndoKind(o.rest[0]).isSet()
+}
+
+func usersInUndo(_ *RowOwner, value []byte) userFields {
+	var row undoRow
+	if decodeRow(value, &row) != nil {
+		return userFields{}
+	}
+	// Erased sorts before every id, so the notifications then start again from the first member.
+	return userFields{append(pointersTo(row.Message.Mentions), &row.Deletion.Next), func() []byte { return encodeRow(&row) }}
+}

@@ -1,0 +1,155 @@
+package state
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// userUndo is what a user had when an import last removed them from a set.
+type userUndo struct {
+	Member, Cursor []byte  // their rows, if they had them
+	Hidden         seqList // the messages that a removed member had deleted for themselves
+	Changed        bool    // whether they are in the set has been decided again since
+}
+
+func (u *userUndo) fields(f *form) { f.of(&u.Member, &u.Cursor, &u.Hidden, &u.Changed) }
+
+func userUndoKey(s kernel.Scope, as ImportedAs, user wire.UserID) []byte {
+	return append(undoKey(s, UndoKind(as)), user...)
+}
+
+// removeUndoably is [MergeUsers.remove] with the rows that undo it.
+func (c *MergeUsers) removeUndoably(members roster, users []wire.UserID) {
+	t, rows := members.t, make([]undoRow, len(users))
+	for i, u := range users {
+		rows[i] = undoRow{Import: c.Import, User: userUndo{
+			Member: bytes.Clone(t.Get(members.scope.Name(nil, tableMember, string(u)))),
+			Cursor: bytes.Clone(t.Get(members.scope.Name(nil, tableCursor, string(u)))),
+		}}
+		if c.As == ImportedMember {
+			rows[i].User.Hidden = slices.Sorted(maps.Keys(loadHidden(t, members.scope, &t.member(members.scope, u).Member, 0)))
+		}
+	}
+	c.remove(members, users)
+	for i, u := range users {
+		t.writeUndo(userUndoKey(members.scope, c.As, u), &rows[i])
+	}
+}
+
+// overrideUndo keeps an undo from reverting a later change. The sets alone cannot show one: a user
+// who has joined again and left is as absent as one whom only the import has removed.
+func (c roster) overrideUndo(as ImportedAs, user wire.UserID) {
+	if c.info.Brought == 0 {
+		return
+	}
+	var row undoRow
+	if key := userUndoKey(c.scope, as, user); loadRow(c.t, key, &row) {
+		row.User = userUndo{Changed: true}
+		c.t.writeUndo(key, &row)
+	}
+}
+
+// member returns the recorded membership, which is zero if there was none.
+func (i *undoItem) member() Member {
+	m, _ := decodeMember(i.user(), i.User.Member)
+	return m
+}
+
+func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
+	as, user := ImportedAs(i.kind), i.user()
+	now, isMember := loadMember(r, c.scope, user)
+	switch {
+	case c.inSet(r, as, user):
+		return UndoNotNeeded
+	case i.User.Changed, as == ImportedBlocked && (isMember || c.banned(r, user)):
+		return UndoChanged
+	case (as == ImportedManager || as == ImportedQuiet) && now.Joined != i.member().Joined: // these end with a membership
+		return UndoChanged
+	case as == ImportedMuted && c.info.Policy.Members && !isMember: // it applies when they return
+		return UndoRestored
+	}
+	switch (&MergeUsers{As: as}).refusal(r, c, user, uint32(others)) {
+	case kernel.None:
+		return UndoRestored
+	case kernel.MuteListFull, kernel.BlockListFull:
+		return UndoFull
+	default:
+		return UndoChanged
+	}
+}
+
+func usersOfUndo(items []*undoItem) (users []wire.UserID) {
+	for _, item := range items {
+		users = append(users, item.user())
+	}
+	return users
+}
+
+// restoreUsers adds users to a set but not to its base, so that the same source does not remove them again.
+func (c roster) restoreUsers(as ImportedAs, items []*undoItem) {
+	(&MergeUsers{As: as}).add(c, usersOfUndo(items))
+	for _, item := range items {
+		c.forget(as, item.user())
+		switch m := c.t.member(c.scope, item.user()); {
+		case as == ImportedMember:
+			c.restoreMember(m, item)
+		case as == ImportedMuted && c.info.Policy.Members && m.User == "":
+			c.muteUser(item.user(), mutedRow{}, true)
+		}
+	}
+}
+
+// restoreMember gives a member who was just added their former role, settings and cursors.
+func (c roster) restoreMember(m *member, item *undoItem) {
+	was := item.member()
+	for _, seq := range item.User.Hidden {
+		c.t.Put(appendSeq(hiddenPrefix(c.scope, m.User), seq), marker())
+	}
+	m.Nickname, m.Joined, m.JoinedSeq, m.Quiet, m.More = was.Nickname, was.Joined, was.JoinedSeq, was.Quiet, was.More
+	c.t.writeMember(c.scope, m)
+	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerBut(m.User) {
+		was.Role = RoleManager
+	}
+	if was.Role > m.Role {
+		c.setRole(m, was.Role)
+	} else {
+		c.enrol(m)
+	}
+	if item.User.Cursor != nil {
+		c.t.Put(c.scope.Name(nil, tableCursor, string(m.User)), item.User.Cursor)
+	}
+}
+
+// undoOutcome is [undoItem.outcome] for a block that an import has lifted.
+func (m *blockMarker) undoOutcome(r kernel.Reader, user kernel.Scope, id wire.ConversationID) UndoOutcome {
+	switch here := loadBlockRow(r, user.Name(nil, tableUserBlock, string(id))); {
+	case here.Blocked, m.Until <= r.Now():
+		return UndoNotNeeded
+	case here.Version != m.Version:
+		return UndoChanged
+	case loadUserHead(r, user).Blocks >= maxBlocks:
+		return UndoFull
+	default:
+		return UndoRestored
+	}
+}
+
+func (c *UndoImport) restoreBlock(t *txn, h *kernel.Header) kernel.Result {
+	var marker blockMarker
+	scope, outcome := userScope(h.App, c.Blocker), UndoNotNeeded
+	key := scope.Name(nil, tableImportedBlock, string(c.Conversation))
+	if loadRow(t, key, &marker) && marker.Import == c.Import {
+		outcome = marker.undoOutcome(t, scope, c.Conversation)
+	}
+	if outcome == UndoRestored {
+		if r := (&BlockConversation{User: c.Blocker, Conversation: c.Conversation}).apply(t, h); r.Refusal != kernel.None {
+			return r
+		}
+		t.Put(key, encodeRow(&blockMarker{}))
+	}
+	return kernel.Result{Data: []byte{byte(outcome)}}
+}

@@ -1,0 +1,110 @@
+package state
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// ColumnUndo is a conversation's name or a property that an import has overwritten or removed.
+type ColumnUndo struct {
+	Name   string
+	Before []byte // JSON
+	Was    uint64 // digest of Before, as in [BaseColumn]
+	Became uint64 // digest of what the import has written
+}
+
+func (c *ColumnUndo) fields(f *form) { f.of(&c.Name, &c.Before, &c.Was, &c.Became) }
+
+// recordColumns adds to an import's row. A column that it overwrites twice in a row keeps its first value.
+func (c *conversation) recordColumns(t *txn, id int64, columns []ColumnUndo) {
+	key, row := undoKey(c.scope, UndoColumns, uint64(id)), undoRow{Import: id}
+	loadRow(t, key, &row)
+	for _, column := range columns {
+		switch i := slices.IndexFunc(row.Columns, func(o ColumnUndo) bool { return o.Name == column.Name }); {
+		case i >= 0 && row.Columns[i].Became == column.Was:
+			row.Columns[i].Became = column.Became
+		case i >= 0:
+			row.Columns[i] = column
+		case len(row.Columns) < 2*maxProperties: // beyond that, the import has added them itself
+			row.Columns = append(row.Columns, column)
+		}
+	}
+	t.writeUndo(key, &row)
+}
+
+// messageUndo is the content of a message that an import has overwritten or recalled.
+type messageUndo struct {
+	Body        []byte
+	ContentType string
+	Mentions    []wire.UserID
+	MentionAll  bool
+	Edited      int64
+	Became      uint64 // digest of what the import has written
+}
+
+func (u *messageUndo) fields(f *form) {
+	f.of(&u.Body, &u.ContentType, &u.MentionAll, &u.Edited, &u.Became)
+	several(f, &u.Mentions)
+}
+
+// Digest identifies the message's content. Digests are stored.
+func (m *ImportedMessage) Digest() uint64 { return contentDigest(m.Recalled, m.ContentType, m.Body) }
+
+func (m *Message) contentDigest() uint64 { return contentDigest(m.Recalled, m.ContentType, m.Body) }
+
+func contentDigest(recalled bool, contentType string, body []byte) uint64 {
+	if recalled {
+		return 1
+	}
+	return xxhash.Sum64(append(bin.AppendString(nil, contentType), body...))
+}
+
+// recordMessage keeps the content that an import is about to replace.
+func (c roster) recordMessage(id int64, old *Message, next *ImportedMessage) {
+	if id == 0 || old.contentDigest() == next.Digest() {
+		return
+	}
+	key, row := undoKey(c.scope, UndoMessage, uint64(old.Seq), uint64(id)), undoRow{Import: id}
+	if !loadRow(c.t, key, &row) || row.Message.Became != old.contentDigest() {
+		row.Message = messageUndo{Body: old.Body, ContentType: old.ContentType, Mentions: old.Mentions, MentionAll: old.MentionAll, Edited: old.Edited}
+	}
+	row.Message.Became = next.Digest()
+	c.t.writeUndo(key, &row)
+}
+
+// dropMessageUndo deletes the former contents of a message that is recalled, deleted or erased here.
+func (c *conversation) dropMessageUndo(t *txn, m *Message) {
+	if m.Brought != 0 {
+		deleteAll(t, undoKey(c.scope, UndoMessage, uint64(m.Seq)))
+	}
+}
+
+func (u *messageUndo) outcome(m *Message) UndoOutcome {
+	switch {
+	case m == nil, m.Deleted, !m.Recalled && m.ContentType == u.ContentType && bytes.Equal(m.Body, u.Body):
+		return UndoNotNeeded
+	case m.contentDigest() != u.Became:
+		return UndoChanged
+	default:
+		return UndoRestored
+	}
+}
+
+// maxUndoneContents is how many undone contents of one message imports ignore. The oldest is forgotten.
+const maxUndoneContents = 64
+
+func (c roster) restoreMessage(item *undoItem) {
+	t, was := c.t, &item.Message
+	m := loadMessage(t, c.scope, item.seq())
+	m.Body, m.ContentType, m.Mentions, m.MentionAll = was.Body, was.ContentType, was.Mentions, was.MentionAll
+	m.Edited, m.Recalled = was.Edited, false
+	c.writeMessage(t, m)
+	c.changeReplaced(t, m, func(r *replacedRow) {
+		r.Undone = append(r.Undone[max(0, len(r.Undone)+1-maxUndoneContents):], was.Became)
+	})
+}

@@ -1,0 +1,58 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// UndoEntry is something that an import has deleted or overwritten. See [LedgerQuery.Undo].
+type UndoEntry struct {
+	Conversation wire.ConversationID
+	What         UndoKind
+	Key          []byte      `json:",omitempty"` // for [UndoImport]
+	Outcome      UndoOutcome // if it were undone now, in a conversation that is not deleted
+
+	User    wire.UserID    `json:",omitempty"`
+	Message wire.MessageID `json:",omitempty"`
+	Columns []ColumnUndo   `json:",omitempty"`
+}
+
+func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
+	var item undoItem
+	if len(rest) == 0 || !readRow(w.v, value, &item) || item.Import != w.query.Undo {
+		return nil
+	}
+	w.bytes += len(value) + sizeBeside
+	if !w.load(s) && !w.current.isRetracted(w.v) {
+		return nil
+	}
+	item.kind, item.rest = UndoKind(rest[0]), rest[1:]
+	e := UndoEntry{Conversation: w.current.id(), What: item.kind, Key: item.rest, Outcome: item.outcome(w.v, w.current, 0), Columns: item.Columns}
+	if item.kind.isSet() {
+		e.User = item.user()
+	} else if item.kind == UndoMessage && e.Outcome != UndoNotNeeded {
+		e.Message = loadMessage(w.v, s, item.seq()).ID
+	}
+	w.undo = append(w.undo, e)
+	return nil
+}
+
+func (w *ledgerWalk) liftedBlock(s kernel.Scope, rest, value []byte) []byte {
+	var marker blockMarker
+	if id := wire.ConversationID(rest); readRow(w.v, value, &marker) && marker.Import == w.query.Undo {
+		w.undo = append(w.undo, UndoEntry{Conversation: id, What: UndoBlock, User: wire.UserID(s.Root), Outcome: marker.undoOutcome(w.v, s, id)})
+	}
+	return nil
+}
+
+// Retraction returns the command that has retracted a conversation, without its condition. It
+// returns nil if the conversation cannot be revived.
+func (s Imports) Retraction(id wire.ConversationID) (retraction *RetractConversation, err error) {
+	err = s.view(func(v *kernel.View) {
+		var row undoRow
+		if loadRow(v, undoKey(conversationScope(s.app, id), UndoDeletion), &row) && !row.Deletion.Revived {
+			retraction = &RetractConversation{ID: id, Import: row.Import, Proven: row.Deletion.Proven}
+		}
+	})
+	return retraction, err
+}
