@@ -203,7 +203,7 @@ func (f *fetch) warnOfLoss() {
 	l := m.Loss
 	if l == nil {
 		if f.warnedLoss = ""; f.rounds == 1 && !f.survey.cluster && !f.unfinished() && m.hasNoRows() {
-			f.api.Say("WARNING: the app has no objects. Check --app and --server. If LeanCloud has deleted its data, "+
+			f.api.Say("WARNING: the app has no objects. Check --app and --server. If LeanCloud has deleted its data, " +
 				"import an earlier copy or export: see \"When the server loses data\" in docs/leancloud/export.md.")
 		}
 		return

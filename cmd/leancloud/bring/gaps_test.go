@@ -22,7 +22,7 @@ func TestGaps(t *testing.T) {
 	}
 	fetch := func(origin, state string, more tree) tree {
 		var parts []string
-		for _, part := range strings.Fields("classes/Post classes/_User messages lists/role-members lists/relations") {
+		for part := range strings.FieldsSeq("classes/Post classes/_User messages lists/role-members lists/relations") {
 			parts, more[part+".jsonl"] = append(parts, fmt.Sprintf(`%q:{"state":%q}`, part, state)), ""
 		}
 		for name, text := range pages {
