@@ -3,6 +3,7 @@ package loss
 import (
 	"bytes"
 	"encoding/json"
+	"net/url"
 	"reflect"
 	"strings"
 	"time"
@@ -45,7 +46,7 @@ func CompareColumn(column string, before, after json.RawMessage, silent bool) Ki
 	}
 	var a, b any
 	_, _ = json.Unmarshal(before, &a), json.Unmarshal(after, &b) // or it is missing
-	kind := comparison{silent: silent, rights: column == "ACL"}.values(a, b)
+	kind := comparison{silent: silent, column: column}.values(a, b)
 	switch column {
 	case "updatedAt", "patch-timestamp", "lm", "mu", "badge", "ack-at": // LeanCloud maintains these
 		return min(kind, Edited)
@@ -54,7 +55,21 @@ func CompareColumn(column string, before, after json.RawMessage, silent bool) Ki
 	}
 }
 
-type comparison struct{ silent, rights bool }
+type comparison struct {
+	silent bool
+	column string
+	key    string // of the value in its object, if it is nested
+}
+
+// renewed reports whether the value is a credential of a third party, which each sign-in replaces.
+func (c comparison) renewed() bool {
+	return c.column == "authData" && (c.key == "session_key" || c.key == "code" || strings.HasSuffix(c.key, "_token"))
+}
+
+// vital reports whether a flag or number is a right, or stands for the content of a file.
+func (c comparison) vital(value any) bool {
+	return c.column == "ACL" && value == true || c.column == "metaData" && c.key == "size"
+}
 
 func (c comparison) lost() Kind {
 	if c.silent {
@@ -77,30 +92,56 @@ func (c comparison) values(before, after any) Kind {
 		return c.lists(a, after.([]any))
 	case map[string]any:
 		worst := Edited
-		for key := range a {
-			worst = max(worst, c.values(a[key], after.(map[string]any)[key]))
+		for c.key = range a {
+			worst = max(worst, c.values(a[c.key], after.(map[string]any)[c.key]))
 		}
 		return worst
 	}
-	if c.silent || c.rights && before == true {
+	if c.silent || c.vital(before) {
 		return Replaced
 	}
 	return Edited
 }
 
 func (c comparison) texts(before, after string) Kind {
-	readable := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.Is(unicode.So, r) }
 	switch {
-	case before == "", isDate(before) && isDate(after):
+	case before == "", isDate(before) && isDate(after), movedHost(before, after):
 		return Edited
-	case c.silent, strings.Contains(after, "***") && !strings.Contains(before, "***"),
-		after != "" && strings.ContainsFunc(before, readable) && !strings.ContainsFunc(after, readable):
+	case masks(before, after):
+		return Erased
+	case c.renewed():
+		return Edited
+	case c.silent:
 		return Erased
 	case strings.Contains(after, before), 4*commonEnds(before, after) >= 3*len(before):
 		return Edited
 	default:
 		return Replaced
 	}
+}
+
+// masks reports whether asterisks have taken the place of characters, or nothing readable is left.
+func masks(before, after string) bool {
+	had, has := readable(before), readable(after)
+	return has < had && (has == 0 && after != "" || strings.Count(after, "*")-strings.Count(before, "*") >= had-has) ||
+		strings.Contains(after, "***") && !strings.Contains(before, "***")
+}
+
+func readable(text string) (count int) {
+	for _, r := range text {
+		if unicode.In(r, unicode.Letter, unicode.Digit, unicode.So) {
+			count++
+		}
+	}
+	return count
+}
+
+// movedHost reports whether two URLs differ only before their path. Binding a file domain at LeanCloud
+// does that to every file, without a new updatedAt.
+func movedHost(before, after string) bool {
+	a, errA := url.Parse(before)
+	b, errB := url.Parse(after)
+	return errA == nil && errB == nil && a.Host != "" && b.Host != "" && len(a.Path) > 1 && a.RequestURI() == b.RequestURI() && !strings.Contains(b.Host, "*")
 }
 
 func isDate(text string) bool {
