@@ -203,3 +203,19 @@ func TestOriginalKeepsBucketThroughRollbacks(t *testing.T) {
 		expect(t, "the marker", store.text(markerPath), "test")
 	})
 }
+
+func TestRestoreOverRestoredEmptyApp(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		store, empty := new(memoryS3), memoryArchive(t)
+		sure(empty.Create(t.Context(), c.remote(testApp)))
+		full, _ := c.backUpPhoto()
+		c.close()
+		c = newTestCluster(t, 1)
+		defer c.close()
+		store.start(c, "copy", "live")
+		for _, archive := range []*backup.Archive{empty, full} {
+			sure(archive.Restore(t.Context(), c.remote(testApp), backup.Wanted{}))
+		}
+		store.wantDeletes(c, false)
+	})
+}

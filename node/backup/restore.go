@@ -35,6 +35,8 @@ type Step struct {
 	// Cluster and Disks are as in the backup's [Catalog]. Release 0.4.0 and earlier ones send neither.
 	Cluster string   `json:"cluster,omitempty"`
 	Disks   []string `json:"disks,omitempty"`
+	// Empty means that the backup has no data of the app, and so names none of its files.
+	Empty bool `json:"empty,omitempty"`
 
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"` // for StepOperatorKeys
 	Audit        []byte                `json:"audit,omitempty"`         // encoded entries, for StepAudit
@@ -88,6 +90,8 @@ type restoration struct {
 	m    *Manifest
 	rows func(f func(key, value []byte) error) error
 	done Restored
+
+	empty map[wire.AppID]bool // see [Step.Empty]
 }
 
 // Restore puts a backup into a cluster. One that was interrupted is finished by the same call.
@@ -142,10 +146,16 @@ func (r *restoration) choose(context.Context) error {
 	operator, _ := r.m.OperatorApp()
 	r.done.Backup, r.done.OperatorApp = r.m.ID, operator.ID
 	has := map[wire.AppID]bool{}
-	if err := r.rows(func(key, _ []byte) error {
-		if o, _ := state.OwnerOf(key); o.Conversation == r.Conversation {
+	r.empty = map[wire.AppID]bool{}
+	for _, app := range r.m.Apps {
+		r.empty[app.ID] = true
+	}
+	if err := r.rows(func(key, value []byte) error {
+		o, _ := state.OwnerOf(key)
+		if o.Conversation == r.Conversation {
 			has[o.App] = true
 		}
+		r.empty[o.App] = r.empty[o.App] && !state.IsData(key, value)
 		return nil
 	}); err != nil {
 		return err
@@ -181,7 +191,7 @@ func (r *restoration) step(do string) func(context.Context) error {
 			if !slices.Contains(r.done.Apps, app.ID) {
 				continue
 			}
-			s := Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation, Cluster: r.m.Cluster, Disks: r.m.Disks}
+			s := Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation, Cluster: r.m.Cluster, Disks: r.m.Disks, Empty: r.empty[app.ID]}
 			if err := r.to.Step(ctx, s); err != nil {
 				return err
 			}

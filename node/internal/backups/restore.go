@@ -69,7 +69,8 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
 		return r.restoreAdmin(ctx, table, s)
 	default:
-		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || isOwnBackup(table, s) {
+		// The mark counts as data, so in an empty app it would keep out the restore of a better backup.
+		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || s.Empty || isOwnBackup(table, s) {
 			return err
 		}
 		return r.MarkCopy(ctx, s.App.ID, s.Cluster) // no row is sent until this step succeeds
