@@ -13,6 +13,13 @@ import (
 	"github.com/quorate/quorate/internal/loss"
 )
 
+// MayRetain reports whether Retained could find anything. It reads only the manifest.
+func MayRetain(dir string) bool {
+	d := newFolder(dir)
+	m := &d.manifest
+	return d.has(checkpointFile) && (d.readManifest() != nil || m.Loss != nil || m.Expired > 0 || !m.Round.IsZero())
+}
+
 // Retained builds, in the empty directory into, a fetched directory with what dir keeps although the
 // server has lost it. Import that first, adding only, and then dir. It proves no deletion, and each
 // file is dated just before its first loss.
@@ -22,11 +29,11 @@ import (
 // expired, with their lists and messages. With neither, or if dir is not a fetched directory, ok is
 // false and into stays empty. Like AsOf, it only reads dir.
 func Retained(dir, into string) (ok bool, err error) {
-	d := newFolder(dir)
-	if m := &d.manifest; !d.has(checkpointFile) || d.readManifest() == nil && m.Loss == nil && m.Expired == 0 && m.Round.IsZero() {
+	if !MayRetain(dir) {
 		return false, nil
 	}
-	if d, err = readFolder(dir, into); err != nil {
+	d, err := readFolder(dir, into)
+	if err != nil {
 		return false, err
 	}
 	v, err := newView(d, into)

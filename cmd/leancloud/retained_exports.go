@@ -139,15 +139,16 @@ func (r *retention) noticed() time.Time {
 	return r.state.Time
 }
 
-// mergeRules replaces the view's schema exports by one. A class has its last rules from before the
-// loss, or else its first ones.
-func (r *retention) mergeRules() error {
-	archives, rules := r.archives(schemaExport), map[string][]byte{}
-	noticed := r.noticed()
-	for _, e := range archives {
+// readRules returns each file of the schema exports in its last version from before the loss, or else in its first.
+func (r *retention) readRules(archives []versions.Entry) (map[string][]byte, error) {
+	rules, noticed := map[string][]byte{}, r.noticed()
+	for i, e := range archives {
 		if e.Length > 0 {
-			if err := r.replace(e.Old.File, func(w io.Writer) error { return r.source.log.Restore(w, e.Old, r.path) }); err != nil {
-				return err
+			err := r.replace(e.Old.File, func(w io.Writer) error { return r.source.log.Restore(w, e.Old, r.path) })
+			if errors.Is(err, versions.ErrDamaged) && i+1 < len(archives) && archives[i+1].Time.Before(noticed) {
+				continue // a fetch by a release without history breaks the chain, and the next export will do
+			} else if err != nil {
+				return nil, err
 			}
 		}
 		err := eachFile(r.at(e.Old.File), func(name string, content io.Reader) (err error) {
@@ -157,11 +158,21 @@ func (r *retention) mergeRules() error {
 			return err
 		})
 		if err != nil {
-			return err
+			return nil, err
 		}
 	}
+	return rules, nil
+}
+
+// mergeRules replaces the view's schema exports by one.
+func (r *retention) mergeRules() error {
+	archives := r.archives(schemaExport)
+	rules, err := r.readRules(archives)
+	if err != nil {
+		return err
+	}
 	classes := map[string]bool{} // one that was dropped and is not retained must not be created
-	err := r.lines(schemasPart+".jsonl", 0, func(_ int64, line []byte) error {
+	err = r.lines(schemasPart+".jsonl", 0, func(_ int64, line []byte) error {
 		classes[readOwner(line).Class] = true
 		return nil
 	})

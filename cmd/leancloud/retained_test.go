@@ -107,6 +107,21 @@ func TestEmptiedApp(t *testing.T) {
 	}
 }
 
+// TestLossAfterUnrecordedFetch: release 0.4.0 has fetched once in between, and so added nothing to the history.
+func TestLossAfterUnrecordedFetch(t *testing.T) {
+	c, dir := newCloud(t), t.TempDir()
+	o, history, aside := options(c, dir), filepath.Join(dir, "earlier/history"), filepath.Join(t.TempDir(), "history")
+	mustFetch(t, o)
+	mustFetch(t, o)
+	must(t, os.Rename(history, aside))
+	mustFetch(t, o)
+	must(t, errors.Join(os.RemoveAll(history), os.Rename(aside, history)))
+	want := contents(t, dir)
+	dropOldest(c, 100)
+	mustFetch(t, o)
+	wantRetained(t, dir, want)
+}
+
 func TestLossOfAKilledFetch(t *testing.T) {
 	c, dir := newCloud(t), t.TempDir()
 	o := options(c, dir)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud"
@@ -19,6 +20,33 @@ func isFetched(path string) bool {
 	return err == nil
 }
 
+// newViewDir makes a temporary directory inside a fetched one, where a view can link the files: the
+// system's is often small, or in memory. That one serves only if dir is read-only.
+func newViewDir(dir string) (into string, remove func() error, err error) {
+	views := filepath.Join(dir, "earlier", "views")
+	_ = os.Mkdir(views, 0o700) // Open tells whether it exists
+	lock, err := os.Open(views)
+	if err == nil {
+		if syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil { // only killed imports have views
+			names, _ := lock.Readdirnames(0)
+			for _, name := range names {
+				_ = os.RemoveAll(filepath.Join(views, name)) // the next import tries again
+			}
+		}
+		if err = syscall.Flock(int(lock.Fd()), syscall.LOCK_SH); err == nil {
+			into, err = os.MkdirTemp(views, "")
+		}
+		if err == nil {
+			return into, func() error { return errors.Join(os.RemoveAll(into), lock.Close()) }, nil
+		}
+		_ = lock.Close() // only read
+	}
+	if into, err = os.MkdirTemp("", "quorate-import-"); err != nil {
+		return "", nil, fmt.Errorf("%w: set TMPDIR to a directory with room for a copy of %s", err, dir)
+	}
+	return into, func() error { return os.RemoveAll(into) }, nil
+}
+
 // importViews imports with each fetched directory replaced by a view, which build writes into a temporary
 // directory. The report is nil if build has made none.
 func importViews(ctx context.Context, o bring.Options, build func(dir, into string) (bool, error)) (_ *bring.Report, err error) {
@@ -28,11 +56,11 @@ func importViews(ctx context.Context, o bring.Options, build func(dir, into stri
 		if !isFetched(dir) {
 			continue
 		}
-		into, failure := os.MkdirTemp("", "quorate-import-")
+		into, remove, failure := newViewDir(dir)
 		if failure != nil {
 			return nil, failure
 		}
-		defer func() { err = errors.Join(err, os.RemoveAll(into)) }()
+		defer func() { err = errors.Join(err, remove()) }()
 		if built, failure := build(dir, into); failure != nil {
 			return nil, failure
 		} else if built {
@@ -73,6 +101,9 @@ func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Repor
 // importRetained adds the rows that a fetched directory had before an unconfirmed loss. Without it a
 // new cluster, which has nothing to lose, would take an emptied source as it is.
 func importRetained(ctx context.Context, o bring.Options, dir string) error {
+	if !leancloud.MayRetain(dir) {
+		return nil
+	}
 	o.AddOnly, o.Restore, o.Left = true, false, nil
 	// Other sources may have the rules of the rows. Expired conversations need none, and their view lacks
 	// the rules that the other sources need.

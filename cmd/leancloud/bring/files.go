@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/cmd/leancloud"
 	"github.com/quorate/quorate/cmd/leancloud/source"
 	"github.com/quorate/quorate/internal/filecheck"
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/intake"
 )
@@ -202,8 +203,11 @@ func (c *contents) remark(one *content, r Remark) {
 	c.Left(r)
 }
 
+// keeps reports whether stored contents must stay. Their replacement cannot be undone.
+func (c *contents) keeps() bool { return c.keepIn(ledgerID{intake.Objects, files.Class}) != loss.None }
+
 func (c *contents) offer(ctx context.Context, one *content) error {
-	one.Approve = c.Mode == Take
+	one.Approve = c.Mode == Take && (!c.keeps() || one.Trust == filecheck.Forced)
 	if c.waiting = append(c.waiting, one); len(c.waiting) < offersPerBatch {
 		return nil
 	}
@@ -265,6 +269,9 @@ func (c *contents) answered(one *content, text string) {
 // want notes that the cluster needs a file's content.
 func (c *contents) want(one *content, why string) {
 	switch sum, twice := c.sums[one.ID]; {
+	case why == filecheck.Replaceable && c.keeps():
+		c.listChange(&c.report.Kept, Remark{File: c.source.name(one.name), Text: files.Class + " " + one.ID + ": content"}, "not overwritten: ")
+		fallthrough
 	case twice && sum == one.SHA256:
 		c.part.count(&intake.Answer{There: 1})
 		return

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/cmd/leancloud/source"
 	"github.com/quorate/quorate/internal/loss"
@@ -43,12 +44,31 @@ func (r *run) guardOf(id ledgerID, name string) *guard {
 func (r *run) checkGuards(node *intake.Answer) error {
 	switch r.guarded = node.Guards; {
 	case r.guarded:
-	case r.AddOnly:
+	case r.AddOnly, len(r.lostParts()) > 0:
 		return Final(errors.New("the cluster's version cannot import without overwriting: upgrade the cluster first"))
 	case node.Revision >= intake.MergeRevision:
 		r.Say("WARNING: the cluster's version copies an anonymised, frozen or slowly shrinking source without asking: upgrade the cluster.")
 	}
 	return nil
+}
+
+// lostParts returns the parts in which a fetch has found an unusual loss that nobody has confirmed. A
+// cluster that has missed that fetch could take the loss for ordinary among the rows that came later.
+func (r *run) lostParts() map[ledgerID]bool {
+	lost := map[ledgerID]bool{}
+	for _, s := range r.sources {
+		if s.Manifest == nil || s.Manifest.Loss == nil {
+			continue
+		}
+		for _, e := range s.Entries {
+			for _, stage := range stages {
+				if stageOf(e.Part) == stage.part && slices.Contains(s.Manifest.Loss.Parts, strings.TrimSuffix(e.Name, ".jsonl")) {
+					lost[idOfPart(stage.name, e.Part)] = true
+				}
+			}
+		}
+	}
+	return lost
 }
 
 func (r *run) readTally(ctx context.Context, g *guard) error {
@@ -127,10 +147,10 @@ func (r *run) judge() (waiting int64) {
 		rounds[i] = &g.round
 	}
 	var everywhere loss.Kind
-	for _, i := range loss.Judge(rounds).Unusual {
-		g := r.guards[i]
+	unusual, found := loss.Judge(rounds).Unusual, r.lostParts()
+	for i, g := range r.guards {
 		lost := g.round.Count(loss.Replaced)
-		if lost == 0 {
+		if lost == 0 || !found[g.ledgerID] && !slices.Contains(unusual, i) {
 			continue
 		}
 		switch g.keep = loss.Replaced; {
@@ -184,14 +204,18 @@ func (r *run) decide(ctx context.Context) error {
 
 // keep returns the least kind of change that the sender's lines must not make.
 func (s *sender) keep() loss.Kind {
-	if s.AddOnly {
-		return loss.Edited
-	}
-	if s.hasRules() && !s.ConfirmRules {
+	if s.hasRules() && !s.ConfirmRules && !s.AddOnly {
 		return loss.Replaced
 	}
-	for _, g := range s.guards {
-		if g.ledgerID == idOfPart(s.name, s.class) {
+	return s.keepIn(idOfPart(s.name, s.class))
+}
+
+func (r *run) keepIn(id ledgerID) loss.Kind {
+	if r.AddOnly {
+		return loss.Edited
+	}
+	for _, g := range r.guards {
+		if g.ledgerID == id {
 			return g.keep
 		}
 	}

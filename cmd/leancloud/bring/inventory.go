@@ -21,6 +21,11 @@ func (r *run) list(from *source.Source) error {
 	if info, err := os.Stat(s.Path); err != nil || !info.IsDir() || len(r.Paths) > 1 {
 		s.prefix = filepath.ToSlash(s.Path)
 	}
+	if dir, m := s.UnreadHistory(); m != nil && m.Loss != nil {
+		return fmt.Errorf("the source has lost rows that only the history of %s has: name that directory itself, unpacked if it is in an archive", dir)
+	} else if m != nil {
+		r.Say("WARNING: conversations that LeanCloud has expired are left out: name the directory %s itself, unpacked if it is in an archive.", dir)
+	}
 	hasData := func(e *source.Entry) bool { return e.Skipped == "" || e.Data }
 	if s.Uploads == 0 && s.Torn == nil && !slices.ContainsFunc(s.Entries, hasData) {
 		return nothingIn(from)

@@ -37,6 +37,18 @@ func (s *Source) OriginOf(name string) Origin {
 	return Origin{}
 }
 
+// UnreadHistory finds a fetched directory that retains rows, and whose classes or lists the source has
+// without being that directory. Only a directory that is named itself has its history read.
+func (s *Source) UnreadHistory() (dir string, found *leancloud.Manifest) {
+	for root, m := range s.fetched {
+		indirect := root != s.absolute && within(root, s.absolute) || within(s.absolute, root+"/classes") || within(s.absolute, root+"/lists")
+		if indirect && (m.Loss != nil || m.Expired > 0 && found == nil) {
+			dir, found = root, m
+		}
+	}
+	return dir, found
+}
+
 func originIn(m *leancloud.Manifest, dir, name string) Origin {
 	o := Origin{Dir: dir, App: m.Source()}
 	part := strings.TrimSuffix(strings.TrimSuffix(name, ".gz"), ".jsonl")

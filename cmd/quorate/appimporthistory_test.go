@@ -1,0 +1,41 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/quorate/quorate/cmd/leancloud/bring"
+	"github.com/quorate/quorate/node/intake"
+)
+
+// TestImportWithoutTempDir also checks that an import removes abandoned views, and none that is in use.
+func TestImportWithoutTempDir(t *testing.T) {
+	dir := t.TempDir()
+	t.Setenv("TMPDIR", filepath.Join(dir, "missing"))
+	views := filepath.Join(dir, "earlier", "views")
+	if err := errors.Join(os.CopyFS(dir, os.DirFS("../leancloud/testdata/history-1")), os.MkdirAll(filepath.Join(views, "killed"), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	inUse, remove, err := newViewDir(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := bring.Options{Paths: []string{dir}, Say: t.Logf, Send: func(context.Context, *intake.Batch) (*intake.Answer, error) {
+		return &intake.Answer{Revision: intake.MergeRevision, Guards: true}, nil
+	}}
+	_, err = importLatest(t.Context(), o)
+	left, _ := filepath.Glob(filepath.Join(views, "*"))
+	if err = errors.Join(err, remove()); err != nil || !slices.Equal(left, []string{inUse}) {
+		t.Errorf("%v; the views are %v", err, left)
+	}
+	if err := os.RemoveAll(filepath.Dir(views)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := importLatest(t.Context(), o); err != nil {
+		t.Errorf("without a history: %v", err)
+	}
+}
