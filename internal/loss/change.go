@@ -41,6 +41,9 @@ func Compare(before, after []byte) (worst Kind) {
 // CompareColumn classifies the change of one value. Nil is a missing value. Silent means that the
 // source shows no new time for the row.
 func CompareColumn(column string, before, after json.RawMessage, silent bool) Kind {
+	if before == nil && silent && bytes.Contains(after, []byte("***")) { // an anonymiser also fills empty columns
+		return Erased
+	}
 	if before == nil || bytes.Equal(before, after) {
 		return None
 	}

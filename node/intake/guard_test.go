@@ -65,6 +65,12 @@ func TestAddOnlyAccounts(t *testing.T) {
 	}
 }
 
+func TestMaskInEmptyColumnOfChat(t *testing.T) {
+	h := newGuardHost(t)
+	h.losses(Batch{Part: Conversations, Origin: fetchedOn(1)}, loss.None, "", rowOf("c", 1, `"name":"tea"`))
+	h.losses(Batch{Part: Conversations, Origin: fetchedOn(2)}, loss.Replaced, "topic erased kept=true", rowOf("c", 1, `"name":"tea","topic":"***"`))
+}
+
 func TestGuardedChats(t *testing.T) {
 	h := newGuardHost(t)
 	chat := func(day int, keep loss.Kind, columns, losses, want string) {
