@@ -196,3 +196,20 @@ func TestUndoChatInPagesAndInterrupted(t *testing.T) {
 	h.expectState("c", before)
 	h.expect(undoableFetch(Messages, "", 3), "0 1300 0", texts...)
 }
+
+// TestLinesOfARetractedConversation: clients never send a line again whose remark is [Ended].
+func TestLinesOfARetractedConversation(t *testing.T) {
+	for part, line := range map[string]string{
+		Messages: chatMessage("c", "a", "ann"),
+		Threads:  `{"conversation":"c","client":"ann","item":` + chatMessage("c", "a", "ann") + `}`,
+		Unread:   `{"conversation":"c","client":"ann","item":{"count":1}}`,
+	} {
+		h := newUndoChatHost(t)
+		h.expect(undoableFetch(Conversations, "", 1), "1 0 0", rowOf("c", 1, `"m":["ann"]`))
+		h.send(t.Context(), undoableFetch(Conversations, OpRetract, 2), "c")
+		h.expect(undoableFetch(part, "", 3), "0 0 0; "+DeletedThere, line)
+		h.expectUndo(2, "history and members")
+		h.do(&state.DestroyConversation{ID: "c"})
+		h.expect(undoableFetch(part, "", 4), "0 0 0; "+Ended, line)
+	}
+}

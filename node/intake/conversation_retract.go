@@ -3,6 +3,8 @@ package intake
 import (
 	"cmp"
 	"context"
+	"maps"
+	"slices"
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/tasks"
@@ -95,4 +97,46 @@ func (t *taking) keepOrphan(ctx context.Context, b *Batch, item int, here *state
 	}
 	t.conflict(item, Conflict{Class: conversationClass, ID: string(here.ID), Here: jsonOf(chatColumns(here.Name, here.Properties))}, why)
 	return nil
+}
+
+// markRevivable replaces the remark [Ended], after which clients never send a line again, where an
+// undo can revive the conversation. Parts with a ledger need no such help: it shows what is missing.
+func (t *taking) markRevivable(ctx context.Context, b *Batch) {
+	if t.importID == 0 || !slices.Contains([]string{Messages, Threads, Unread}, b.Part) {
+		return
+	}
+	ended := map[wire.ConversationID][]*Remark{}
+	for i, r := range t.answer.Remarks {
+		if r.Text == Ended {
+			id := endedConversation(b.Part, b.Items[r.Item])
+			ended[id] = append(ended[id], &t.answer.Remarks[i])
+		}
+	}
+	ids := slices.Sorted(maps.Keys(ended))
+	tasks.ForEach(len(ids), sideBySide, func(i int) {
+		if !t.isDestroyed(ctx, b.Part, ids[i]) {
+			for _, r := range ended[ids[i]] {
+				r.Text = DeletedThere
+			}
+		}
+	})
+}
+
+func endedConversation(part string, text []byte) wire.ConversationID {
+	if part == Messages { // its "to" counts only if that is a live conversation
+		l, _ := readMessage(text)
+		return l.conversation
+	}
+	id, _, _ := Identify(part, text)
+	return wire.ConversationID(id)
+}
+
+// isDestroyed reports whether a conversation that has refused a line as gone is known to stay so.
+func (t *taking) isDestroyed(ctx context.Context, part string, id wire.ConversationID) bool {
+	if a, err := t.query(ctx, string(id), &ask.Imports{Retraction: id}); err != nil || a.Retraction != nil {
+		return false
+	}
+	// An undo may have revived it since the refusal. But a live service can have a destroyed thread.
+	_, err := t.mergeState(ctx, id, false)
+	return isAbsent(err) || part == Threads
 }

@@ -204,6 +204,7 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	}
 	if t.guarded, t.keep = b.Op == OpGuarded, b.Keep; b.Op == "" || t.guarded || b.Op == OpAdopt && Adopts(b.Part) {
 		t.items(ctx, b)
+		t.markRevivable(ctx, b)
 	} else if err := t.useLedger(ctx, b); err != nil {
 		return nil, err
 	}
