@@ -5,12 +5,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
@@ -77,7 +79,12 @@ func (a *emptiedApp) get(class string) *data.Object {
 func (a *emptiedApp) undoAll() (restored int) {
 	imports := a.batch(`"op":"imports"`).Imports
 	for i := len(imports) - 1; i >= 0; i-- {
-		restored += a.batch(`"op":"undo","import":%d`, imports[i].ID).Changed
+		for _, part := range []string{intake.Conversations, intake.Objects} {
+			for page, first := (intake.Answer{}), true; first || page.Next != ""; first = false {
+				page = a.batch(`"part":%q,"op":"undo","import":%d,"after":%q`, part, imports[i].ID, page.Next)
+				restored += page.Changed
+			}
+		}
 	}
 	return restored
 }
@@ -99,6 +106,24 @@ func (a *emptiedApp) wantNoMarker(place string, content []byte) {
 	}
 }
 
+// wantReadable tries subqueries with the app key, because the master key may name any internal class in one.
+func (a *emptiedApp) wantReadable(class string, want bool) {
+	where := func(query string) string { return "classes/Diary?where=" + url.QueryEscape(query) }
+	for key, paths := range map[string][]string{
+		testMaster + ",master": {"classes/CLASS", "classes/CLASS/ann", "scan/classes/CLASS", "schemas/CLASS", "cloudQuery?cql=select+*+from+CLASS"},
+		testKey: {
+			where(`{"text":{"$select":{"query":{"className":"CLASS","where":{}},"key":"text"}}}`),
+			where(`{"by":{"$inQuery":{"className":"CLASS","where":{}}}}`),
+		},
+	} {
+		for _, path := range paths {
+			if status := a.rest(a.n, "GET /1.1/"+strings.ReplaceAll(path, "CLASS", class), "", nil, "X-LC-Key", key); (status == http.StatusOK) != want {
+				a.t.Errorf("%s has status %d for %s", path, status, class)
+			}
+		}
+	}
+}
+
 func TestUndoRestoresObjects(t *testing.T) {
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		a := newEmptiedApp(c)
@@ -107,13 +132,12 @@ func TestUndoRestoresObjects(t *testing.T) {
 			t.Errorf("the deleted file has status %d", status)
 		}
 		for _, class := range undo.Classes() {
-			if c.rest(a.n, "GET /1.1/classes/"+class, "", nil) == http.StatusOK {
-				t.Errorf("%s can be read", class)
-			}
+			a.wantReadable(class, false)
 		}
 		if first, second := a.undoAll(), a.undoAll(); first != 10 || second != 0 {
 			t.Errorf("%d changes were undone, and then %d", first, second)
 		}
+		a.wantReadable("Diary", true)
 		for call, body := range map[string]string{
 			"GET /1.1/users/me": "", "POST /1.1/login": `{"username":"ann","password":"set here"}`, "POST /1.1/users": `{"authData":{"qq":{"openid":"1"}}}`,
 		} {
@@ -138,6 +162,10 @@ func TestUndoRestoresObjects(t *testing.T) {
 func TestUndoAfterErasure(t *testing.T) {
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		a := newEmptiedApp(c)
+		for day, by := range []string{`{"__type":"Pointer","className":"_User","objectId":"ann"}`, "null"} {
+			a.batch(`"class":"Anonymised","items":[{"objectId":"a","createdAt":"1998-01-01T00:00:00Z","updatedAt":"1998-02-0%dT00:00:00Z","by":%s}]`, day+1, by)
+		}
+		a.batch(`"class":"Anonymised","op":"retract","origin":{"proven":900000000000},"items":["a"]`)
 		if rw := c.web(a.n, http.MethodPost, "/v1/app/erase", `{"user":"ann"}`, testMaster); rw.Code != http.StatusOK {
 			t.Fatal(rw.Body)
 		}
@@ -145,6 +173,35 @@ func TestUndoAfterErasure(t *testing.T) {
 		if restored := a.undoAll(); restored != 2 || a.get("Large") == nil {
 			t.Errorf("%d changes were undone, want only the two of the large object", restored)
 		}
+	})
+}
+
+// TestUndoDataFollowsItsApp: the deletion of the app removes it, and a backup brings it back.
+func TestUndoDataFollowsItsApp(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		a, archive := newEmptiedApp(c), memoryArchive(t)
+		c.bringIn(a.n, intake.Conversations, teaLine)
+		c.bringIn(a.n, intake.Messages, oldMessage("a", 946_000_000_000, undoMarker))
+		a.batch(`"part":"conversations","op":"retract","items":[%q]`, oldTea)
+		sure(archive.Create(t.Context(), c.remote(testApp)))
+		c.handOverOperator()
+		c.asOtherOperator(http.MethodDelete, testAppPath, "", http.StatusOK)
+		c.awaitDeletion()
+		c.eachRow(a.n, a.wantNoMarker)
+		a.n.wantFiles(t, nil)
+		c.close()
+
+		c = newTestCluster(t, 1)
+		defer c.close()
+		c.startAll()
+		sure(archive.Restore(t.Context(), c.remote(testApp), backup.Wanted{}))
+		a.testCluster, a.n = c, c.nodes[0]
+		a.collectFiles()
+		if restored := a.undoAll(); restored != 11 {
+			t.Errorf("%d changes were undone", restored)
+		}
+		expect(t, "the file", c.web(a.n, http.MethodGet, a.fileURL, "", "").Body.String(), undoMarker)
+		expect(t, "the history", c.texts(oldTea), "1:"+undoMarker)
 	})
 }
 

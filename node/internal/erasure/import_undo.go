@@ -26,8 +26,9 @@ func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 // eraseUndoRecord drops the record last, so that an erasure that has failed finds it again.
 func (w *Sweeper) eraseUndoRecord(ctx context.Context, app wire.AppID, r *undo.Record) error {
 	journal := undo.Journal{Store: w.objects, App: app}
-	if tombstones, ok := w.objects.(data.Tombstones); ok && r.Proven != 0 {
-		// It now counts as deleted here. That stops other records of it, and an undo that has read this one.
+	if tombstones, ok := w.objects.(data.Tombstones); ok && r.Kind == undo.Object {
+		// A missing object now counts as deleted here. That stops an undo that has read this record, and
+		// the object's other records, which do not name the user if the source has anonymised it.
 		err := tombstones.SetTombstone(ctx, data.Place{App: app, Class: r.Class, ID: r.ID}, 0, &document.Tombstone{})
 		if content, retained := r.Content(); retained && err == nil {
 			err = w.eraseBlob(ctx, files.Place{App: app, ID: r.ID}, content)
