@@ -74,6 +74,10 @@ var scenarios = map[string]scenario{
 		p.neverLost = true // a deletion does not wait for a lost node, which keeps the files for a day
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots, fillingDisk}
 	}, play: appDeletion},
+	"import undo": {plan: func(p *plan) {
+		p.nodes, p.edges, p.shards, p.operated = 3, 1, 2, true
+		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots}
+	}, play: importUndo},
 	"audit trail": {plan: func(p *plan) {
 		p.nodes, p.shards, p.operated = 3, 1, true
 		p.kinds = []kind{kill, powerOne, partition, fullDisk}
