@@ -95,6 +95,7 @@ func TestUndoAfterErasureAndExpiry(t *testing.T) {
 		"erased former member": {[]kernel.Command{removeAll}, undoScenario.eraseUser, "SECRET xxx forgotten", "ann:1 bob:2 RECIPE"},
 		"erased conversation":  {nil, func(s undoScenario) { s.erase(Erasure{Conversation: "old"}) }, "SECRET RECIPE xxx", "refused"},
 		"deleted message":      {[]kernel.Command{&DeleteMessage{Conversation: "old", ID: "m1"}}, func(undoScenario) {}, "SECRET", members + " RECIPE"},
+		"refused deletion":     {nil, func(s undoScenario) { s.do("", &DestroyConversation{ID: "old"}) }, "", members + " SECRET RECIPE"},
 		"retention": {nil, func(s undoScenario) {
 			s.done("", &Retain{Conversation: "old", Millis: dayMillis})
 			s.wait(dayMillis)
