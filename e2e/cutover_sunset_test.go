@@ -96,6 +96,7 @@ func (m *cutoverModel) sunset(end ending, steps *rand.Rand) {
 	m.keeps("the live app", live, m.contents())
 	m.expect(true, "", "app", "import", "--add-only", m.dir)
 	m.keeps("the live app after --add-only", live, m.contents())
+	m.expect(false, "import-undo", "app", "import", "--as-of", good, m.dir)
 	m.keeps("the directory", fetched, m.importedAnew("--as-of", good))
 	delete(fetched, "rules") // a new app has no clients to lock out
 	m.keeps("a new app", fetched, m.importedAnew())

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -77,11 +78,10 @@ func (a *emptiedApp) get(class string) *data.Object {
 }
 
 func (a *emptiedApp) undoAll() (restored int) {
-	imports := a.batch(`"op":"imports"`).Imports
-	for i := len(imports) - 1; i >= 0; i-- {
+	for _, one := range slices.Backward(a.batch(`"op":"imports"`).Imports) {
 		for _, part := range []string{intake.Conversations, intake.Objects} {
 			for page, first := (intake.Answer{}), true; first || page.Next != ""; first = false {
-				page = a.batch(`"part":%q,"op":"undo","import":%d,"after":%q`, part, imports[i].ID, page.Next)
+				page = a.batch(`"part":%q,"op":"undo","import":%d,"after":%q`, part, one.ID, page.Next)
 				restored += page.Changed
 			}
 		}

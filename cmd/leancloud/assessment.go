@@ -202,7 +202,7 @@ func (f *fetch) warnOfLoss() {
 	m, dir := &f.folder.manifest, f.api.Dir
 	l := m.Loss
 	if l == nil {
-		if f.warnedLoss = ""; f.rounds == 1 && !f.survey.cluster && !f.unfinished() && m.hasNoRows() {
+		if f.warnedLoss = ""; f.rounds == 1 && m.Empty {
 			f.api.Say("WARNING: the app has no objects. Check --app and --server. If LeanCloud has deleted its data, " +
 				"import an earlier copy or export: see \"When the server loses data\" in docs/leancloud/export.md.")
 		}
@@ -216,14 +216,19 @@ func (f *fetch) warnOfLoss() {
 		f.warnedLoss = said
 		f.api.Say("WARNING: %s: %s deleted or overwritten in %s. The directory keeps the earlier versions.\n"+
 			"  To see what each fetch changed:  quorate leancloud history %[4]s\n"+
-			"  To import the state before:      quorate app import --as-of %[5]s %[4]s\n"+
+			"  To fill a new app as it was:     quorate app import --as-of %[5]s %[4]s\n"+
 			"  If the loss is intended:         quorate leancloud confirm %[4]s",
 			what, plural.Of(l.Rows, "row was", "rows were"), strings.Join(l.Parts, ", "), dir, l.Before.Format(TimeLayout))
 	}
 }
 
-func (m *Manifest) hasNoRows() bool {
-	for name, p := range m.Parts {
+// isEmpty reports whether the app has no data, and nobody has confirmed that. Messages stay in the
+// directory, so they do not count once an earlier release has moved classes away.
+func (d *folder) isEmpty() bool {
+	if d.has(confirmedFile) || d.part(messagesPart).Lines > 0 && !d.has(earlierDir+classesPrefix) && !d.has(earlierDir+"follow") {
+		return false
+	}
+	for name, p := range d.manifest.Parts {
 		if isClass(name) && (p.State == Skipped || p.State == Refused || p.Lines > 0) {
 			return false
 		}

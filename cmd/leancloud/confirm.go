@@ -42,7 +42,8 @@ func Confirm(dir string) error {
 			return err
 		}
 	}
-	if m := &locked.manifest; m.Ended {
+	m := &locked.manifest
+	if m.Empty = false; m.Ended {
 		m.Moment = m.overallMoment()
 	}
 	return locked.save()

@@ -262,6 +262,7 @@ func (f *fetch) conclude() error {
 	if f.following == nil && (!f.api.Wait || m.Resume.IsZero()) {
 		round.Moment = m.Moment
 	}
+	m.Empty = !f.survey.cluster && !f.unfinished() && f.folder.isEmpty()
 	defer f.warnOfLoss()
 	return f.folder.end(round, !f.unfinished() && !f.behind && !f.exports.running())
 }

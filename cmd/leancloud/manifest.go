@@ -51,20 +51,24 @@ type Manifest struct {
 	Round   time.Time `json:"round,omitzero"` // the start of a fetch or round that the history does not have yet
 	Loss    *Loss     `json:"loss,omitempty"`
 	Expired int64     `json:"expired,omitempty"` // conversations that LeanCloud has removed by age; see Retained
+	Empty   bool      `json:"empty,omitempty"`   // LeanCloud has no objects, and nobody has confirmed that
 }
 
 const emptiedNote = "the app looks emptied or anonymised"
 
+// Emptied reports whether the app has lost most of its data, or was found without any.
+func (m *Manifest) Emptied() bool { return m.Empty || m.Loss != nil && m.Loss.Emptied }
+
 // reported returns the manifest as it is saved and shown. The affected parts of an emptied app are
 // refused there. The fetch itself treats them as complete, so it reads no more and no less than usual.
 func (m *Manifest) reported() *Manifest {
-	if m.Loss == nil || !m.Loss.Emptied {
+	if !m.Emptied() {
 		return m
 	}
 	shown := *m
 	shown.Moment, shown.Parts = time.Time{}, maps.Clone(m.Parts)
 	for name, p := range m.Parts {
-		if p.State == Complete && (name == dataExport || slices.Contains(m.Loss.Parts, name)) {
+		if p.State == Complete && (m.Empty || name == dataExport || slices.Contains(m.Loss.Parts, name)) {
 			refused := *p
 			refused.State, refused.Emptied, refused.Note = Refused, true, strings.TrimSuffix(emptiedNote+"; "+p.Note, "; ")
 			shown.Parts[name] = &refused

@@ -191,7 +191,12 @@ func TestExpiredConversationsAreRetained(t *testing.T) {
 func TestAppWithoutRows(t *testing.T) {
 	o := options(emptyCloud(t), t.TempDir())
 	said := listen(&o)
-	mustFetch(t, o)
+	for _, want := range []State{Refused, Complete} {
+		if m := mustFetch(t, o); m.Parts[messagesPart].State != want || m.Emptied() != (want == Refused) {
+			t.Errorf("messages are %s, want %s", m.Parts[messagesPart].State, want)
+		}
+		must(t, Confirm(o.Dir))
+	}
 	wantText(t, said.String(), "WARNING: the app has no objects")
 }
 

@@ -118,6 +118,8 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 
 func (c *appImportCmd) outcome(report *bring.Report) error {
 	switch n := report.Unread(); {
+	case c.AsOf != "" && report.Outdated && !c.RestoreDeleted:
+		return errors.New(`the cluster has imported a later fetch, whose deletions and changes stay: take them back with "quorate app import-undo", or add --restore-deleted for the missing rows`)
 	case report.Complete():
 		return nil
 	case n == 1:
@@ -127,7 +129,7 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 	case c.Verify:
 		return errors.New("the cluster differs from the sources: see the report above")
 	case report.Unconfirmed() > 0:
-		return fmt.Errorf("%d overwrites and deletions need confirmation: check them with --dry-run, then add --confirm-deletions=%[1]d to accept them, or --add-only to keep the data", report.Unconfirmed())
+		return fmt.Errorf("overwrites and deletions need confirmation: check them with --dry-run, then add --confirm-deletions=%d to accept them, or --add-only to keep the data", report.Unconfirmed())
 	case report.Lockouts.Count > 0:
 		return errors.New("rules that would lock clients out need confirmation: add --confirm-rules to accept them, or --add-only to keep the rules here")
 	default:

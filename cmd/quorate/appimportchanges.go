@@ -30,6 +30,9 @@ func importChanges(r *bring.Report, names []string) (lines []string) {
 	}
 	list("not overwritten", r.Kept)
 	list("would lock clients out, and needs --confirm-rules", r.Lockouts)
+	if r.Mode == bring.Take && r.Deleted.Count > 0 {
+		lines = append(lines, `to take these deletions back, see "quorate app import-undo --help"`)
+	}
 	if r.NotDeleted > 0 {
 		lines = append(lines, fmt.Sprintf("not deleted: %s that the source no longer has", plural.Of(r.NotDeleted, "row", "rows")))
 	}

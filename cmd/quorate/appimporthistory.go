@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"syscall"
 	"time"
 
+	"github.com/quorate/quorate/cmd/internal/plural"
 	"github.com/quorate/quorate/cmd/leancloud"
 	"github.com/quorate/quorate/cmd/leancloud/bring"
 )
@@ -120,17 +122,23 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 		return nil
 	}
 	var added int64
-	for _, p := range report.Parts {
-		added += p.Added
+	for _, name := range slices.Sorted(maps.Keys(report.Parts)) {
+		added += report.Parts[name].Added
+		for _, why := range report.Parts[name].Reasons {
+			if !why.Taken && !why.Gone {
+				o.Say("Rejected in an earlier fetch's %s (%s): %s", filepath.Base(name), plural.Of(why.Count, "line", "lines"), oneLine(why.Text))
+			}
+		}
 	}
 	if added > 0 {
-		verb := map[bool]string{true: "were", false: "would be"}[o.Mode == bring.Take]
-		o.Say("The source has lost rows that earlier fetches had, so those fetches come first: %d lines %s added.", added, verb)
+		verb := map[bool]string{true: "add", false: "would add"}[o.Mode == bring.Take]
+		o.Say("The source has lost rows that earlier fetches had, so those fetches come first. They %s %s.", verb, plural.Of(added, "line", "lines"))
 	}
 	return nil
 }
 
-// importLatest imports the sources as they are. A confirmation covers the fetched directories too.
+// importLatest imports the sources as they are. A confirmation covers the fetched directories too,
+// unless their app is emptied: one mistake must not make the only backup import as empty.
 func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 	dirs := slices.DeleteFunc(slices.Clone(o.Paths), func(path string) bool { return !isFetched(path) })
 	var failure error
@@ -143,7 +151,9 @@ func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 		return report, err
 	}
 	for _, dir := range dirs {
-		if err := leancloud.Confirm(dir); err != nil {
+		if _, lost, _ := leancloud.History(dir); lost != nil && lost.Emptied {
+			o.Say(`%s still keeps the lost rows for other clusters, until you run "quorate leancloud confirm %[1]s".`, dir)
+		} else if err := leancloud.Confirm(dir); err != nil {
 			o.Say("The confirmation is not recorded in %s: %v", dir, err)
 		}
 	}

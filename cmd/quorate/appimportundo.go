@@ -53,7 +53,7 @@ type appUndoCmd struct {
 func (appUndoCmd) Help() string {
 	return `Example:
   quorate app import-undo 1799712000123
-  quorate app import-undo --since 2027-01-12 --dry-run
+  quorate app import-undo --since 2027-01-12T00:00:00+08:00 --dry-run
 
 Undoes the newest import first. What the imports added stays. What has been changed or deleted here since stays too, and is listed. Run it again after an interruption.
 

@@ -116,7 +116,7 @@ func (c *leancloudFetchCmd) Run(ctx context.Context, e *env) error {
 // outcome is an error unless everything is there.
 func (c *leancloudFetchCmd) outcome(m *leancloud.Manifest) error {
 	var errs []error
-	if m.Loss != nil && m.Loss.Emptied {
+	if m.Emptied() {
 		errs = append(errs, fmt.Errorf(`the app looks emptied or anonymised, and %s keeps what it had: see "quorate leancloud history %[1]s"`, c.Dir))
 	}
 	if missing := slices.DeleteFunc(partsIn(m, leancloud.Refused), func(part string) bool { return m.Parts[part].Emptied }); len(missing) > 0 {
@@ -212,7 +212,7 @@ const asOfLayout = "2006-01-02 15:04:05 MST"
 
 // momentLines say how current a directory is.
 func momentLines(m *leancloud.Manifest) []string {
-	if m.Loss != nil && m.Loss.Emptied {
+	if m.Emptied() {
 		return []string{"No moment is stated, because the app looks emptied or anonymised."}
 	}
 	lines := []string{fmt.Sprintf("Every change before %s is in the directory. Run the same command again to fetch later ones.", asOf(m.Moment))}

@@ -42,6 +42,7 @@ type followStatus struct {
 
 	Kept     int64    `json:"kept,omitempty"`     // rows that stay here as they are, although the source has changed or removed them
 	Lockouts []string `json:"lockouts,omitempty"` // see [bring.Report.Lockouts]
+	Emptied  bool     `json:"emptied,omitempty"`
 	Reminder string   `json:"reminder,omitempty"`
 
 	Requests      int64     `json:"requests"`
@@ -54,7 +55,7 @@ type followStatus struct {
 func newFollowStatus(r *leancloud.Round) *followStatus {
 	m := r.Manifest
 	s := &followStatus{
-		LastWrite: m.LastWrite, Checked: m.ObjectsMoment(), WaitingAccounts: m.WaitingAccounts,
+		LastWrite: m.LastWrite, Checked: m.ObjectsMoment(), WaitingAccounts: m.WaitingAccounts, Emptied: m.Emptied(),
 		Incomplete: slices.Concat(partsIn(m, leancloud.Refused), partsIn(m, leancloud.Partial)),
 		Requests:   r.Requests, RequestsToday: m.Usage.Requests, Next: r.Next.UTC().Truncate(time.Millisecond),
 	}
@@ -104,7 +105,8 @@ func (s *followStatus) text(importCommand string) string {
 	add(len(s.Unproven) > 0, "Deletions are not imported from %s. For the reasons, run: %s --dry-run", strings.Join(s.Unproven, ", "), importCommand)
 	add(s.WaitingAccounts > 0, "%s", waitingAccounts(s.WaitingAccounts))
 	add(s.Rejected > 0, "%s not imported. For the reasons, run: %s", plural.Of(s.Rejected, "line or file was", "lines or files were"), importCommand)
-	add(s.Unconfirmed > 0, "%s for confirmation. Check with --dry-run, then run: %s --confirm-deletions=%d",
+	add(s.Emptied, "LeanCloud looks emptied or anonymised. To keep the data here, confirm nothing, and stop this command or run it with --add-only.")
+	add(s.Unconfirmed > 0, "%s for confirmation. Check with --dry-run. Only if this loss is intended, run: %s --confirm-deletions=%d",
 		plural.Of(s.Unconfirmed, "overwrite or deletion waits", "overwrites and deletions wait"), importCommand, s.Unconfirmed)
 	add(len(s.Lockouts) > 0, "New rules would lock clients out, and wait (%s). To accept them, run: %s --confirm-rules", strings.Join(s.Lockouts, "; "), importCommand)
 	add(s.Kept > 0 && s.Unconfirmed == 0, "Kept here, although changed or gone at LeanCloud: %s", plural.Of(s.Kept, "row", "rows"))

@@ -3,11 +3,8 @@ package loss
 import (
 	"bytes"
 	"encoding/json"
-	"net/url"
 	"reflect"
 	"strings"
-	"time"
-	"unicode"
 )
 
 // Kind is how much a change destroys. Kinds are ordered, and their numbers are in the import protocol.
@@ -16,9 +13,9 @@ type Kind int
 // The kinds of changes to a row.
 const (
 	None     Kind = iota // nothing changes, or values are only added
-	Edited               // a counter, flag or date changes, or most of a text or list stays
-	Replaced             // a text is replaced or a value is dropped, as apps also do
-	Erased               // a text is masked, or a value is lost without a new updatedAt
+	Edited               // a counter, flag, date or status changes, or most of a text or list stays
+	Replaced             // a text is replaced or a value is dropped or zeroed, as apps also do
+	Erased               // a text is masked or hashed, or a value is lost without a new updatedAt
 	Deleted
 )
 
@@ -100,69 +97,10 @@ func (c comparison) values(before, after any) Kind {
 		}
 		return worst
 	}
-	if c.silent || c.vital(before) {
+	if c.silent || c.vital(before) || after == 0.0 {
 		return Replaced
 	}
 	return Edited
-}
-
-func (c comparison) texts(before, after string) Kind {
-	switch {
-	case before == "", isDate(before) && isDate(after), movedHost(before, after):
-		return Edited
-	case masks(before, after):
-		return Erased
-	case c.renewed():
-		return Edited
-	case c.silent:
-		return Erased
-	case strings.Contains(after, before), 4*commonEnds(before, after) >= 3*len(before):
-		return Edited
-	default:
-		return Replaced
-	}
-}
-
-// masks reports whether asterisks have taken the place of characters, or nothing readable is left.
-func masks(before, after string) bool {
-	had, has := readable(before), readable(after)
-	return has < had && (has == 0 && after != "" || strings.Count(after, "*")-strings.Count(before, "*") >= had-has) ||
-		strings.Contains(after, "***") && !strings.Contains(before, "***")
-}
-
-func readable(text string) (count int) {
-	for _, r := range text {
-		if unicode.In(r, unicode.Letter, unicode.Digit, unicode.So) {
-			count++
-		}
-	}
-	return count
-}
-
-// movedHost reports whether two URLs differ only before their path. Binding a file domain at LeanCloud
-// does that to every file, without a new updatedAt.
-func movedHost(before, after string) bool {
-	a, errA := url.Parse(before)
-	b, errB := url.Parse(after)
-	return errA == nil && errB == nil && a.Host != "" && b.Host != "" && len(a.Path) > 1 && a.RequestURI() == b.RequestURI() && !strings.Contains(b.Host, "*")
-}
-
-func isDate(text string) bool {
-	_, err := time.Parse(time.RFC3339, text)
-	return err == nil
-}
-
-// commonEnds returns the length of the common prefix plus that of the common suffix.
-func commonEnds(a, b string) int {
-	var prefix, suffix int
-	most := min(len(a), len(b))
-	for prefix < most && a[prefix] == b[prefix] {
-		prefix++
-	}
-	for prefix+suffix < most && a[len(a)-1-suffix] == b[len(b)-1-suffix] {
-		suffix++
-	}
-	return prefix + suffix
 }
 
 func (c comparison) lists(before, after []any) Kind {

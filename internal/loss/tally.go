@@ -85,9 +85,10 @@ func (r *Round) Refused() Tally {
 
 // share is the loss of a class, a list or an app, in rows.
 type share struct {
-	size int64
-	gone int64 // deleted or erased
-	lost int64 // gone or replaced
+	size  int64
+	gone  int64 // deleted or erased
+	lost  int64 // gone, or replaced in this round
+	total int64 // lost, or in Tally.Lost
 }
 
 func (r *Round) share() share {
@@ -101,13 +102,14 @@ func (r *Round) share() share {
 		shrunk = s.size - added // exact where the set only estimates
 	}
 	s.gone = min(s.size, max(deleted, shrunk)+max(r.counts[Erased], t.Erased.count()))
-	s.lost = min(s.size, max(s.gone+r.counts[Replaced], t.Lost.count()))
+	s.lost = min(s.size, s.gone+r.counts[Replaced])
+	s.total = min(s.size, max(s.lost, t.Lost.count()))
 	return s
 }
 
 func (s share) unusual() bool {
 	exceeds := func(n, least, percent int64) bool { return n >= least && 100*n > percent*s.size }
-	return exceeds(s.lost, 5, 50) || exceeds(s.lost, 1000, 25) || exceeds(s.gone, 20, 10) || exceeds(s.gone, 10_000, 1)
+	return exceeds(s.lost, 5, 50) || exceeds(s.total, 20, 50) || exceeds(s.total, 1000, 25) || exceeds(s.gone, 20, 10) || exceeds(s.gone, 10_000, 1)
 }
 
 // Verdict is the judgement of a round with those before it.
@@ -122,16 +124,16 @@ func Judge(rounds []*Round) (v Verdict) {
 	shares := make([]share, len(rounds))
 	for i, r := range rounds {
 		if shares[i] = r.share(); r.Class {
-			app = share{app.size + shares[i].size, app.gone + shares[i].gone, app.lost + shares[i].lost}
+			app = share{app.size + shares[i].size, app.gone + shares[i].gone, app.lost + shares[i].lost, app.total + shares[i].total}
 		}
 	}
 	whole := app.unusual() || app.gone >= 3 && 2*app.gone > app.size
 	for i, r := range rounds {
-		if s := shares[i]; s.unusual() || r.Class && s.lost > 0 && (whole || r.emptied(s)) {
+		if s := shares[i]; s.unusual() || r.Class && s.total > 0 && (whole || r.emptied(s)) {
 			v.Unusual = append(v.Unusual, i)
 		}
 	}
-	v.Emptied = len(v.Unusual) > 0 && app.size > 0 && 10*app.lost >= 9*app.size
+	v.Emptied = len(v.Unusual) > 0 && app.size > 0 && 10*app.total >= 9*app.size
 	return v
 }
 
@@ -145,5 +147,5 @@ func (r *Round) emptied(s share) bool {
 	if t.Deleted.count() == 0 {
 		return s.size > 1
 	}
-	return (r.settled || t.Lost.count() > 0) && (r.Held != 0 || r.Added < s.size)
+	return (r.settled && s.size > 1 || t.Lost.count() > 0) && (r.Held != 0 || r.Added < s.size)
 }

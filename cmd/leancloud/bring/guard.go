@@ -130,15 +130,29 @@ func (r *run) previewOverwrites(ctx context.Context) error {
 		if err := r.readTally(ctx, s.previewing); err != nil {
 			return err
 		}
-		err := s.bringFile(ctx, f)
-		if isHistory(name) {
-			s.previewing.round.Rows += s.part.There + s.part.Changed
-		}
-		return err
+		return s.preview(ctx, f, r.Mode == Take)
 	})
 }
 
-// judge sets what each guard keeps. A list that loses too much holds only itself. A class or the messages
+// preview skips a fetched file in which an earlier run has found no loss. Most rounds of follow change few files.
+func (s *sender) preview(ctx context.Context, f *source.File, remember bool) (err error) {
+	harmless := newChunk("preview")
+	harmless.write(fmt.Append(nil, s.origin.App, f.Name, f.Size, s.origin.SHA256, millis(s.origin.Taken)))
+	harmless.close()
+	rows := s.origin.Lines
+	if _, known := s.memory.has(harmless.mark); !known {
+		if err = s.bringFile(ctx, f); err == nil && remember && !s.origin.Taken.IsZero() && !s.lossy.Load() && s.part.Left == 0 {
+			s.memory.add(harmless.mark, 0)
+		}
+		rows = s.part.There + s.part.Changed
+	}
+	if isHistory(s.name) {
+		s.previewing.round.Rows += rows
+	}
+	return err
+}
+
+// judge sets what each guard keeps. A list, or an app's class of one row, holds only itself. Another class or the messages
 // hold all deletions of the app, and all its overwrites too if they have any: the small classes of a
 // broken source look ordinary by themselves.
 func (r *run) judge() (waiting int64) {
@@ -153,8 +167,9 @@ func (r *run) judge() (waiting int64) {
 		if lost == 0 || !found[g.ledgerID] && !slices.Contains(unusual, i) {
 			continue
 		}
+		r.report.Notes = append(r.report.Notes, Note{File: g.name, Text: "with those of earlier imports, its deletions and overwrites are unusually many"})
 		switch g.keep = loss.Replaced; {
-		case !g.round.Class && !isHistory(g.part):
+		case !g.round.Class && !isHistory(g.part), g.round.Rows == 1 && g.part == intake.Objects && !strings.HasPrefix(g.class, "_"):
 		case lost > g.round.Count(loss.Deleted):
 			everywhere = loss.Replaced
 		case everywhere == loss.None:
@@ -225,6 +240,7 @@ func (r *run) keepIn(id ledgerID) loss.Kind {
 // losses counts the overwrites of a preview, or reports those that were prevented. Such a line is sent in each run.
 func (s *sender) losses(b *batch, a *intake.Answer) {
 	for _, l := range a.Losses {
+		s.lossy.Store(true)
 		if g := s.previewing; g != nil && g.seen.addNew(l.Row) {
 			s.mu.Lock()
 			g.round.Add(min(max(l.Kind, loss.None), loss.Erased), l.Row, l.Updated)

@@ -148,7 +148,7 @@ func (r *run) checkProof(l *ledger) error {
 	case l.mark.Mixed:
 		why = "several apps were imported into this one"
 	case l.fetch.Taken < l.mark.Latest:
-		why = "a later fetch has been imported"
+		why, r.report.Outdated = "a later fetch has been imported", true
 	case l.fetch.Proven == 0:
 		why = "the fetch cannot prove that it has every row"
 	case l.part == intake.Objects && r.rules.check(l.class) != nil:

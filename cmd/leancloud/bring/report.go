@@ -31,6 +31,8 @@ type Report struct {
 
 	// Unproven are the fetched files that delete nothing, although the cluster has rows of theirs. Notes say why.
 	Unproven []string `json:"unproven,omitempty"`
+	// Outdated means that the cluster has imported a later fetch, whose changes and deletions stay.
+	Outdated bool `json:"outdated,omitempty"`
 
 	Deleted List `json:"deleted,omitzero"` // in the source; an import deletes them here
 	// Where nothing is changed: the objects that an import would change, and those that were changed here, with their columns.

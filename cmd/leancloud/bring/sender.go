@@ -51,8 +51,9 @@ type sender struct {
 	origin source.Origin
 	ledger *ledger // nil if the part has none
 
-	adopting   *ledger // of OpAdopt: that of the new fetch
-	previewing *guard  // counts what the lines would overwrite
+	adopting   *ledger     // of OpAdopt: that of the new fetch
+	previewing *guard      // counts what the lines would overwrite
+	lossy      atomic.Bool // a line has a loss
 }
 
 // batch is lines on their way.
