@@ -137,6 +137,15 @@ func TestLockoutsWait(t *testing.T) {
 	}
 }
 
+func TestLockoutsInAClustersExport(t *testing.T) {
+	h, b := newGuardHost(t), Batch{Part: Objects, Class: classes.PermissionClass}
+	h.losses(Batch{Part: Schemas}, loss.Edited, "", `{"class":"Post","schema":{"a":{},"b":{}}}`)
+	h.losses(b, loss.Edited, "", rowOf("Post", 1, `"create":{"role:admin":true}`))
+	h.losses(b, loss.Replaced, "", rowOf("Post", 2, `"create":{"*":true}`))
+	h.losses(b, loss.Replaced, "update replaced kept=true", rowOf("Post", 3, `"create":{"*":true},"update":{}`))
+	h.has(t, b.Class, "Post", `"create":{"*":true}`)
+}
+
 // TestConfirmationOutlivesARound: follow stores a tally that it read before another command confirmed.
 func TestConfirmationOutlivesARound(t *testing.T) {
 	h, old := newGuardHost(t), loss.Tally{Since: now - time.Hour.Milliseconds(), Peak: 9}

@@ -66,6 +66,8 @@ func (t *objects) rulesOf(ctx context.Context, b *Batch) (merge.Rules, error) {
 		rules = fileRules(&t.kept)
 	case classes.RoleClass, classes.InstallationClass:
 		rules.DeletionWins = true
+	case classes.PermissionClass:
+		rules.Classify = classifyRules
 	}
 	var err error
 	rules.Hidden, err = t.hiddenColumns(ctx, b.Class)

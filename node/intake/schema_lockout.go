@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/internal/merge"
 )
 
 func operations() []string {
@@ -26,6 +27,23 @@ func (s ruleSet) kindOf(path string, value json.RawMessage) loss.Kind {
 	default:
 		return loss.None
 	}
+}
+
+// classifyRules is kindOf for a column of a _Permission row, which a cluster's export has. The first
+// such row replaces the fields that the export's schemas have just listed.
+func classifyRules(here merge.Values, column string, value json.RawMessage) loss.Kind {
+	before, _ := flatten(here) // malformed rules lock everybody out already
+	after, _ := flatten(object{column: value})
+	worst := loss.None
+	if here[column] != nil && column != classes.RuleFields {
+		worst = loss.Edited
+	}
+	for path, rule := range after {
+		if !merge.Equal(before[path], rule) {
+			worst = max(worst, before.kindOf(path, rule))
+		}
+	}
+	return worst
 }
 
 func (s ruleSet) narrows(path string, value json.RawMessage) bool {

@@ -33,9 +33,18 @@ func (p *plan) mayAdd(column string) bool {
 
 // noteOverwrite records that a column gets another value.
 func (p *plan) noteOverwrite(column string, value json.RawMessage) {
+	if kind := p.classify(column, value); kind != loss.None && !p.addOnly {
+		p.overwrite = Overwrite{Kind: max(p.overwrite.Kind, kind), Columns: append(p.overwrite.Columns, column), Updated: p.before.Updated}
+	}
+}
+
+func (p *plan) classify(column string, value json.RawMessage) loss.Kind {
+	if p.rules.Classify != nil {
+		return p.rules.Classify(p.here.Values, column, value)
+	}
 	here, from := p.here.Values[column], p.record.Origins[column]
-	if p.addOnly || absent(here) || from.Fallback || aclIndexes[column] != "" {
-		return
+	if absent(here) || from.Fallback || aclIndexes[column] != "" {
+		return loss.None
 	}
 	updated, taken := p.before.Updated, p.before.Taken
 	if from.optional() {
@@ -48,5 +57,5 @@ func (p *plan) noteOverwrite(column string, value json.RawMessage) {
 			kind = min(kind, loss.Edited)
 		}
 	}
-	p.overwrite = Overwrite{Kind: max(p.overwrite.Kind, kind), Columns: append(p.overwrite.Columns, column), Updated: p.before.Updated}
+	return kind
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/jsonop"
 )
@@ -30,6 +31,8 @@ type Rules struct {
 	Obsolete []string
 	// DeletionWins has a deletion in the source also remove an object that was changed here.
 	DeletionWins bool
+	// Classify replaces [loss.CompareColumn] for a column that gets another value.
+	Classify func(here Values, column string, value json.RawMessage) loss.Kind
 
 	// Unique maps each column whose value no two objects may share to itself, and each
 	// other unique path to the column that it is derived from; "" if there is none.
