@@ -2,6 +2,7 @@ package tail
 
 import (
 	"fmt"
+	"sync"
 	"testing"
 	"time"
 
@@ -16,15 +17,18 @@ func TestProfilesAreRenewedLast(t *testing.T) {
 		w.beforeAnswer = func() { time.Sleep(perRead) }
 		e := w.edge()
 		var subs []*Subscription
+		var started sync.WaitGroup
+		started.Add(profiles)
 		for i := range profiles {
 			r, log := w.reader(e, "ann"), state.LogKey{App: "app", User: wire.UserID(fmt.Sprint("user", i)), Pulse: state.FeedProfile}
-			sub, err := e.Subscribe(Request{Log: log, User: r.user, FromEnd: true, Sink: r, Set: &r.set, Done: func(Started, error) {}})
+			sub, err := e.Subscribe(Request{Log: log, User: r.user, FromEnd: true, Sink: r, Set: &r.set, Done: func(Started, error) { started.Done() }})
 			if err != nil {
 				t.Fatal(err)
 			}
 			subs = append(subs, sub)
 		}
 		w.reader(e, "ben").mustFollow(0)
+		started.Wait() // the first registrations go out in any order, and only active feeds are deferred
 
 		w.lose()
 		time.Sleep(50 * time.Millisecond)
