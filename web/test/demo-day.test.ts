@@ -203,7 +203,14 @@ function day(browserName: BrowserName): void {
     await press(cat, "Block");
     await cat.getByText("This ends your friendship").waitFor();
     await press(cat, "Block");
-    await cat.getByRole("button", { name: "Unblock" }).last().waitFor();
+    // The block can show before its response closes the confirmation, which has a Close button too.
+    await cat
+      .getByText("This ends your friendship")
+      .waitFor({ state: "detached" });
+    await cat
+      .getByRole("dialog", { name: "Profile" })
+      .getByRole("button", { name: "Unblock" })
+      .waitFor();
     await press(cat, "Close");
     await cat
       .locator(".qr-main")
