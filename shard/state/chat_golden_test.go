@@ -138,6 +138,45 @@ func TestChatForms(t *testing.T) {
 	golden.Check(t, "chat_forms", all.String())
 }
 
+// TestRowVersionCoversEveryField sets one field at a time in the newest version of each row. The version that
+// encodeRow then chooses must keep that field.
+func TestRowVersionCoversEveryField(t *testing.T) {
+	for _, row := range chatRows() {
+		if _, ok := row.(extendable); !ok {
+			continue
+		}
+		newest := form{out: []byte{2}, extended: true}
+		if _, ok := row.(nestable); ok {
+			newest.out[0], newest.nested = 3, true
+		}
+		emptyLike(row).fields(&newest)
+		decoded := 0
+		for i := 1; i < len(newest.out); i++ {
+			for _, field := range [][]byte{{1}, {1, 'a'}} { // a number or a flag; a text or a list
+				if checkRoundTrip(t, row, slices.Concat(newest.out[:i], field, newest.out[i+1:])) {
+					decoded++
+				}
+			}
+		}
+		if decoded == 0 {
+			t.Errorf("no variant of a %T decodes", row)
+		}
+	}
+}
+
+// checkRoundTrip reports whether b decodes as a row of the given type. If so, encoding must not change that row.
+func checkRoundTrip(t *testing.T, like formed, b []byte) bool {
+	t.Helper()
+	first := emptyLike(like)
+	if decodeRow(b, first) != nil {
+		return false
+	}
+	if again := emptyLike(first); decodeRow(encodeRow(first), again) != nil || !reflect.DeepEqual(first, again) {
+		t.Errorf("%+v becomes %+v", first, again)
+	}
+	return true
+}
+
 // FuzzChatRows gives the decoders arbitrary bytes: what they take must stay the same when it is written again.
 func FuzzChatRows(f *testing.F) {
 	rows := chatRows()
@@ -145,12 +184,6 @@ func FuzzChatRows(f *testing.F) {
 		f.Add(uint8(i), encodeRow(row))
 	}
 	f.Fuzz(func(t *testing.T, which uint8, b []byte) {
-		first := emptyLike(rows[int(which)%len(rows)])
-		if decodeRow(b, first) != nil {
-			return
-		}
-		if again := emptyLike(first); decodeRow(encodeRow(first), again) != nil || !reflect.DeepEqual(first, again) {
-			t.Errorf("%+v becomes %+v", first, again)
-		}
+		checkRoundTrip(t, rows[int(which)%len(rows)], b)
 	})
 }

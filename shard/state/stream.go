@@ -43,7 +43,7 @@ type Stream struct {
 	Barred   bool   `json:",omitempty"` // its sender was banned or blocked by then
 }
 
-func (s *Stream) isExtended() bool { return s.Ended != 0 }
+func (s *Stream) isExtended() bool { return s.Ended != 0 || s.Barred }
 
 func (s *Stream) fields(f *form) {
 	if f.of(&s.Written, &s.Shown, &s.Altered, &s.Active, &s.Tail, &s.Withheld); f.extended {
