@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -13,8 +14,12 @@ import (
 // Nobody knows what an anonymised app will look like, so these are guesses. A wrong one costs a
 // confirmation or an undo.
 var (
-	stateName   = regexp.MustCompile(`(?i)(status|state|stage|phase|type|level|version|token|nonce)$`)
-	digest      = regexp.MustCompile(`(?i)[0-9a-f]{8}`)
+	stateName   = regexp.MustCompile(`(?i)(status|state|stage|phase|type|level)$`)
+	tokenName   = regexp.MustCompile(`(?i)(version|token|nonce)$`)
+	hexRun      = regexp.MustCompile(`(?i)[0-9a-f]{8,}`)
+	hexMix      = regexp.MustCompile(`(?i)[0-9][a-f]`) // which phone and order numbers lack
+	fileName    = regexp.MustCompile(`(?i)\.(png|jpe?g|gif|webp|heic|mp[34]|pdf)$`)
+	redacted    = regexp.MustCompile(`(?i)^\W*(redacted|anonymi[sz]ed)\W*$`) // unlike "deleted", never a status
 	placeholder = regexp.MustCompile(`(?i)^\W*(anon|redacted|deleted|removed|xxx|匿名|已删除|已注销)`)
 )
 
@@ -36,12 +41,12 @@ func (c comparison) texts(before, after string) Kind {
 // datedTexts compares texts of a row that has a new updatedAt, as after any write of the app.
 func (c comparison) datedTexts(before, after string) Kind {
 	var a, b map[string]any
-	switch name := cmp.Or(c.key, c.column); {
+	switch {
 	case json.Unmarshal([]byte(before), &a) == nil && json.Unmarshal([]byte(after), &b) == nil:
 		return max(Edited, c.values(a, b))
-	case strings.Contains(after, before), after != "" && name != "sessionToken" && stateName.MatchString(name):
+	case strings.Contains(after, before), c.isNextState(before, after):
 		return Edited
-	case isAnonymous(after) && !isAnonymous(before):
+	case isHash(after) && !isHash(before), isPlaceholder(after) && !isPlaceholder(before):
 		return Erased
 	case 4*commonEnds(before, after) >= 3*len(before):
 		return Edited
@@ -50,9 +55,25 @@ func (c comparison) datedTexts(before, after string) Kind {
 	}
 }
 
-// isAnonymous reports whether a text looks like a hash or a placeholder.
-func isAnonymous(text string) bool {
-	return len(text) <= 128 && (placeholder.MatchString(text) || !strings.ContainsAny(text, " /") && digest.MatchString(text))
+// isNextState reports whether a status or token gets another plausible value.
+func (c comparison) isNextState(before, after string) bool {
+	name := cmp.Or(c.key, c.column)
+	if after == "" || name == "sessionToken" || redacted.MatchString(after) {
+		return false
+	}
+	return tokenName.MatchString(name) || stateName.MatchString(name) && (isHash(before) || !isHash(after))
+}
+
+// maxAnonymousBytes is the length of SHA-512 in hex. Longer texts are taken for content.
+const maxAnonymousBytes = 128
+
+func isPlaceholder(text string) bool {
+	return len(text) <= maxAnonymousBytes && placeholder.MatchString(text)
+}
+
+func isHash(text string) bool {
+	return len(text) <= maxAnonymousBytes && !strings.ContainsAny(text, " /") && !fileName.MatchString(text) &&
+		slices.ContainsFunc(hexRun.FindAllString(text, -1), hexMix.MatchString)
 }
 
 // masks reports whether asterisks have taken the place of characters, or nothing readable is left.
