@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
@@ -15,10 +16,10 @@ import (
 // confirmedFile has the time of the last fetch whose loss a person has accepted. Fetches only read it.
 const confirmedFile = versions.Dir + "confirmed"
 
-// Confirm accepts the loss that fetches into a directory have seen so far. The history stays. If a
-// fetch is running, its current round is not covered, and it updates the manifest with its next one.
-// Confirm does nothing to a path without a history.
-func Confirm(dir string) error {
+// Confirm accepts the loss that History has returned, which may be nil. It fails if a later or a killed
+// fetch has found more. The history stays. If a fetch is running, its current round is not covered, and
+// it updates the manifest with its next one. Confirm does nothing to a path without a history.
+func Confirm(dir string, seen *Loss) error {
 	if !newFolder(dir).has(checkpointFile) {
 		return nil
 	}
@@ -32,12 +33,14 @@ func Confirm(dir string) error {
 		if d.last, err = d.lastCheckpoint(); err != nil {
 			return err
 		}
-		return d.confirm()
+		return d.confirm(seen)
 	} else if err != nil {
 		return err
 	}
 	defer func() { _ = locked.close() }() // each write was synced
-	for _, step := range []func() error{locked.finishRewrite, locked.catchUp, locked.confirm, locked.catchUp} {
+	confirm := func() error { return locked.confirm(seen) }
+	// The first save lets History show the loss of a killed fetch.
+	for _, step := range []func() error{locked.finishRewrite, locked.catchUp, locked.save, confirm, locked.catchUp} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -49,7 +52,20 @@ func Confirm(dir string) error {
 	return locked.save()
 }
 
-func (d *folder) confirm() error {
+// exceeds reports whether a loss has anything that another lacks. Nil is no loss.
+func (l *Loss) exceeds(other *Loss) bool {
+	if l == nil || other == nil {
+		return l != nil
+	}
+	return l.Rows > other.Rows || l.Emptied && !other.Emptied ||
+		slices.ContainsFunc(l.Parts, func(part string) bool { return !slices.Contains(other.Parts, part) })
+}
+
+func (d *folder) confirm(seen *Loss) error {
+	at, _ := d.confirmed() // a damaged file confirms nothing, and is replaced
+	if at.Before(d.last.Time) && d.last.Manifest.Loss.exceeds(seen) {
+		return fmt.Errorf(`the last fetch has found more loss: check "quorate leancloud history %s", and confirm again if it is intended`, d.path)
+	}
 	staged := fmt.Sprintf("%s-%d", confirmedFile, os.Getpid())
 	err := d.stage(staged, func(w io.Writer) error {
 		_, err := fmt.Fprintln(w, d.last.Time.Format(time.RFC3339Nano))

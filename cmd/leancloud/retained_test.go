@@ -48,6 +48,13 @@ func wantRetained(t *testing.T, dir string, want map[string]string) {
 	wantText(t, got["export/schema-1.tar.gz"], "Post_permissions.json", "Diary_permissions.json")
 }
 
+func confirmShown(t *testing.T, dir string) error {
+	t.Helper()
+	_, lost, err := History(dir)
+	must(t, err)
+	return Confirm(dir, lost)
+}
+
 func dropOldest(c *cloud, by int) {
 	for class, all := range c.classes {
 		c.classes[class] = all[min(by, len(all)):]
@@ -99,7 +106,7 @@ func TestEmptiedApp(t *testing.T) {
 			}
 			wantText(t, said.String(), "most of the app is gone", "leancloud confirm "+dir)
 			wantRetained(t, dir, want)
-			must(t, Confirm(dir))
+			must(t, confirmShown(t, dir))
 			if retained(t, dir) != nil || mustFetch(t, o).Loss != nil {
 				t.Error("the loss outlasts its confirmation")
 			}
@@ -139,6 +146,32 @@ func TestLossOfAKilledFetch(t *testing.T) {
 		t.Fatal("it was not killed")
 	}
 	wantRetained(t, dir, want)
+	if confirmShown(t, dir) == nil {
+		t.Error("a loss that History did not show is confirmed")
+	}
+	wantRetained(t, dir, want)
+	if must(t, confirmShown(t, dir)); retained(t, dir) != nil {
+		t.Error("the loss outlasts its confirmation")
+	}
+}
+
+func TestConfirmationCoversNoLaterLoss(t *testing.T) {
+	c, dir := newCloud(t), t.TempDir()
+	posts, left := c.classes["Post"], []int{8, 2}
+	var seen *Loss
+	follow(t, options(c, dir), time.Minute, func(r *Round) bool {
+		if len(left) > 0 {
+			seen, c.classes["Post"], left = r.Manifest.Loss, posts[:left[0]], left[1:]
+			return true
+		}
+		if seen == nil || Confirm(dir, seen) == nil || retained(t, dir) == nil {
+			t.Errorf("confirming %+v covers %+v", seen, r.Manifest.Loss)
+		}
+		for range 2 {
+			must(t, confirmShown(t, dir))
+		}
+		return false
+	})
 }
 
 func TestLossWhileFollowing(t *testing.T) {
@@ -153,8 +186,8 @@ func TestLossWhileFollowing(t *testing.T) {
 		{func() { c.classes["Post"] = posts }, 0},
 		{func() { c.classes["Post"] = posts[:8:8] }, 12},
 		{func() { c.put("Post", object{}) }, 12},
-		{func() { must(t, Confirm(dir)); c.classes["Post"] = nil }, 9},
-		{func() { must(t, Confirm(dir)) }, 0},
+		{func() { must(t, confirmShown(t, dir)); c.classes["Post"] = nil }, 9},
+		{func() { must(t, confirmShown(t, dir)) }, 0},
 	}
 	follow(t, options(c, dir), time.Minute, func(r *Round) bool {
 		var lost int64
@@ -179,7 +212,7 @@ func TestExpiredConversationsAreRetained(t *testing.T) {
 	if m := mustFetch(t, options(c, dir)); m.Loss != nil || m.Expired != 7 {
 		t.Fatalf("%+v, and %d have expired", m.Loss, m.Expired)
 	}
-	must(t, Confirm(dir))
+	must(t, confirmShown(t, dir))
 	got := retained(t, dir)
 	for part, want := range map[string]int{conversationsPart: 7, messagesPart: 20, blockedPart: 58, threadsPart: 9, "classes/Post": 0} {
 		if n := strings.Count(got[part+".jsonl"], "\n"); n != want {
@@ -195,7 +228,7 @@ func TestAppWithoutRows(t *testing.T) {
 		if m := mustFetch(t, o); m.Parts[messagesPart].State != want || m.Emptied() != (want == Refused) {
 			t.Errorf("messages are %s, want %s", m.Parts[messagesPart].State, want)
 		}
-		must(t, Confirm(o.Dir))
+		must(t, confirmShown(t, o.Dir))
 	}
 	wantText(t, said.String(), "WARNING: the app has no objects")
 }

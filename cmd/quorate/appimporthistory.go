@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -26,7 +27,7 @@ func isFetched(path string) bool {
 // system's is often small, or in memory. That one serves only if dir is read-only.
 func newViewDir(dir string) (into string, remove func() error, err error) {
 	views := filepath.Join(dir, "earlier", "views")
-	_ = os.Mkdir(views, 0o700) // Open tells whether it exists
+	_ = os.MkdirAll(views, 0o700) // Open tells whether it exists
 	lock, err := os.Open(views)
 	if err == nil {
 		if syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil { // only killed imports have views
@@ -66,7 +67,10 @@ func importViews(ctx context.Context, o bring.Options, build func(dir, into stri
 		if built, failure := build(dir, into); failure != nil {
 			return nil, failure
 		} else if built {
-			o.Paths[i] = into
+			say := o.Say
+			o.Paths[i], o.Say = into, func(format string, args ...any) {
+				say("%s", strings.ReplaceAll(fmt.Sprintf(format, args...), into, dir))
+			}
 		}
 	}
 	if slices.Equal(o.Paths, named) {
@@ -142,7 +146,9 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 	dirs := slices.DeleteFunc(slices.Clone(o.Paths), func(path string) bool { return !isFetched(path) })
 	var failure error
+	seen := map[string]*leancloud.Loss{} // before the import, during which follow may find more
 	for i := 0; i < len(dirs) && o.Mode != bring.Verify; i++ {
+		_, seen[dirs[i]], _ = leancloud.History(dirs[i]) // without it, no loss is confirmed
 		failure = errors.Join(failure, importRetained(ctx, o, dirs[i]))
 	}
 	o.AddOnly = o.AddOnly || failure != nil // a damaged history does not keep new rows out
@@ -151,9 +157,9 @@ func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 		return report, err
 	}
 	for _, dir := range dirs {
-		if _, lost, _ := leancloud.History(dir); lost != nil && lost.Emptied {
-			o.Say(`%s still keeps the lost rows for other clusters, until you run "quorate leancloud confirm %[1]s".`, dir)
-		} else if err := leancloud.Confirm(dir); err != nil {
+		if lost := seen[dir]; lost != nil && lost.Emptied {
+			o.Say(`%s still keeps the lost rows for other clusters, and further losses in their classes wait, until you run "quorate leancloud confirm %[1]s".`, dir)
+		} else if err := leancloud.Confirm(dir, lost); err != nil {
 			o.Say("The confirmation is not recorded in %s: %v", dir, err)
 		}
 	}

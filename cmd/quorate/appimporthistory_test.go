@@ -38,4 +38,7 @@ func TestImportWithoutTempDir(t *testing.T) {
 	if _, err := importLatest(t.Context(), o); err != nil {
 		t.Errorf("without a history: %v", err)
 	}
+	if _, err := importAsOf(t.Context(), o, "2030-01-01T00:00:00Z"); err != nil {
+		t.Errorf("--as-of without a history: %v", err)
+	}
 }

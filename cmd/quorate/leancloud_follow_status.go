@@ -105,7 +105,7 @@ func (s *followStatus) text(importCommand string) string {
 	add(len(s.Unproven) > 0, "Deletions are not imported from %s. For the reasons, run: %s --dry-run", strings.Join(s.Unproven, ", "), importCommand)
 	add(s.WaitingAccounts > 0, "%s", waitingAccounts(s.WaitingAccounts))
 	add(s.Rejected > 0, "%s not imported. For the reasons, run: %s", plural.Of(s.Rejected, "line or file was", "lines or files were"), importCommand)
-	add(s.Emptied, "LeanCloud looks emptied or anonymised. To keep the data here, confirm nothing, and stop this command or run it with --add-only.")
+	add(s.Emptied, "LeanCloud looks emptied or anonymised. To keep the data here, confirm nothing, and follow it only with --add-only.")
 	add(s.Unconfirmed > 0, "%s for confirmation. Check with --dry-run. Only if this loss is intended, run: %s --confirm-deletions=%d",
 		plural.Of(s.Unconfirmed, "overwrite or deletion waits", "overwrites and deletions wait"), importCommand, s.Unconfirmed)
 	add(len(s.Lockouts) > 0, "New rules would lock clients out, and wait (%s). To accept them, run: %s --confirm-rules", strings.Join(s.Lockouts, "; "), importCommand)

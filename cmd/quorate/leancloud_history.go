@@ -94,7 +94,7 @@ func (c *leancloudConfirmCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	if err := leancloud.Confirm(c.Dir); err != nil {
+	if err := leancloud.Confirm(c.Dir, lost); err != nil {
 		return err
 	}
 	if lost == nil {

@@ -111,7 +111,7 @@ func (r *run) fetched(s *opened) {
 			continue
 		}
 		if m.State == leancloud.Partial || m.State == leancloud.Refused {
-			r.Say("%s is not complete in %s: fetch the rest, and import it again (%s)", name, s.Path, cmp.Or(m.Note, "the fetch was interrupted"))
+			r.Say("%s is not complete in %s: fetch the rest, and import it again (%s)", name, s.Path, cmp.Or(m.Note, "the fetch is still running, or was interrupted"))
 		}
 		if p := r.report.Parts[s.name(name+".jsonl")]; p != nil && (p.State == NotYet || p.State == Beside) {
 			p.Lines = m.Lines
