@@ -170,7 +170,7 @@ func (h *head) version() byte {
 		return headVersion
 	case len(h.journal) > 0:
 		return 5
-	case h.listChanges != 0:
+	case h.listChanges != 0 || h.listedSince != 0:
 		return 4
 	case len(h.gaps) > 0:
 		return 3

@@ -327,20 +327,50 @@ func FuzzForms(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, which uint8, b []byte) {
 		all := forms()
-		form := all[int(which)%len(all)]
-		got, err := form.decode(b)
-		if err != nil {
-			return
-		}
-		again := form.encode(got)
-		back, err := form.decode(again)
-		if err != nil {
-			t.Fatalf("%s: decoded %x to %+v, which encodes to %x: %v", form.name, b, got, again, err)
-		}
-		if diff := cmp.Diff(got, back, unexported(), cmpopts.EquateEmpty()); diff != "" {
-			t.Fatalf("%s (-first +second):\n%s", form.name, diff)
-		}
+		checkForm(t, all[int(which)%len(all)], b)
 	})
+}
+
+// TestFormVersionCoversEveryField is TestRowVersionCoversEveryField for the handwritten codecs. Their layouts are
+// unknown here, so it tries each version and length with one byte set, and each sample with one byte cleared.
+func TestFormVersionCoversEveryField(t *testing.T) {
+	const versions, longest = 8, 32
+	for _, form := range forms() {
+		encoded := form.encode(form.value)
+		if !checkForm(t, form, encoded) {
+			t.Errorf("%s does not decode", form.name)
+		}
+		for i := range encoded {
+			checkForm(t, form, slices.Concat(encoded[:i], []byte{0}, encoded[i+1:]))
+		}
+		for version := range byte(versions) {
+			for size := range longest {
+				for i := 1; i < size; i++ {
+					b := make([]byte, size)
+					b[0], b[i] = version+1, 1
+					checkForm(t, form, b)
+				}
+			}
+		}
+	}
+}
+
+// checkForm reports whether b decodes. If so, encoding must not change the value.
+func checkForm(t *testing.T, form sample, b []byte) bool {
+	t.Helper()
+	got, err := form.decode(b)
+	if err != nil {
+		return false
+	}
+	again := form.encode(got)
+	back, err := form.decode(again)
+	if err != nil {
+		t.Fatalf("%s: decoded %x to %+v, which encodes to %x: %v", form.name, b, got, again, err)
+	}
+	if diff := cmp.Diff(got, back, unexported(), cmpopts.EquateEmpty()); diff != "" {
+		t.Fatalf("%s (-first +second):\n%s", form.name, diff)
+	}
+	return true
 }
 
 // FuzzDecodeCommand decodes arbitrary bytes as a whole command.
