@@ -9,7 +9,9 @@ import {
   type Conversation,
 } from "@quorate/client";
 import type { Page } from "playwright-core";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { CallManager } from "../../react/src/hooks/calls/call-manager.js";
+import { PendingWrites } from "../../react/src/hooks/pending-writes.js";
 import { hasChromium } from "../lib/browser.js";
 import type { View } from "./app.js";
 import { onScreen, photograph, shows, violations } from "./page.js";
@@ -178,6 +180,7 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     await button(page, "Call back").click();
     const back = await bob.call("getCall", await ringing(bob.client));
     expect(back).toMatchObject({ video: true, caller: ann.client.user });
+    await status(page).toEqual(["Ringing…"]);
     // Another user's page replaces this one, which hangs up.
     await stage.show(bob, { calls: false });
     await answers(bob, back.id).toEqual(["CANCELLED"]);
@@ -186,6 +189,43 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     await onScreen(page).toContain("Are you there?");
     expect(await ring(page).count()).toBe(0);
   });
+
+  test.each(["startCall", "getCall"])(
+    "a session that closes before the answer to %s stops the ring",
+    async (request) => {
+      const [ann, bob] = await pair();
+      const { client } = ann;
+      const writes = new PendingWrites();
+      const report = vi.fn();
+      const calls = new CallManager({
+        client,
+        user: client.user,
+        writes,
+        report,
+      });
+      let release: (() => void) | undefined;
+      const call = ann.call.bind(ann);
+      vi.spyOn(client, "conversation").mockReturnValue(ann);
+      vi.spyOn(ann, "call").mockImplementation(async (...args) => {
+        const answer = await call(...args);
+        if (args[0] === request)
+          await new Promise<void>((go) => (release = go));
+        return answer;
+      });
+      calls.actions.start(ann.id);
+      await expect.poll(() => release).toBeDefined();
+      const { callId } = await ringing(bob.client);
+      calls.close();
+      vi.useFakeTimers(); // so that a slow machine does not use up the grace period
+      const closed = writes.thenClose(client);
+      vi.useRealTimers();
+      setImmediate(release!);
+      await closed;
+      const { invitees } = await bob.call("getCall", { callId });
+      expect(invitees).toMatchObject([{ state: CallState.CANCELLED }]);
+      expect(report).not.toHaveBeenCalled();
+    },
+  );
 
   test("a hidden tab plays a tone, flashes its title and notifies, and typing does not answer", async () => {
     const [ann, bob] = await pair();

@@ -19,7 +19,7 @@ export class PendingWrites {
     client.on("disconnected", close); // a reconnect could use the next user's token
     const timer = setTimeout(close, graceMillis);
     await Promise.resolve(); // React cleans up the provider before its children, which add writes
-    await Promise.all(this.#all);
+    while (this.#all.size > 0) await Promise.all(this.#all); // a write may add another
     clearTimeout(timer);
     close();
   }

@@ -138,7 +138,7 @@ export class ActiveCall extends Cell<CurrentCall> {
 
   /** It subscribes first, so that no signal is missed. */
   async #enter(enter: (chat: Conversation) => Promise<string>): Promise<void> {
-    const { client, user } = this.source;
+    const { client, writes } = this.source;
     const { signal } = this.#over;
     await new Promise<void>((resolve) => {
       followLog(
@@ -156,6 +156,13 @@ export class ActiveCall extends Cell<CurrentCall> {
       );
     });
     if (signal.aborted) return;
+    // If the session closes meanwhile, the client must stay open to leave the call again.
+    writes.add(this.#join(enter).catch((error) => this.#fail(error)));
+  }
+
+  async #join(enter: (chat: Conversation) => Promise<string>): Promise<void> {
+    const { user } = this.source;
+    const { signal } = this.#over;
     const callId = await enter(this.#chat);
     if (!signal.aborted) this.set({ ...this.get(), id: callId });
     const call = await this.#chat.call("getCall", { callId });
