@@ -86,7 +86,7 @@ func TestSignInStorm(t *testing.T) {
 			storm.Go(func() { keepSigningIn(t, n) })
 			time.Sleep(time.Microsecond) // so no two timers are due at once
 		}
-		time.Sleep(10 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond) // until the storm is queued: the sign-ins of one wave have no order
 		began := time.Now()
 		storm.Go(func() {
 			ann, err := c.tryDial("ann", n, nil)
