@@ -1,16 +1,13 @@
 # "make run" starts a cluster on this machine; "make test" runs the main test suites, and with
-# FULL=1 all checks. Everything else is a part of these two.
+# FULL=1 what CI runs; "make release-check" runs the long and the random checks.
 
 GO       ?= go
 BIN      := bin
 TOOLS    := $(CURDIR)/$(BIN)/tools
 
-# Sizes of a part that runs alone or in "FULL=1 make test".
-FUZZTIME ?= 1s
-SEEDS    ?= 101-120
-FUZZED   ?= 1
-MUTATED  ?= 1
-RACED    ?= all
+# How long each fuzz target runs, and which seeds are simulated.
+FUZZTIME ?= 5s
+SEEDS    ?= 101-110
 
 # Throwaway builds need no debug information.
 BRIEF := -gcflags=all=-dwarf=false
@@ -23,10 +20,10 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test format vet lint api unit integration race e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build test release-check format vet lint api packages unit integration race race-all e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
-	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes a minute or two"
+	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes up to seven minutes on two cores"
 	$(GO) build -buildvcs=auto -o $(BIN)/quorate ./cmd/quorate
 
 run: build
@@ -39,6 +36,10 @@ dist:
 # Prints what it needs and what it skips first, and what failed last.
 test:
 	@MAKE="$(MAKE)" .ci/test
+
+# The checks that are too long for CI, or whose input is random. Run them before a release, and after a change to the core.
+release-check:
+	$(MAKE) -j1 --keep-going mutants fuzz sim race-all SEEDS=101-150
 
 # Each tool is installed once.
 $(TOOLS)/golangci-lint:
@@ -66,44 +67,45 @@ RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 
-# The Go tests without the race detector, the large inputs and the clusters of ./node, to run while you work.
+GOTEST := $(GO) test -vet=off $(FAST) -timeout=30m
+
+# Every Go package, with whole clusters in virtual time and the seed corpora of the fuzz targets.
+packages:
+	$(GOTEST) ./...
+
+# The quick part of those, to run while you work. A slow test skips itself under -short.
 unit:
-	$(GO) test -vet=off $(FAST) -short -timeout=30m -skip='^Test($(sizes))$$' ./...
+	$(GOTEST) -short ./...
 
 # Whole clusters in one process, in virtual time.
 integration:
-	$(GO) test -vet=off $(FAST) -timeout=30m -skip='^Test($(sizes))$$' ./node
+	$(GOTEST) ./node
 
-# All tests. The race detector makes them several times as slow, so it runs only in the packages of RACED.
-# "all" means those that start goroutines. A number N means every Nth of those, and every Nth test of ./node, rotating with each commit.
-# The state machine is single-threaded, except in two tests that read while it applies.
-own      := ':!bench/compare' ':!internal/apicheck' # leaves out the separate modules
-tested   = $(shell git ls-files '*_test.go' $(own) | xargs -n1 dirname | sort -u | sed 's|^|./|')
-parallel = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' $(own) ':!shard/state' \
+# The race detector makes tests several times as slow. It runs on the packages that a message or an event
+# passes through, and on the whole clusters of a few files. RACED=./client chooses other packages.
+race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel ./transport/... \
+  $(addprefix ./node/,door hooks lean/leanmessage offline push route session tail telling) \
+  $(addprefix ./node/internal/,admission cursors fairqueue fanout presence sessions)
+race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults cluster edge_role leansession life reconnect)
+RACE := GORACE=atexit_sleep_ms=0 $(GOTEST) -race $(BRIEF) -timeout=90m
+race:
+ifdef RACED
+	$(RACE) $(patsubst all,$(concurrent),$(RACED))
+else
+	$(RACE) $(race_packages)
+	tests=$$(sed -nE 's/^func (Test[^(]+).*/\1/p' $(race_clusters)) && $(RACE) -run="^($$(echo $$tests | tr ' ' '|'))\$$" ./node
+endif
+
+# The same in every package that starts goroutines. The state machine is single-threaded, except in two tests.
+concurrent = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' ':!bench/compare' ':!internal/apicheck' ':!shard/state' \
   ':(exclude,glob)e2e/*' ':!e2e/nemesis' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
-stride   = $(shell echo '$(RACED)' | grep -x '[1-9][0-9]*')
-sample   = $(shell printf '%s\n' $(1) | awk -v turn=$$(git rev-list --count HEAD) '(NR + turn) % $(stride) == 0')
-raced    = $(if $(stride),$(sort ./node $(call sample,$(parallel))),$(if $(filter all,$(RACED)),$(parallel),$(RACED)))
-node_tests = $(shell git grep -hoE '^func Test[A-Za-z0-9_]+' -- ':(glob)node/*_test.go' | cut -c 10-)
-unsampled  = $(if $(stride),$(shell printf '|%s' $(filter-out $(call sample,$(node_tests)),$(node_tests))))
-# These tests run without the race detector, where they take minutes. They go through every route, role or rule one
-# request at a time, or through large inputs. Other tests race the same code.
-matrices := Rules|Notifications|ChatAccess|ErasureLeavesNoMarker|LM105_Rights|PublicKeyAccess|(Permissions|ColumnRules|Hidden|Defaults)OnEveryPath|EveryOperationHasItsRateLimit|OldNames
-sizes    := (Large|Largest|Many)Objects|(Object|Batch)Sizes|ObjectsOutlastNodes|Indexed(EqualsScan|Cost)|FindsTheSame|Memory(OfWholeThumbnail|Estimate)|ScaleEqualsBiLinear|BacklogBeyondTheMirror|KeyFilterGrows|MemoryChangesNoRead
-unraced  = Test($(matrices)|$(sizes)$(unsampled))
-with_unraced = $(filter $(raced),$(shell git grep -lE '^func $(unraced)\b' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'))
-# Otherwise each test process sleeps for a second when it exits.
-race: export GORACE := atexit_sleep_ms=0
-race: # vet is in lint
-	$(GO) build $(FAST) -race $(BRIEF) ./transport $(filter ./shard,$(raced))
-	$(GO) test -vet=off $(FAST) -race $(BRIEF) -timeout=60m -skip='^$(unraced)$$' $(raced)
-	$(if $(with_unraced),$(GO) test -vet=off $(FAST) -timeout=30m -run='^$(unraced)$$' $(with_unraced))
-	$(if $(filter ./shard,$(raced)),$(GO) test -vet=off -race $(BRIEF) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state)
-	$(GO) test -vet=off $(FAST) -timeout=30m $(filter-out $(raced),$(tested))
+race-all:
+	$(RACE) $(concurrent)
+	$(RACE) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
 
-# Real processes on loopback. SKIP is a regular expression of tests to leave out.
+# Real processes on loopback. SHORT=1 leaves out the slow tests.
 e2e: build
-	$(GO) test -vet=off $(FAST) -count=1 -skip='$(SKIP)' -tags=e2e -parallel=3 -timeout=30m ./e2e
+	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 ./e2e
 
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build
@@ -306,13 +308,13 @@ nemesis: build
 	$(GO) build -o $(BIN)/nemesis ./e2e/nemesis
 	$(BIN)/nemesis -binary $(BIN)/quorate $(ARGS)
 
-# Plants bugs, one at a time, and fails if one is not found. It takes every MUTATED-th, rotating with each commit.
+# Plants bugs, one at a time, and fails if one is not found.
 mutants:
-	$(GO) run ./e2e/sim/mutants --each $(MUTATED) --turn $$(git rev-list --count HEAD)
+	$(GO) run ./e2e/sim/mutants
 
-# Runs the fuzz targets of every FUZZED-th package briefly; FUZZTIME=10m runs them longer.
+# Runs every fuzz target briefly; FUZZTIME=10m runs them longer.
 fuzz:
-	@GO="$(GO)" FUZZED=$(FUZZED) FUZZTIME=$(FUZZTIME) .ci/fuzz
+	@GO="$(GO)" FUZZTIME=$(FUZZTIME) .ci/fuzz
 
 # Runs each benchmark once, so that it keeps working. The figures are not checked.
 timed := git grep -l '^func Benchmark' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'

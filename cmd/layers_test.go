@@ -59,6 +59,7 @@ var layers = map[string]int{
 	"internal/netprefix":              0,
 	"internal/operatorkey":            1,
 	"internal/release":                1,
+	"internal/testsize":               0,
 	"internal/throttle":               1,
 	"internal/tracing":                6,
 	"internal/tracing/otlp":           7,

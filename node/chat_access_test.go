@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/api"
 	"github.com/quorate/quorate/wire"
 )
@@ -134,6 +135,7 @@ var accessRows = [][2]string{
 
 // TestChatAccess writes a table of docs/access.md. The answers say what of ann's is in them.
 func TestChatAccess(t *testing.T) {
+	testsize.SkipRace(t)
 	play(t, func(s *stage) {
 		var other AppInfo
 		s.ok(json.Unmarshal(s.web(s.nodes[0], http.MethodPost, "/v1/apps", `{"name":"other"}`, testMaster).Body.Bytes(), &other))

@@ -17,6 +17,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/sstable"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -65,6 +66,7 @@ type markerRun struct {
 // TestErasureLeavesNoMarker writes a marker through every feature, lets others copy it, lets
 // things happen to it, erases the user, and searches all rows, files and responses.
 func TestErasureLeavesNoMarker(t *testing.T) {
+	testsize.SkipRace(t)
 	play(t, func(s *stage) {
 		s.phones()
 		r := &markerRun{stage: s}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/document"
 )
@@ -12,6 +13,7 @@ import (
 // TestLargeObjects: a page of the largest objects is complete and in order, though no answer of a
 // shard has room for its part.
 func TestLargeObjects(t *testing.T) {
+	testsize.Large(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		const objects = 60
 		text := strconv.Quote(strings.Repeat("x", 120<<10))

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -66,6 +67,7 @@ func (all *ruleScenes) checkRate(r ruleRequest) {
 
 // TestEveryOperationHasItsRateLimit checks the column Rate of the table of operations in each protocol.
 func TestEveryOperationHasItsRateLimit(t *testing.T) {
+	testsize.SkipRace(t)
 	onOneNode(t, nil, func(all *ruleScenes) {
 		check := func(newConversations bool) {
 			for _, r := range ruleRequests(all.t) {

@@ -20,6 +20,7 @@ import (
 	"google.golang.org/protobuf/reflect/protorange"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/push/service/servicetest"
 	"github.com/quorate/quorate/wire/pb"
@@ -31,6 +32,7 @@ import (
 // NOTIFY_CASES is a regular expression that selects cases by "kind / place / state". A failing case then prints its
 // requests. FULL=1 selects all.
 func TestNotifications(t *testing.T) {
+	testsize.SkipRace(t)
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		run := &notifyRun{used: map[string]bool{}, failures: map[string][]*notifyCase{}}
 		run.phones = &notifyPhones{apple: c.phones(), byToken: map[string][]servicetest.Push{}}

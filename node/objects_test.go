@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -117,6 +118,7 @@ func TestUniqueValues(t *testing.T) {
 // TestObjectsOutlastNodes saves objects while nodes lose their power, one after another:
 // what was acknowledged is there, once, and no two have one name.
 func TestObjectsOutlastNodes(t *testing.T) {
+	testsize.Large(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		by := data.Asker{Node: true}
 		var mu sync.Mutex

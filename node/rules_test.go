@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/shard/state"
@@ -287,6 +288,7 @@ func (all *ruleScenes) check(c *callerState, requests []ruleRequest) {
 // state, in each protocol. Of the requests that succeed for an ordinary caller, exactly those must
 // fail that the row's StoppedBy names, and they must leave no effect.
 func TestRules(t *testing.T) {
+	testsize.SkipRace(t)
 	onOneNode(t, nil, func(all *ruleScenes) {
 		requests := ruleRequests(all.t)
 		possible, tested, cells := map[string][]ruleRequest{}, map[string]bool{}, 0

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/intake"
@@ -70,6 +71,7 @@ func pointersTo(class string, objects []teaObject) string {
 
 // TestManyObjects saves, relates, fetches and removes the stated numbers of objects within the default limits.
 func TestManyObjects(t *testing.T) {
+	testsize.Large(t)
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		const members, some = 10_000, 3000
 		made := batched[teaObject](c, members, func(i int) string {
@@ -124,6 +126,7 @@ func (c *testCluster) testRelation(made []teaObject) {
 
 // TestLargestObjects follows objects of 1 MiB through an import, a scan, a restart and a backup.
 func TestLargestObjects(t *testing.T) {
+	testsize.Large(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		const objects = 10
 		text := strings.Repeat("x", 1<<20-len(`text""`))

@@ -6,11 +6,14 @@ import (
 	"testing"
 
 	"github.com/alecthomas/kong"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // TestOldNames checks that each renamed command and flag parses to the same values under both
 // names, and that help shows the usual name and mentions the old one.
 func TestOldNames(t *testing.T) {
+	testsize.SkipRace(t)
 	parse := func(line string) (c cli, selected string) {
 		t.Helper()
 		parser, err := newParser(&c, kong.Bind(&env{stderr: t.Output()}))

@@ -16,6 +16,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/node/lean/where"
@@ -241,6 +242,7 @@ func after(tb testing.TB, q Objects, o *Object) Objects {
 // TestIndexedEqualsScan: an index changes no answer, whatever is written, who asks and what for.
 // QUORATE_INDEX_SEEDS says how many seeds are tried.
 func TestIndexedEqualsScan(t *testing.T) {
+	testsize.Large(t)
 	seeds, _ := strconv.Atoi(os.Getenv("QUORATE_INDEX_SEEDS"))
 	for seed := range uint64(max(seeds, 1)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -383,7 +385,10 @@ func costCases(class string, n int) []costCase {
 
 // TestIndexedCost: a class ten times as large adds next to nothing to the counted work of a search.
 // [BenchmarkLargeClass] measures the time.
-func TestIndexedCost(t *testing.T) { virtual.Test(t, testIndexedCost) }
+func TestIndexedCost(t *testing.T) {
+	testsize.Large(t)
+	virtual.Test(t, testIndexedCost)
+}
 
 func testIndexedCost(t *testing.T) {
 	const small, large = 1300, 13_000

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/jsonop"
@@ -94,7 +95,10 @@ func testObjectsByColumns(t *testing.T) {
 
 // TestLargeObjects: the largest objects of a class are found in their order without all of them
 // being in the answer, or in memory.
-func TestLargeObjects(t *testing.T) { virtual.Test(t, testLargeObjects) }
+func TestLargeObjects(t *testing.T) {
+	testsize.Large(t)
+	virtual.Test(t, testLargeObjects)
+}
 
 func testLargeObjects(t *testing.T) {
 	w := newWorld(t)

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/lean/where"
 	"github.com/quorate/quorate/shard/kernel"
@@ -178,6 +179,7 @@ var searches = []struct{ where, sort string }{
 
 // TestFindsTheSame: what the index names is all that is there, after any changes.
 func TestFindsTheSame(t *testing.T) {
+	testsize.Large(t)
 	w := newWorld(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {

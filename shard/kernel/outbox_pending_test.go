@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -110,6 +111,7 @@ func TestLookIsNoNews(t *testing.T) {
 // TestBacklogBeyondTheMirror: every outbox row and timer is handed out once, whether it is mirrored,
 // found in the store, or both.
 func TestBacklogBeyondTheMirror(t *testing.T) {
+	testsize.Large(t)
 	const notes = 24_000
 	p := newPlay(t, allSlots(), Options{})
 	name := func(i int) string { return fmt.Sprint(strings.Repeat("n", 55), i) }

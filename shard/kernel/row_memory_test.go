@@ -13,6 +13,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -125,6 +126,7 @@ func (m rowModel) checkNextInTable(t *testing.T, v *View, from []byte) {
 // TestMemoryChangesNoRead compares apply and views, which stay open over later commits, with a model.
 // The shard is reloaded now and then, and the small filters are replaced many times.
 func TestMemoryChangesNoRead(t *testing.T) {
+	testsize.Large(t)
 	for _, c := range []struct {
 		subjects    int
 		filterBytes int64
@@ -254,6 +256,7 @@ func TestViewSeesOneCommit(t *testing.T) {
 // TestKeyFilterGrows: the filter keeps its keys while it grows to its limit, stays selective, and is
 // replaced only when it is overfull.
 func TestKeyFilterGrows(t *testing.T) {
+	testsize.Large(t)
 	const limit = 8 * firstFilterWords * 3
 	f, rng := NewKeyFilter(limit), rand.New(rand.NewPCG(1, 2))
 	first := rng.Uint64()

@@ -3,10 +3,13 @@ package bring
 import (
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // TestLargeObjects: a row is sent if its object may fit, and one of LeanCloud's largest size is named.
 func TestLargeObjects(t *testing.T) {
+	testsize.Large(t)
 	row := func(id, text string) string { return `{"text":"` + text + `","objectId":"` + id + "\"}\n" }
 	rows := row("plain", strings.Repeat("x", 1<<20-6)) + row("escaped", strings.Repeat(`\ud83c\udf75`, 1<<18-2)) + row("huge", strings.Repeat("x", 16<<20))
 	dir := write(t, map[string]string{"manifest.json": goodManifest, "classes/Post.jsonl": rows})

@@ -9,6 +9,8 @@ import (
 	"runtime"
 	"slices"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // allocated returns how many bytes f allocates, garbage included.
@@ -57,6 +59,7 @@ func variants(size image.Point) map[string][]byte {
 
 // TestMemoryEstimate checks that the estimate of decoding is an upper bound, and a close one.
 func TestMemoryEstimate(t *testing.T) {
+	testsize.Large(t)
 	const tables = 128 << 10 // a part of the fixed cost
 	for name, file := range variants(image.Pt(1201, 801)) {
 		picture, err := Measure(bytes.NewReader(file))
@@ -73,6 +76,7 @@ func TestMemoryEstimate(t *testing.T) {
 
 // TestMemoryOfWholeThumbnail adds the scaler, the rotation and the encoders.
 func TestMemoryOfWholeThumbnail(t *testing.T) {
+	testsize.Large(t)
 	noise := image.NewNRGBA(image.Rect(0, 0, 900, 700))
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix)
 	images := foreignImages(t)

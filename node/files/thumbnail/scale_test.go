@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"golang.org/x/image/draw"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 func encodePNG(t *testing.T, p image.Image) []byte {
@@ -22,6 +24,7 @@ func encodePNG(t *testing.T, p image.Image) []byte {
 
 // TestScaleEqualsBiLinear compares the scaler with that of golang.org/x/image.
 func TestScaleEqualsBiLinear(t *testing.T) {
+	testsize.Large(t)
 	for name, file := range foreignImages(t) {
 		large, _, _ := image.Decode(bytes.NewReader(file))
 		for _, query := range []string{"imageView/1/w/23/h/9", "imageView/2/w/4096", "imageMogr2/thumbnail/!93p", "imageMogr2/thumbnail/1x30!"} {

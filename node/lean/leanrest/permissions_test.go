@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/jsonop"
 )
@@ -193,6 +194,7 @@ func (w *ruleWorld) state(class string) string {
 
 // TestPermissionsOnEveryPath tries class × operation × path × kind of permission and caller.
 func TestPermissionsOnEveryPath(t *testing.T) {
+	testsize.SkipRace(t)
 	cases := []struct {
 		rule, caller string
 		allowed      bool
@@ -259,6 +261,7 @@ func (w *ruleWorld) tryPermission(y way, wrapping, rule, caller string, allowed 
 
 // TestHiddenOnEveryPath: no answer to a client has a hidden column, and the master key sees it.
 func TestHiddenOnEveryPath(t *testing.T) {
+	testsize.SkipRace(t)
 	w := newRuleWorld(t)
 	for _, y := range ways() {
 		if y.class == "_Conversation" || y.op == "delete" {
@@ -318,6 +321,7 @@ func TestHiddenInQueries(t *testing.T) {
 
 // TestColumnRulesOnEveryPath tries the rules for writing on every way that takes columns.
 func TestColumnRulesOnEveryPath(t *testing.T) {
+	testsize.SkipRace(t)
 	w := newRuleWorld(t)
 	for _, y := range ways() {
 		if y.class == "_Conversation" || y.class == "_File" || !strings.Contains(y.body, "MORE") {
@@ -357,6 +361,7 @@ func TestColumnRulesOnEveryPath(t *testing.T) {
 
 // TestDefaultsOnEveryPath: however an object is created, it gets the default ACL and the default values.
 func TestDefaultsOnEveryPath(t *testing.T) {
+	testsize.SkipRace(t)
 	w := newRuleWorld(t)
 	for _, y := range ways() {
 		if y.class == "_Conversation" || y.op != "create" {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -18,6 +19,7 @@ import (
 // outcomes into docs/access.md. Whatever the settings, the key never reads or changes what an ACL
 // or the native protocol protects.
 func TestPublicKeyAccess(t *testing.T) {
+	testsize.SkipRace(t)
 	open := map[string]string{"leanmessage.rest.open": "on", "users.search": "on", "push.clients": "on"}
 	rows := map[string][]string{} // the methods, by path and outcomes
 	for _, r := range routes() {

@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/people"
@@ -28,6 +29,7 @@ func numberedList(n int, format string) string {
 }
 
 func TestObjectSizes(t *testing.T) {
+	testsize.Large(t)
 	w := withShards(t)
 	text := func(bytes int) string { return `"text":"` + strings.Repeat("x", bytes-len(`text""`)) + `"` }
 	one := "/1.1/classes/Tea/" + w.object("Tea", `{`+text(1<<20)+`}`)
@@ -85,6 +87,7 @@ func TestColumnTypesDuringUpgrade(t *testing.T) {
 }
 
 func TestBatchSizes(t *testing.T) {
+	testsize.Large(t)
 	w := withShards(t)
 	padded := func(bytes int) string {
 		const start = `{"requests":[{"method":"GET","path":"/1.1/date"}]`
