@@ -66,6 +66,10 @@ func (d *door) listen(t testing.TB) {
 		t.Fatal(err)
 	}
 	server := httptest.NewUnstartedServer(d.edge.WebSocket())
+	if s, ok := t.(*simulation); ok {
+		_ = server.Listener.Close()
+		server.Listener = s.tcp
+	}
 	d.edge.GuardHTTP(server.Config)
 	server.Start()
 	t.Cleanup(server.Close)
@@ -79,8 +83,10 @@ func (d *door) listenQUIC(t testing.TB, addr string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	packets, err := net.ListenPacket("udp", addr)
-	if err != nil {
+	var packets net.PacketConn
+	if s, ok := t.(*simulation); ok {
+		packets = s.listenUDP()
+	} else if packets, err = net.ListenPacket("udp", addr); err != nil {
 		t.Fatal(err)
 	}
 	if err := d.edge.ListenQUIC(packets, ServerTLS(func() *KeyPair { return cert }), d.node, "n1"); err != nil {
@@ -95,6 +101,9 @@ func (d *door) dialer(t testing.TB) *QUICDialer {
 	dialer, err := NewQUICDialer(ClientTLS(d.ca.Pool()))
 	if err != nil {
 		t.Fatal(err)
+	}
+	if s, ok := t.(*simulation); ok {
+		s.adopt(dialer)
 	}
 	t.Cleanup(func() { _ = dialer.Close() })
 	return dialer
@@ -112,6 +121,9 @@ func (d *door) dialQUIC(t testing.TB) Conn {
 
 func (d *door) dialWS(t testing.TB) Conn {
 	t.Helper()
+	if s, ok := t.(*simulation); ok {
+		return s.dialWS()
+	}
 	conn, err := DialWebSocket(t.Context(), d.http, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -217,27 +229,30 @@ func TestStrangersBudget(t *testing.T) {
 // whatever deadline is set meanwhile; who does is not bounded by it.
 func TestSignInIsLate(t *testing.T) {
 	forEachDial(t, func(t *testing.T, dial func(*door, testing.TB) Conn) {
-		d := openDoor(t, EdgeOptions{SignInTimeout: 4 * time.Second})
-		late := dial(d, t)
-		begin := time.Now()
-		mustWrite(t, late, "hello")
-		lateServer := <-d.conns
-		wantFrame(t, lateServer, "hello")
-		timely := dial(d, t) // only now: two that wait are served in any order
-		mustWrite(t, timely, "hello")
-		timelyServer := <-d.conns
-		timelyServer.SignedIn()
-		wantFrame(t, timelyServer, "hello")
+		simulate(t, func(t testing.TB) {
+			d := openDoor(t, EdgeOptions{SignInTimeout: 4 * time.Second})
+			late := dial(d, t)
+			begin := time.Now()
+			mustWrite(t, late, "hello")
+			lateServer := <-d.conns
+			wantFrame(t, lateServer, "hello")
+			timely := dial(d, t) // only now: two that wait are served in any order
+			mustWrite(t, timely, "hello")
+			timelyServer := <-d.conns
+			timelyServer.SignedIn()
+			wantFrame(t, timelyServer, "hello")
 
-		_ = lateServer.SetReadDeadline(time.Now().Add(time.Hour))
-		if got := CodeFor(second(lateServer.ReadFrame())); got != CloseTimeout {
-			t.Errorf("the late one ends with %v, want a timeout", got)
-		}
-		if took := time.Since(begin); took > 10*time.Second {
-			t.Errorf("the late one ended after %v", took)
-		}
-		mustWrite(t, timely, "later")
-		wantFrame(t, timelyServer, "later")
+			_ = lateServer.SetReadDeadline(time.Now().Add(time.Hour))
+			if got := CodeFor(second(lateServer.ReadFrame())); got != CloseTimeout {
+				t.Errorf("the late one ends with %v, want a timeout", got)
+			}
+			if took := time.Since(begin); took.Round(time.Second) != 4*time.Second {
+				t.Errorf("the late one ended after %v", took)
+			}
+			time.Sleep(time.Second) // past the limit of the second one too
+			mustWrite(t, timely, "later")
+			wantFrame(t, timelyServer, "later")
+		})
 	})
 }
 

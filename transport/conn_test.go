@@ -113,20 +113,37 @@ func second(_ []byte, err error) error { return err }
 // TestCloseWakesReader: a read that waits ends when its own side closes, even
 // if the other side does not answer.
 func TestCloseWakesReader(t *testing.T) {
-	forEachPair(t, func(t *testing.T, a, _ Conn) {
-		read := make(chan error, 1)
-		go func() { read <- second(a.ReadFrame()) }()
-		begin := time.Now()
-		if err := a.Close(CloseNormal, ""); err != nil {
-			t.Errorf("close: %v", err)
+	forEachPair(t, func(t *testing.T, a, _ Conn) { closeWhileReading(t, a) })
+}
+
+// TestCloseIsBounded: an unanswered Close, and the read that it ends, take at most CloseLinger.
+func TestCloseIsBounded(t *testing.T) {
+	for name, pair := range pairs {
+		for i, side := range []string{"dialed", "accepted"} {
+			t.Run(name+" "+side, func(t *testing.T) {
+				simulate(t, func(t testing.TB) {
+					a, b := pair(t)
+					begin := time.Now()
+					closeWhileReading(t, []Conn{a, b}[i])
+					if took := time.Since(begin); took > CloseLinger {
+						t.Errorf("it took %v", took)
+					}
+				})
+			})
 		}
-		if err := <-read; !errors.Is(err, ErrClosed) {
-			t.Errorf("read returned %v, want ErrClosed", err)
-		}
-		if took := time.Since(begin); took > 2*CloseLinger {
-			t.Errorf("it took %v", took)
-		}
-	})
+	}
+}
+
+func closeWhileReading(t testing.TB, c Conn) {
+	t.Helper()
+	read := make(chan error, 1)
+	go func() { read <- second(c.ReadFrame()) }()
+	if err := c.Close(CloseNormal, ""); err != nil {
+		t.Errorf("close: %v", err)
+	}
+	if err := <-read; !errors.Is(err, ErrClosed) {
+		t.Errorf("read returned %v, want ErrClosed", err)
+	}
 }
 
 func TestReadDeadline(t *testing.T) {

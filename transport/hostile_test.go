@@ -105,7 +105,7 @@ func dialRawQUIC(t testing.TB, d *door, protocol string) (*quic.Conn, error) {
 // wrong, as a node does; ends gets the errors.
 func readingDoor(t testing.TB) (*door, chan error) {
 	ends := make(chan error, 100)
-	return serveDoor(t, EdgeOptions{SignInTimeout: 2 * time.Second}, func(c ClientConn) {
+	return serveDoor(t, EdgeOptions{}, func(c ClientConn) {
 		for {
 			if _, err := c.ReadFrame(); err != nil {
 				ends <- err
@@ -271,7 +271,7 @@ func TestPingFlood(t *testing.T) {
 	pongs := 0
 	raw.SetPongHandler(func(string) error { pongs++; return nil })
 	for range 1000 {
-		if err := raw.WriteControl(websocket.PingMessage, []byte("p"), time.Now().Add(time.Second)); err != nil {
+		if err := raw.WriteControl(websocket.PingMessage, []byte("p"), time.Time{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -337,25 +337,29 @@ func TestQUICRefuses(t *testing.T) {
 
 // TestQUICWithoutStream: who connects and says nothing is sent away.
 func TestQUICWithoutStream(t *testing.T) {
-	d := openDoor(t, EdgeOptions{SignInTimeout: time.Second})
-	raw := rawQUIC(t, d, Protocol)
-	<-raw.Context().Done()
-	closed, ok := errors.AsType[*quic.ApplicationError](context.Cause(raw.Context()))
-	if !ok || CloseCode(closed.ErrorCode) != CloseTimeout {
-		t.Errorf("ended with %v, want timeout", context.Cause(raw.Context()))
-	}
+	simulate(t, func(t testing.TB) {
+		d := openDoor(t, EdgeOptions{SignInTimeout: time.Second})
+		raw := d.dialQUIC(t).(*quicConn).raw // the server learns of a stream only with its first byte
+		<-raw.Context().Done()
+		closed, ok := errors.AsType[*quic.ApplicationError](context.Cause(raw.Context()))
+		if !ok || CloseCode(closed.ErrorCode) != CloseTimeout {
+			t.Errorf("ended with %v, want timeout", context.Cause(raw.Context()))
+		}
+	})
 }
 
 // TestQUICRetry: above the rate, clients must prove their address, and do.
 func TestQUICRetry(t *testing.T) {
-	d := openDoor(t, EdgeOptions{HandshakeRate: 1})
-	for range 3 {
-		mustWrite(t, d.dialQUIC(t), "hello")
-		wantFrame(t, <-d.conns, "hello")
-	}
-	if m := d.edge.Metrics(); m.Retries == 0 {
-		t.Error("three handshakes at a rate of 1 a second, and no address was to be proved")
-	}
+	simulate(t, func(t testing.TB) {
+		d := openDoor(t, EdgeOptions{HandshakeRate: 1})
+		for range 3 {
+			mustWrite(t, d.dialQUIC(t), "hello")
+			wantFrame(t, <-d.conns, "hello")
+		}
+		if m := d.edge.Metrics(); m.Retries == 0 {
+			t.Error("three handshakes at a rate of 1 a second, and no address was to be proved")
+		}
+	})
 }
 
 // TestQUICSmallWindows: a stranger can not make a node hold more than the first

@@ -296,7 +296,7 @@ func TestPongsDoNotBreakIntoALargeWrite(t *testing.T) {
 		return nil
 	})
 	<-begun
-	if err := conn.WriteControl(websocket.PingMessage, []byte("there?"), time.Now().Add(time.Second)); err != nil {
+	if err := conn.WriteControl(websocket.PingMessage, []byte("there?"), time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	for i := range 4 {

@@ -58,6 +58,9 @@ func listenNodes(t testing.TB, c *Credentials) NodeListener {
 func nodePair(t testing.TB) (dialed, accepted Conn) {
 	t.Helper()
 	ca := newTestCA(t, "c1")
+	if s, ok := t.(*simulation); ok {
+		return s.nodePair(ca)
+	}
 	l := listenNodes(t, credentialsOf(t, ca, "n2"))
 	dialed, err := NewNodeDialer(credentialsOf(t, ca, "n1")).Dial(t.Context(), "n2", l.Addr())
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -23,6 +24,7 @@ import (
 type pipes struct {
 	ready chan net.Conn
 	done  chan struct{}
+	once  sync.Once
 }
 
 func (l *pipes) Accept() (net.Conn, error) {
@@ -34,7 +36,7 @@ func (l *pipes) Accept() (net.Conn, error) {
 	}
 }
 
-func (l *pipes) Close() error   { close(l.done); return nil }
+func (l *pipes) Close() error   { l.once.Do(func() { close(l.done) }); return nil }
 func (l *pipes) Addr() net.Addr { return &net.TCPAddr{} }
 
 // TestStalledHTTP: neither who stops in the middle of a body nor who does not
