@@ -28,84 +28,86 @@ func openBolt(t *testing.T, dir string) *Bolt {
 // TestRestartFromBolt stops a node and starts it on the same directory, in
 // real time: once with its snapshot, once with the log alone.
 func TestRestartFromBolt(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "meta")
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
-	defer cancel()
+	virtual.Test(t, func(t *testing.T) {
+		dir := filepath.Join(t.TempDir(), "meta")
+		ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+		defer cancel()
 
-	live := func(run func(*Meta)) {
+		live := func(run func(*Meta)) {
+			disk := openBolt(t, dir)
+			_, net := raft.NewInmemTransport("n1")
+			meta, err := Open("n1", disk.Stores(), Links{Raft: net}, testBootstrap(1), Options{SnapshotDelay: time.Hour})
+			if err != nil {
+				t.Fatal(err)
+			}
+			run(meta)
+			if err := errors.Join(meta.Close(), disk.Close()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		propose := func(m *Meta, c Command) {
+			t.Helper()
+			res, err := m.Propose(ctx, c)
+			if err != nil || res.Err() != nil {
+				t.Fatal(err, res.Err())
+			}
+		}
+
+		live(func(m *Meta) {
+			if err := m.WaitReady(ctx); err != nil {
+				t.Fatal(err)
+			}
+			propose(m, setting("a", "1"))
+			if err := m.raft.Snapshot().Error(); err != nil {
+				t.Fatal(err)
+			}
+			propose(m, setting("b", "2"))
+		})
+		live(func(m *Meta) {
+			if got := m.Table().Setting("a"); got != "1" {
+				t.Errorf("a = %q right after Open, want it from the snapshot", got)
+			}
+			if err := m.Refresh(ctx); err != nil {
+				t.Fatal(err)
+			}
+			if got := m.Table().Setting("b"); got != "2" {
+				t.Errorf("b = %q, want it from the log", got)
+			}
+			propose(m, setting("c", "3"))
+		})
+		live(func(m *Meta) {
+			if err := m.Refresh(ctx); err != nil {
+				t.Fatal(err)
+			}
+			if got := m.Table(); got.Setting("b") != "2" || got.Setting("c") != "3" || !got.Ready() {
+				t.Errorf("settings %v after the second restart", got.Settings())
+			}
+		})
+
+		// What stands there can be read, and a node can go on alone with it, before raft runs.
 		disk := openBolt(t, dir)
-		_, net := raft.NewInmemTransport("n1")
-		meta, err := Open("n1", disk.Stores(), Links{Raft: net}, testBootstrap(1), Options{SnapshotDelay: time.Hour})
-		if err != nil {
+		table, err := TableIn(disk.Stores())
+		if err != nil || table.Setting("a") != "1" || table.Setting("c") != "3" {
+			t.Errorf("settings %v in the stores, %v", table.Settings(), err)
+		}
+		self := raftnet.Server{Node: "n1", Generation: 1}
+		if err := errors.Join(Survive(disk.Stores(), self, []raftnet.Server{self}), disk.Close()); err != nil {
 			t.Fatal(err)
 		}
-		run(meta)
-		if err := errors.Join(meta.Close(), disk.Close()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	propose := func(m *Meta, c Command) {
-		t.Helper()
-		res, err := m.Propose(ctx, c)
-		if err != nil || res.Err() != nil {
-			t.Fatal(err, res.Err())
-		}
-	}
+		live(func(m *Meta) {
+			if err := m.Refresh(ctx); err != nil {
+				t.Fatal(err)
+			}
+			if now, _ := m.Table().Store("n1"); now.Generation != 2 || m.Table().Setting("c") != "3" {
+				t.Errorf("the store is %+v after its loss, settings %v", now, m.Table().Settings())
+			}
+		})
 
-	live(func(m *Meta) {
-		if err := m.WaitReady(ctx); err != nil {
-			t.Fatal(err)
-		}
-		propose(m, setting("a", "1"))
-		if err := m.raft.Snapshot().Error(); err != nil {
-			t.Fatal(err)
-		}
-		propose(m, setting("b", "2"))
-	})
-	live(func(m *Meta) {
-		if got := m.Table().Setting("a"); got != "1" {
-			t.Errorf("a = %q right after Open, want it from the snapshot", got)
-		}
-		if err := m.Refresh(ctx); err != nil {
-			t.Fatal(err)
-		}
-		if got := m.Table().Setting("b"); got != "2" {
-			t.Errorf("b = %q, want it from the log", got)
-		}
-		propose(m, setting("c", "3"))
-	})
-	live(func(m *Meta) {
-		if err := m.Refresh(ctx); err != nil {
-			t.Fatal(err)
-		}
-		if got := m.Table(); got.Setting("b") != "2" || got.Setting("c") != "3" || !got.Ready() {
-			t.Errorf("settings %v after the second restart", got.Settings())
+		info, err := os.Stat(dir)
+		if err != nil || info.Mode().Perm() != 0o700 {
+			t.Errorf("the directory has mode %v (%v), want it closed to others", info.Mode(), err)
 		}
 	})
-
-	// What stands there can be read, and a node can go on alone with it, before raft runs.
-	disk := openBolt(t, dir)
-	table, err := TableIn(disk.Stores())
-	if err != nil || table.Setting("a") != "1" || table.Setting("c") != "3" {
-		t.Errorf("settings %v in the stores, %v", table.Settings(), err)
-	}
-	self := raftnet.Server{Node: "n1", Generation: 1}
-	if err := errors.Join(Survive(disk.Stores(), self, []raftnet.Server{self}), disk.Close()); err != nil {
-		t.Fatal(err)
-	}
-	live(func(m *Meta) {
-		if err := m.Refresh(ctx); err != nil {
-			t.Fatal(err)
-		}
-		if now, _ := m.Table().Store("n1"); now.Generation != 2 || m.Table().Setting("c") != "3" {
-			t.Errorf("the store is %+v after its loss, settings %v", now, m.Table().Settings())
-		}
-	})
-
-	info, err := os.Stat(dir)
-	if err != nil || info.Mode().Perm() != 0o700 {
-		t.Errorf("the directory has mode %v (%v), want it closed to others", info.Mode(), err)
-	}
 }
 
 // TestBoltVoteIsOneWrite takes the store between raft's two writes of a vote:

@@ -13,39 +13,43 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/virtual"
 )
 
 // TestRaft runs three nodes of the real raft on these stores. One is cut off
 // until the log it lacks is gone, then catches up with a snapshot; then all
 // lose their power at once and come back with everything that was acknowledged.
 func TestRaft(t *testing.T) {
-	c := newCluster(t)
-	c.startAll()
-	c.propose(1, 40)
-	c.stop("n3")
-	c.propose(41, 80)
-	for _, n := range c.nodes {
-		if n.raft != nil {
-			if err := n.raft.Snapshot().Error(); err != nil {
-				t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		c := newCluster(t)
+		c.startAll()
+		c.propose(1, 40)
+		c.stop("n3")
+		c.propose(41, 80)
+		for _, n := range c.nodes {
+			if n.raft != nil {
+				if err := n.raft.Snapshot().Error(); err != nil {
+					t.Fatal(err)
+				}
 			}
 		}
-	}
-	c.start("n3")
-	c.await(80)
-	if installs := c.nodes["n3"].toy.stores.Metrics().Installs; installs == 0 {
-		t.Error("n3 caught up without a snapshot: the test tests nothing")
-	}
-	c.propose(81, 90)
-	c.await(90)
-	c.losePower()
-	c.startAll()
-	c.propose(91, 100)
-	c.await(100)
-	c.checkSame()
-	for name := range c.nodes {
-		c.stop(name)
-	}
+		c.start("n3")
+		c.await(80)
+		if installs := c.nodes["n3"].toy.stores.Metrics().Installs; installs == 0 {
+			t.Error("n3 caught up without a snapshot: the test tests nothing")
+		}
+		c.propose(81, 90)
+		c.await(90)
+		c.losePower()
+		c.startAll()
+		c.propose(91, 100)
+		c.await(100)
+		c.checkSame()
+		for name := range c.nodes {
+			c.stop(name)
+		}
+	})
 }
 
 // cluster is a group of three, on disks and a network in memory.
@@ -148,6 +152,7 @@ func (c *cluster) propose(first, last int) {
 				i++
 			}
 		}
+		time.Sleep(time.Millisecond) // lets virtual time reach an election
 		if time.Now().After(deadline) {
 			c.t.Fatalf("command %d is not acknowledged", i)
 		}

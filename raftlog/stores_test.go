@@ -108,37 +108,39 @@ func TestFlushIsShared(t *testing.T) {
 // TestHungDisk lets a write hang: Fatal is called, once, and the write is not
 // acknowledged even if it ends well after all.
 func TestHungDisk(t *testing.T) {
-	fatal := make(chan error, 10)
-	s := openStores(t, vfs.NewMem(), Options{
-		WriteLimit: 200 * time.Millisecond, BacklogWait: time.Millisecond,
-		Fatal: func(err error) { fatal <- err },
-		Disk: func(op DiskOp) {
-			if op == OpAppend {
-				err := <-fatal
-				fatal <- err
-			}
-		},
+	virtual.Test(t, func(t *testing.T) {
+		fatal := make(chan error, 10)
+		s := openStores(t, vfs.NewMem(), Options{
+			WriteLimit: 200 * time.Millisecond, BacklogWait: time.Millisecond,
+			Fatal: func(err error) { fatal <- err },
+			Disk: func(op DiskOp) {
+				if op == OpAppend {
+					err := <-fatal
+					fatal <- err
+				}
+			},
+		})
+		g, err := s.Group(1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := g.StoreLog(entry(1, 1)); err == nil || !strings.Contains(err.Error(), "the disk hangs") {
+			t.Errorf("StoreLog on a hung disk = %v", err)
+		}
+		if last, _ := g.LastIndex(); last != 0 {
+			t.Errorf("LastIndex() = %d after a write that came too late, want 0", last)
+		}
+		if err := g.SetUint64([]byte("CurrentTerm"), 2); err == nil {
+			t.Error("the store went on")
+		}
+		if err := errors.Join(s.Flush(), s.Err()); err == nil {
+			t.Error("the store went on")
+		}
+		if len(fatal) != 1 {
+			t.Errorf("Fatal was called %d times, want 1", len(fatal))
+		}
+		closeStores(t, s)
 	})
-	g, err := s.Group(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := g.StoreLog(entry(1, 1)); err == nil || !strings.Contains(err.Error(), "the disk hangs") {
-		t.Errorf("StoreLog on a hung disk = %v", err)
-	}
-	if last, _ := g.LastIndex(); last != 0 {
-		t.Errorf("LastIndex() = %d after a write that came too late, want 0", last)
-	}
-	if err := g.SetUint64([]byte("CurrentTerm"), 2); err == nil {
-		t.Error("the store went on")
-	}
-	if err := errors.Join(s.Flush(), s.Err()); err == nil {
-		t.Error("the store went on")
-	}
-	if len(fatal) != 1 {
-		t.Errorf("Fatal was called %d times, want 1", len(fatal))
-	}
-	closeStores(t, s)
 }
 
 // TestNobodyGoesOnWhileTheProcessEnds: while Fatal runs, nobody is told of the

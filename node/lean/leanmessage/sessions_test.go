@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
@@ -383,30 +384,32 @@ func TestLM008_EchoMirrorsI(t *testing.T) {
 }
 
 func TestLiveQueryAndPushLogins(t *testing.T) {
-	w := newWorld(t, Options{LoginTimeout: 200 * time.Millisecond})
-	p := w.dial()
-	in := &leanpb.GenericCommand{
-		Cmd: leanpb.CommandType_login.Enum(), AppId: new(testApp), InstallationId: new("i1"), Service: new(int32(1)), I: new(int32(7)),
-	}
-	p.send(in)
-	m := p.read()
-	if line(m) != "loggedin i=7" || m.GetService() != 1 || m.GetInstallationId() != "i1" || m.LoggedinMessage != nil {
-		t.Errorf("a login for live queries: %v", m)
-	}
-	in.I, in.Service = nil, nil // as a push service's
-	p.send(in)
-	m = p.read()
-	if line(m) != "loggedin" || m.Service == nil || m.GetService() != 0 || !m.GetLoggedinMessage().GetPushDisabled() {
-		t.Errorf("a login for pushes: %v", m)
-	}
-	p.last = 7
-	p.open("tom") // afterwards
-	out := &leanpb.GenericCommand{
-		Cmd: leanpb.CommandType_logout.Enum(), AppId: new(testApp), InstallationId: new("i1"), Service: new(int32(1)),
-	}
-	if m := p.ask(out); line(m) != "loggedout i=9" || m.GetService() != 1 {
-		t.Errorf("a logout: %v", m)
-	}
-	p.send(&leanpb.GenericCommand{Cmd: leanpb.CommandType_ack.Enum(), AckMessage: &leanpb.AckCommand{Ids: []string{"x"}}, I: new(int32(99))})
-	p.wantSilence()
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t, Options{LoginTimeout: 200 * time.Millisecond})
+		p := w.dial()
+		in := &leanpb.GenericCommand{
+			Cmd: leanpb.CommandType_login.Enum(), AppId: new(testApp), InstallationId: new("i1"), Service: new(int32(1)), I: new(int32(7)),
+		}
+		p.send(in)
+		m := p.read()
+		if line(m) != "loggedin i=7" || m.GetService() != 1 || m.GetInstallationId() != "i1" || m.LoggedinMessage != nil {
+			t.Errorf("a login for live queries: %v", m)
+		}
+		in.I, in.Service = nil, nil // as a push service's
+		p.send(in)
+		m = p.read()
+		if line(m) != "loggedin" || m.Service == nil || m.GetService() != 0 || !m.GetLoggedinMessage().GetPushDisabled() {
+			t.Errorf("a login for pushes: %v", m)
+		}
+		p.last = 7
+		p.open("tom") // afterwards
+		out := &leanpb.GenericCommand{
+			Cmd: leanpb.CommandType_logout.Enum(), AppId: new(testApp), InstallationId: new("i1"), Service: new(int32(1)),
+		}
+		if m := p.ask(out); line(m) != "loggedout i=9" || m.GetService() != 1 {
+			t.Errorf("a logout: %v", m)
+		}
+		p.send(&leanpb.GenericCommand{Cmd: leanpb.CommandType_ack.Enum(), AckMessage: &leanpb.AckCommand{Ids: []string{"x"}}, I: new(int32(99))})
+		p.wantSilence()
+	})
 }

@@ -101,32 +101,34 @@ func TestWhatIsNotKnownIsRefusedAndHarmsNobody(t *testing.T) {
 }
 
 func TestLM002_SocketsAreClosedWithTheReason(t *testing.T) {
-	w := newWorld(t, Options{LoginTimeout: 50 * time.Millisecond, Silence: 100 * time.Millisecond})
-	p := w.dial()
-	p.wantClosed(CodeLoginTimeout)
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t, Options{LoginTimeout: 50 * time.Millisecond, Silence: 100 * time.Millisecond})
+		p := w.dial()
+		p.wantClosed(CodeLoginTimeout)
 
-	p = w.dial()
-	p.open("tom")
-	p.wantClosed(CodeReadTimeout)
+		p = w.dial()
+		p.open("tom")
+		p.wantClosed(CodeReadTimeout)
 
-	p = w.dial()
-	p.conn.in <- []byte{0xff, 0xff, 0xff}
-	p.wantClosed(CodeUnparseable)
+		p = w.dial()
+		p.conn.in <- []byte{0xff, 0xff, 0xff}
+		p.wantClosed(CodeUnparseable)
 
-	p = w.dial()
-	p.conn.in <- bytes.Repeat([]byte{1}, transport.LeanCommandBytes+1)
-	p.wantClosed(CodeFrameTooLong)
+		p = w.dial()
+		p.conn.in <- bytes.Repeat([]byte{1}, transport.LeanCommandBytes+1)
+		p.wantClosed(CodeFrameTooLong)
 
-	p = w.dial()
-	p.open("tom")
-	large := command2(sessionCmd, leanpb.OpType_query)
-	large.SessionMessage = &leanpb.SessionCommand{Ua: new(strings.Repeat("x", commandBytes))}
-	if got := line(p.ask(large)); got != "error i=2 peer=tom 4109 FRAME_TOO_LONG" {
-		t.Errorf("a long command: %s", got)
-	}
-	large.I = nil
-	p.send(large)
-	p.wantClosed(CodeFrameTooLong)
+		p = w.dial()
+		p.open("tom")
+		large := command2(sessionCmd, leanpb.OpType_query)
+		large.SessionMessage = &leanpb.SessionCommand{Ua: new(strings.Repeat("x", commandBytes))}
+		if got := line(p.ask(large)); got != "error i=2 peer=tom 4109 FRAME_TOO_LONG" {
+			t.Errorf("a long command: %s", got)
+		}
+		large.I = nil
+		p.send(large)
+		p.wantClosed(CodeFrameTooLong)
+	})
 }
 
 func TestLM002_ALostSocketEndsItsSessions(t *testing.T) {
@@ -218,15 +220,17 @@ func TestOneSocketHasSoManySessions(t *testing.T) {
 }
 
 func TestASlowClientIsClosed(t *testing.T) {
-	w := newWorld(t, Options{WriteTimeout: 50 * time.Millisecond})
-	p := w.dial()
-	p.open("tom")
-	p.conn.mu.Lock()
-	p.conn.stuck = make(chan struct{})
-	p.conn.mu.Unlock()
-	p.send(command2(sessionCmd, leanpb.OpType_query)) // no i, no reply
-	p.send(&leanpb.GenericCommand{Cmd: leanpb.CommandType_echo.Enum()})
-	p.wantClosed(statusSlow)
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t, Options{WriteTimeout: 50 * time.Millisecond})
+		p := w.dial()
+		p.open("tom")
+		p.conn.mu.Lock()
+		p.conn.stuck = make(chan struct{})
+		p.conn.mu.Unlock()
+		p.send(command2(sessionCmd, leanpb.OpType_query)) // no i, no reply
+		p.send(&leanpb.GenericCommand{Cmd: leanpb.CommandType_echo.Enum()})
+		p.wantClosed(statusSlow)
+	})
 }
 
 func TestDiscoverNamesTwoNodes(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/mediatype"
+	"github.com/quorate/quorate/virtual"
 )
 
 // bytesOf keeps files in memory.
@@ -302,28 +303,30 @@ func TestWhereFilesAre(t *testing.T) {
 // TestSmallPictures: SDKs ask what a file is like, and the URL that SDKs build for a small picture gives one; of what is no
 // picture it gives the file.
 func TestSmallPictures(t *testing.T) {
-	w := newWorld(t)
-	var cat bytes.Buffer
-	if err := png.Encode(&cat, image.NewGray(image.Rect(0, 0, 300, 200))); err != nil {
-		t.Fatal(err)
-	}
-	const small = "?imageView/2/w/30/h/30/q/100/format/jpg"
-	f := w.begin(`{"name":"cat.png"}`)
-	w.plain(put, f.Upload, cat.String()).ok(nil)
-	a := w.plain(get, f.URL+small, "")
-	size, kind, err := image.DecodeConfig(strings.NewReader(a.text))
-	if err != nil || kind != "jpeg" || size.Width != 30 || size.Height != 20 || a.header.Get("Content-Type") != "image/jpeg" {
-		t.Errorf("a %s of %dx%d, %v", kind, size.Width, size.Height, err)
-	}
-	if large := w.plain(get, f.URL, ""); large.header.Get("ETag") == a.header.Get("ETag") || large.header.Get("Content-Type") != "image/png" {
-		t.Errorf("the large one has %v", large.header)
-	}
-	w.plain(get, f.URL+"?imageInfo", "").is(fmt.Sprintf(`{"format":"png","height":200,"size":%d,"width":300}`, cat.Len()))
-	f = w.begin(`{"name":"cat.mp3","metaData":{"duration":2.5}}`)
-	w.plain(put, f.Upload, "a cat").ok(nil)
-	w.plain(get, f.URL+small, "").is("a cat")
-	w.plain(get, f.URL+"?avinfo", "").is(`{"format":{"duration":2.5,"format_name":"mpeg","size":5},"streams":[]}`)
-	w.plain(get, f.URL+"?imageInfo", "").is(`{"format":"","height":0,"size":5,"width":0}`)
+	virtual.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		var cat bytes.Buffer
+		if err := png.Encode(&cat, image.NewGray(image.Rect(0, 0, 300, 200))); err != nil {
+			t.Fatal(err)
+		}
+		const small = "?imageView/2/w/30/h/30/q/100/format/jpg"
+		f := w.begin(`{"name":"cat.png"}`)
+		w.plain(put, f.Upload, cat.String()).ok(nil)
+		a := w.plain(get, f.URL+small, "")
+		size, kind, err := image.DecodeConfig(strings.NewReader(a.text))
+		if err != nil || kind != "jpeg" || size.Width != 30 || size.Height != 20 || a.header.Get("Content-Type") != "image/jpeg" {
+			t.Errorf("a %s of %dx%d, %v", kind, size.Width, size.Height, err)
+		}
+		if large := w.plain(get, f.URL, ""); large.header.Get("ETag") == a.header.Get("ETag") || large.header.Get("Content-Type") != "image/png" {
+			t.Errorf("the large one has %v", large.header)
+		}
+		w.plain(get, f.URL+"?imageInfo", "").is(fmt.Sprintf(`{"format":"png","height":200,"size":%d,"width":300}`, cat.Len()))
+		f = w.begin(`{"name":"cat.mp3","metaData":{"duration":2.5}}`)
+		w.plain(put, f.Upload, "a cat").ok(nil)
+		w.plain(get, f.URL+small, "").is("a cat")
+		w.plain(get, f.URL+"?avinfo", "").is(`{"format":{"duration":2.5,"format_name":"mpeg","size":5},"streams":[]}`)
+		w.plain(get, f.URL+"?imageInfo", "").is(`{"format":"","height":0,"size":5,"width":0}`)
+	})
 }
 
 // bucket is a store to which clients go by themselves.

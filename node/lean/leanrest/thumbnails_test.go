@@ -58,36 +58,40 @@ func grayPNG(t *testing.T, width int) string {
 const thumbnailQuery = "?imageView/2/w/30/h/30/q/100/format/png"
 
 func TestThumbnailsAreCachedByContent(t *testing.T) {
-	w, store := newWorld(t), &watchedStore{bytesOf: bytesOf{}}
-	w.files = store
-	first, copied, other := w.storeContent(grayPNG(t, 300)), w.storeContent(grayPNG(t, 300)), w.storeContent(grayPNG(t, 100))
-	small := w.plain(get, first.URL+thumbnailQuery, "")
-	w.plain(get, copied.URL+thumbnailQuery, "").is(small.text)
-	if store.opened != 1 || small.header.Get("Cache-Control") != cacheForever || small.header.Get(thumbnailHeader) != "" {
-		t.Errorf("opened %d times, with the headers %v", store.opened, small.header)
-	}
-	if w.plain(get, other.URL+thumbnailQuery, "").text == small.text {
-		t.Error("another image has the same thumbnail")
-	}
-	w.master(remove, "/1.1/files/"+first.ID, "").ok(nil)
-	w.plain(get, first.URL+thumbnailQuery, "").no(http.StatusNotFound, codeObjectNotFound)
-	if a := w.plain(get, w.storeContent("a cat").URL+thumbnailQuery, ""); a.text != "a cat" || a.header.Get(thumbnailHeader) != "unsupported" {
-		t.Errorf("of a text: %q with the headers %v", a.text, a.header)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		w, store := newWorld(t), &watchedStore{bytesOf: bytesOf{}}
+		w.files = store
+		first, copied, other := w.storeContent(grayPNG(t, 300)), w.storeContent(grayPNG(t, 300)), w.storeContent(grayPNG(t, 100))
+		small := w.plain(get, first.URL+thumbnailQuery, "")
+		w.plain(get, copied.URL+thumbnailQuery, "").is(small.text)
+		if store.opened != 1 || small.header.Get("Cache-Control") != cacheForever || small.header.Get(thumbnailHeader) != "" {
+			t.Errorf("opened %d times, with the headers %v", store.opened, small.header)
+		}
+		if w.plain(get, other.URL+thumbnailQuery, "").text == small.text {
+			t.Error("another image has the same thumbnail")
+		}
+		w.master(remove, "/1.1/files/"+first.ID, "").ok(nil)
+		w.plain(get, first.URL+thumbnailQuery, "").no(http.StatusNotFound, codeObjectNotFound)
+		if a := w.plain(get, w.storeContent("a cat").URL+thumbnailQuery, ""); a.text != "a cat" || a.header.Get(thumbnailHeader) != "unsupported" {
+			t.Errorf("of a text: %q with the headers %v", a.text, a.header)
+		}
+	})
 }
 
 func TestThumbnailsOfABucketAreCachedByFile(t *testing.T) {
-	w, b := newWorld(t), &bucket{}
-	w.files = b
-	opens := func(f begunFile) int {
-		b.opened = 0
-		w.plain(get, f.URL+thumbnailQuery, "").ok(nil)
-		return b.opened
-	}
-	one, another := w.begin(`{"name":"a.png"}`), w.begin(`{"name":"b.png"}`)
-	if first, again, other := opens(one), opens(one), opens(another); again != first-1 || other != first {
-		t.Errorf("a file is opened %d times, then %d times, and another one %d times", first, again, other)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		w, b := newWorld(t), &bucket{}
+		w.files = b
+		opens := func(f begunFile) int {
+			b.opened = 0
+			w.plain(get, f.URL+thumbnailQuery, "").ok(nil)
+			return b.opened
+		}
+		one, another := w.begin(`{"name":"a.png"}`), w.begin(`{"name":"b.png"}`)
+		if first, again, other := opens(one), opens(one), opens(another); again != first-1 || other != first {
+			t.Errorf("a file is opened %d times, then %d times, and another one %d times", first, again, other)
+		}
+	})
 }
 
 // TestBusyNodeSendsTheOriginal checks that no CDN keeps it in place of the thumbnail, and that
