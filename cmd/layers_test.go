@@ -52,6 +52,7 @@ var layers = map[string]int{
 	"internal/backoff":                1,
 	"internal/bom":                    0,
 	"internal/clientgen":              3,
+	"internal/exectest":               0,
 	"internal/filecheck":              0,
 	"internal/fileowner":              0,
 	"internal/fileurl":                0,

@@ -53,8 +53,9 @@ func shortly(scenario string, args ...string) []string {
 // TestBench runs each measurement of a running cluster once, for a moment. It is
 // about what they say, not about how fast the cluster is.
 func TestBench(t *testing.T) {
+	slow(t)
 	t.Parallel()
-	c := Start(t, 17900)
+	c := Start(t)
 	t.Run("ingest", func(t *testing.T) {
 		for _, transport := range []string{"ws", "quic"} {
 			var f figures
@@ -163,9 +164,10 @@ func TestBench(t *testing.T) {
 
 // TestBenchOwn runs the measurements that start clusters of their own.
 func TestBenchOwn(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := &Cluster{t: t, binary: binary(t)}
-	port := strconv.Itoa(room(t, 18400)) // one by chance could be that of a node which another test has killed
+	port := strconv.Itoa(reservePorts(t)) // one by chance could be that of a node which another test has killed
 	t.Run("failover", func(t *testing.T) {
 		var f struct {
 			figures

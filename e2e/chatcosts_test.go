@@ -93,7 +93,7 @@ func TestChatCosts(t *testing.T) {
 	if os.Getenv("QUORATE_COSTS") == "" {
 		t.Skip("a measurement: make chat-costs")
 	}
-	c := costs{Start(t, 29300), new(atomic.Int64)}
+	c := costs{Start(t), new(atomic.Int64)}
 	c.lists()
 	c.receipts()
 }

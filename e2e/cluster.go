@@ -22,6 +22,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/exectest"
 )
 
 // Ready is the line that "quorate dev --json" prints.
@@ -54,22 +56,23 @@ type Cluster struct {
 	again   []*exec.Cmd // nodes that were started again
 	logDir  string      // where nodes that are started again log; empty: where dev has them log
 	stopped bool
+
+	firstPort int
 }
 
-// Start runs "quorate dev", on a port or the next one above it that has room for three
-// nodes, and waits until it is ready. The test's end stops it.
-func Start(t *testing.T, port int, args ...string) *Cluster {
+// Start runs "quorate dev" on free ports, and waits until it is ready. The test's end stops it.
+func Start(t *testing.T, args ...string) *Cluster {
 	t.Helper()
-	return StartIn(t, binary(t), t.TempDir(), port, args...)
+	return StartIn(t, binary(t), t.TempDir(), args...)
 }
 
 // StartIn is Start for a given program, in a directory in which a cluster may
 // have been before.
-func StartIn(t *testing.T, binary, dir string, port int, args ...string) *Cluster {
+func StartIn(t *testing.T, binary, dir string, args ...string) *Cluster {
 	t.Helper()
-	c := &Cluster{t: t, binary: binary, profile: filepath.Join(dir, "profile.json")}
-	args = append([]string{"dev", "--json", "--dir", filepath.Join(dir, "data"), "--port", fmt.Sprint(room(t, port))}, args...)
-	c.dev = exec.Command(c.binary, args...) //nolint:noctx // it is told to stop, in order
+	c := &Cluster{t: t, binary: binary, profile: filepath.Join(dir, "profile.json"), firstPort: reservePorts(t)}
+	args = append([]string{"dev", "--json", "--dir", filepath.Join(dir, "data"), "--port", fmt.Sprint(c.firstPort)}, args...)
+	c.dev = c.server(args...)
 	c.dev.Env = append(os.Environ(), "QUORATE_PROFILE="+c.profile)
 	c.dev.Stderr = os.Stderr
 	out, err := c.dev.StdoutPipe()
@@ -91,25 +94,39 @@ func StartIn(t *testing.T, binary, dir string, port int, args ...string) *Cluste
 	return c
 }
 
-// room returns the first port from one on with as many free ones behind it as three nodes
-// may take: others use this machine too.
-func room(t *testing.T, port int) int {
+// reservePorts returns the first of a block of free ports, enough for 15 nodes, that the test has until it ends.
+// Finding them free is not enough: they may belong to a node that is starting or was killed. So a
+// listener on the block's last port is its lock, which tests in other processes see too.
+func reservePorts(t *testing.T) int {
 	t.Helper()
-	const three = 30
-	for ; port < 32000; port += three { // outgoing connections have those above
-		if free(t, port, port+three) {
-			return port
+	// The JavaScript tests have the ports below, and outgoing connections those above.
+	const lowest, highest, size = 17100, 32000, 150
+	for first := lowest; first < highest; first += size {
+		lock, err := listen(t, first+size-1)
+		if err != nil {
+			continue
 		}
+		if free(t, first, first+size-1) {
+			t.Cleanup(func() { _ = lock.Close() })
+			return first
+		}
+		_ = lock.Close()
 	}
 	t.Fatal("no free ports")
 	return 0
 }
 
+// port is the client port of node i, which need not exist yet. The node may also use the next few.
+func (c *Cluster) port(i int) int { return c.firstPort + 10*i }
+
+func listen(t *testing.T, port int) (net.Listener, error) {
+	return new(net.ListenConfig).Listen(t.Context(), "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
+}
+
 func free(t *testing.T, from, to int) bool {
 	t.Helper()
-	var lc net.ListenConfig
 	for port := from; port < to; port++ {
-		l, err := lc.Listen(t.Context(), "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
+		l, err := listen(t, port)
 		if err != nil {
 			return false
 		}
@@ -180,13 +197,18 @@ func (c *Cluster) serve(i int, flags ...string) {
 	}
 	defer func() { _ = log.Close() }()
 	args := append([]string{"serve"}, flags...)
-	p := exec.Command(c.binary, args...) //nolint:noctx // it is told to stop, in order
+	p := c.server(args...)
 	p.Stderr = log
 	if err := p.Start(); err != nil {
 		c.t.Fatal(err)
 	}
 	n.PID = p.Process.Pid
 	c.again = append(c.again, p)
+}
+
+// server makes a command that outlives the test's context, so that [Cluster.Stop] can stop it in order.
+func (c *Cluster) server(args ...string) *exec.Cmd {
+	return exectest.Command(context.Background(), c.binary, args...)
 }
 
 // log is the file that a node logs to.
@@ -200,7 +222,7 @@ func (c *Cluster) log(i int) string {
 // awaitEnd waits until a node's process has ended.
 func (c *Cluster) awaitEnd(i int) {
 	c.t.Helper()
-	deadline := time.Now().Add(30 * time.Second)
+	deadline := time.Now().Add(90 * time.Second)
 	for c.alive(i) {
 		if time.Now().After(deadline) {
 			c.t.Fatalf("%s has not ended", c.Nodes[i].Name)
@@ -233,7 +255,7 @@ func (c *Cluster) lastLine(i int) string {
 
 // Command makes a client command that speaks to the given servers first.
 func (c *Cluster) Command(ctx context.Context, servers []string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, c.binary, args...)
+	cmd := exectest.Command(ctx, c.binary, args...)
 	cmd.Env = append(os.Environ(), "QUORATE_PROFILE="+c.profile, "XDG_CACHE_HOME="+filepath.Dir(c.profile))
 	if len(servers) > 0 {
 		cmd.Env = append(cmd.Env, "QUORATE_SERVER="+strings.Join(servers, ","))

@@ -12,6 +12,14 @@ import (
 	"time"
 )
 
+// slow marks a test that -short leaves out.
+func slow(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("slow: run it without -short")
+	}
+}
+
 func create(t *testing.T, c *Cluster, servers []string) string {
 	t.Helper()
 	var conv struct {
@@ -32,7 +40,7 @@ func create(t *testing.T, c *Cluster, servers []string) string {
 // followed live from another, over QUIC and over WebSocket.
 func TestFollowedFromAnotherNode(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 17400)
+	c := Start(t)
 	conv := create(t, c, []string{c.HTTP(0)})
 	for _, server := range []string{c.HTTP(1), c.QUIC(2)} {
 		ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
@@ -190,7 +198,7 @@ const manySent = 6000
 func TestKillOneNodeWhileSending(t *testing.T) {
 	for victim, name := range map[int]string{0: "the one the sender is connected to", 1: "another one"} {
 		t.Run(name, func(t *testing.T) {
-			c := Start(t, 17500)
+			c := Start(t)
 			conv := create(t, c, nil)
 			acked := map[uint64]Message{}
 			var last time.Time
@@ -221,7 +229,7 @@ func TestKillOneNodeWhileSending(t *testing.T) {
 }
 
 func TestKillAllNodesWhileSending(t *testing.T) {
-	c := Start(t, 17600)
+	c := Start(t)
 	conv := create(t, c, nil)
 	acked := map[uint64]Message{}
 	var restarted time.Time

@@ -14,7 +14,7 @@ import (
 // key after a leak, and clears up.
 func TestCommands(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 18060)
+	c := Start(t)
 	line := func(args ...string) map[string]any {
 		t.Helper()
 		var one map[string]any

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/exectest"
 )
 
 // TestCopiedConfiguration: a node's configuration is started a second time, with an empty
@@ -20,7 +22,7 @@ import (
 // the disk, the second one ends and says what to do, and the node goes on with its data.
 func TestCopiedConfiguration(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 21100)
+	c := Start(t)
 	conv := create(t, c, nil)
 	acked := map[uint64]Message{}
 	rounds := 0
@@ -82,7 +84,7 @@ func (c *Cluster) startCopy(i int, word ...string) *exec.Cmd {
 		if err == nil && name == "quorate.toml" {
 			first, rest, _ := strings.Cut(string(text), "[tls]")
 			for door := range 3 {
-				port := 21100 + 10*i + door
+				port := c.port(i) + door
 				first = strings.Replace(first, fmt.Sprint(":", port), fmt.Sprint(":", port+50), 1)
 			}
 			text = []byte(first + "[tls]" + strings.Replace(rest, "../ca.crt", "ca.crt", 1))
@@ -96,7 +98,7 @@ func (c *Cluster) startCopy(i int, word ...string) *exec.Cmd {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	c.t.Cleanup(cancel)
-	p := exec.CommandContext(ctx, c.binary, append([]string{"serve", "--config", filepath.Join(dir, "quorate.toml")}, word...)...)
+	p := exectest.Command(ctx, c.binary, append([]string{"serve", "--config", filepath.Join(dir, "quorate.toml")}, word...)...)
 	p.Stderr = new(bytes.Buffer)
 	if err := p.Start(); err != nil {
 		c.t.Fatal(err)
@@ -113,7 +115,7 @@ func (c *Cluster) refusesCopy(i int, p *exec.Cmd, or ...string) {
 	last := log[strings.LastIndex(log, "\n")+1:]
 	n := c.Nodes[i]
 	there := strings.Contains(last, fmt.Sprintf("another process is node %s of cluster", n.Name)) &&
-		strings.Contains(last, fmt.Sprint("at 127.0.0.1:", 21101+10*i, ": stop that one first"))
+		strings.Contains(last, fmt.Sprint("at 127.0.0.1:", c.port(i)+1, ": stop that one first"))
 	if err == nil || !there && !slices.ContainsFunc(or, func(line string) bool { return strings.Contains(last, line) }) {
 		c.t.Errorf("%v ended with %v:\n%s", p.Args, err, log)
 	}

@@ -13,7 +13,7 @@ import (
 // TestCutoverGuardsDeletions: only an intact fetch deletes, and many rows only with confirmation.
 func TestCutoverGuardsDeletions(t *testing.T) {
 	t.Parallel()
-	o := newCutover(t, Start(t, 22200))
+	o := newCutover(t, Start(t))
 	var posts []*cloudRow
 	o.locked(func() {
 		for range 10 {

@@ -53,7 +53,7 @@ type cutoverModel struct {
 // CUTOVER_SEEDS=N runs more seeds, and QUORATE_RELEASED another binary.
 func TestCutoverEqualsModel(t *testing.T) {
 	t.Parallel()
-	c := StartIn(t, cmp.Or(os.Getenv("QUORATE_RELEASED"), binary(t)), t.TempDir(), 22100)
+	c := StartIn(t, cmp.Or(os.Getenv("QUORATE_RELEASED"), binary(t)), t.TempDir())
 	seeds, _ := strconv.Atoi(os.Getenv("CUTOVER_SEEDS"))
 	for seed := range uint64(max(seeds, len(endings))) {
 		end := endings[int(seed)%len(endings)]

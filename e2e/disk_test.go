@@ -68,7 +68,7 @@ func freeMiB(t *testing.T, dir string) uint64 {
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
 	disk := smallDisk(t, 1500)
-	c := Start(t, 17700, "--dir", filepath.Join(disk, "cluster"))
+	c := Start(t, "--dir", filepath.Join(disk, "cluster"))
 	conv := create(t, c, nil)
 	send := func(text, timeout string) (string, error) {
 		return c.Try(nil, "message", "send", "--as", "tom", conv, text, "--timeout", timeout, "--json")
@@ -124,7 +124,7 @@ func TestFullDisk(t *testing.T) {
 func TestNoSpaceAtAll(t *testing.T) {
 	t.Parallel()
 	disk := smallDisk(t, 500)
-	c := Start(t, 17800, "--nodes", "1", "--dir", filepath.Join(disk, "cluster"))
+	c := Start(t, "--nodes", "1", "--dir", filepath.Join(disk, "cluster"))
 	conv := create(t, c, nil)
 	c.Kill(0)
 	c.awaitEnd(0)

@@ -19,8 +19,8 @@ import (
 // TestEdges has one edge from "dev", and one that joins with a token.
 func TestEdges(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 27200, "--nodes", "1", "--edges", "1")
-	token, port := strings.TrimSpace(c.Run(nil, "cluster", "token", "--role", "edge")), room(t, 27250)
+	c := Start(t, "--nodes", "1", "--edges", "1")
+	token, port := strings.TrimSpace(c.Run(nil, "cluster", "token", "--role", "edge")), c.port(2)
 	e2 := Process{Name: "e2", Dir: filepath.Join(t.TempDir(), "edge"), HTTP: fmt.Sprint("http://127.0.0.1:", port)}
 	c.Nodes, c.logDir = append(c.Nodes, e2), filepath.Dir(c.profile)
 	c.serve(2, "--join", token, "--dir", e2.Dir, "--port", fmt.Sprint(port))
@@ -60,7 +60,7 @@ func TestEdges(t *testing.T) {
 // TestKeylessEdges has real sockets at an edge that loses its keys, and at one that never had any.
 func TestKeylessEdges(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 27300, "--nodes", "1", "--edges", "1")
+	c := Start(t, "--nodes", "1", "--edges", "1")
 	if out, _ := c.Try(nil, "doctor"); !strings.Contains(out, "edges.keys=off") {
 		t.Errorf("doctor does not recommend the setting:\n%s", out)
 	}
@@ -69,7 +69,7 @@ func TestKeylessEdges(t *testing.T) {
 			t.Errorf("%s: %s", flags, out)
 		}
 	}
-	token, port := strings.TrimSpace(c.Run(nil, "cluster", "token", "--role", "edge", "--apps", c.App.ID, "--domains", "chat.example.org")), room(t, 27350)
+	token, port := strings.TrimSpace(c.Run(nil, "cluster", "token", "--role", "edge", "--apps", c.App.ID, "--domains", "chat.example.org")), c.port(2)
 	e2 := Process{Name: "e2", Dir: filepath.Join(t.TempDir(), "edge"), HTTP: fmt.Sprint("http://127.0.0.1:", port), QUIC: fmt.Sprint("127.0.0.1:", port)}
 	c.Nodes, c.logDir = append(c.Nodes, e2), filepath.Dir(c.profile)
 	c.serve(2, "--join", token, "--dir", e2.Dir, "--port", fmt.Sprint(port))

@@ -10,13 +10,13 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"os/exec"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -59,10 +59,10 @@ func completions(rw http.ResponseWriter, r *http.Request) {
 func TestExampleBot(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "examplebot")
-	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, "../cmd/examplebot").CombinedOutput(); err != nil {
+	if out, err := exectest.Command(t.Context(), "go", "build", "-o", program, "../cmd/examplebot").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	c, endpoint := costs{Start(t, 29400), new(atomic.Int64)}, httptest.NewServer(http.HandlerFunc(completions))
+	c, endpoint := costs{Start(t), new(atomic.Int64)}, httptest.NewServer(http.HandlerFunc(completions))
 	defer endpoint.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
@@ -77,7 +77,7 @@ func TestExampleBot(t *testing.T) {
 	in := ann.Conversation(sure(ann.Create(ctx, client.NewConversation{ID: "tea", Members: []wire.UserID{"bot"}})).ID)
 	sub := sure(in.Subscribe(ctx, client.FromEnd))
 
-	bot := exec.CommandContext(ctx, program, "-server", c.HTTP(0), "-app", c.App.ID, "-conversation", "tea", "-endpoint", endpoint.URL+"/v1", "-model", "tiny")
+	bot := exectest.Command(ctx, program, "-server", c.HTTP(0), "-app", c.App.ID, "-conversation", "tea", "-endpoint", endpoint.URL+"/v1", "-model", "tiny")
 	bot.Env = []string{"QUORATE_KEY=" + c.App.Key, "OPENAI_API_KEY=test"}
 	out := bufio.NewReader(sure(bot.StdoutPipe()))
 	sure(0, bot.Start())

@@ -90,7 +90,8 @@ func (p *trouble) await(more int64) {
 // TestFetchIsKilled takes an app out of a cluster through a bad network, while the command and
 // the nodes are killed: everything is there once, in its order.
 func TestFetchIsKilled(t *testing.T) {
-	c := Start(t, 25200)
+	slow(t)
+	c := Start(t)
 	dir := t.TempDir()
 	source := writeApp(t, filepath.Join(dir, "old"), 20, 20_000)
 	posts := strings.Builder{}

@@ -10,11 +10,11 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -249,7 +249,7 @@ func (w *world) fillRest() {
 // fillSDK has the LeanMessage SDK do the same; it wants what "make leanmessage"
 // installs.
 func (w *world) fillSDK() {
-	cmd := exec.CommandContext(w.t.Context(), "node", "fill.js")
+	cmd := exectest.Command(w.t.Context(), "node", "fill.js")
 	cmd.Dir = "leanmessage-js"
 	env, err := json.Marshal(w.c.Ready)
 	if err != nil {

@@ -20,7 +20,8 @@ import (
 // TestImportIsKilled brings an app in while the command and the nodes are killed, and
 // takes it out again: everything is there once, in its order.
 func TestImportIsKilled(t *testing.T) {
-	c := Start(t, 24300)
+	slow(t)
+	c := Start(t)
 	dir := t.TempDir()
 	source := writeApp(t, filepath.Join(dir, "old"), oldConversations, oldMessages)
 	for i := range 6 {
@@ -99,7 +100,7 @@ func messagesIn(t *testing.T, dir string) map[string][]string {
 // TestPeopleAreBroughtIn brings users, objects and files in while one node after the other is
 // killed: all are there, once, and nobody has to sign in again.
 func TestPeopleAreBroughtIn(t *testing.T) {
-	c := Start(t, 26500, "--app-setting", "files.domains=files.example.com")
+	c := Start(t, "--app-setting", "files.domains=files.example.com")
 	dir := t.TempDir()
 	fetched, exported, people := writeObjects(t, dir)
 	cmd := c.Command(t.Context(), nil, "app", "import", fetched, exported, "--patience", "1m")
@@ -192,7 +193,7 @@ func writeTree(t *testing.T, dir string, files map[string]string) {
 // TestSourcesCompleteEachOther imports a fetch without ACLs and passwords and an export without
 // relations, in both orders, and uses the result with the app key.
 func TestSourcesCompleteEachOther(t *testing.T) {
-	c := Start(t, 23200, "--app-setting", "leanmessage.enabled=on", "--app-setting", "files.domains=files.example.com")
+	c := Start(t, "--app-setting", "leanmessage.enabled=on", "--app-setting", "files.domains=files.example.com")
 	for n, order := range [][2]string{{"fetched", "exported"}, {"exported", "fetched"}} {
 		dir := t.TempDir()
 		own := strings.NewReplacer("#N", fmt.Sprint(n), "TIMES", `"createdAt":"2018-01-01T00:00:00.000Z","updatedAt":"2019-01-01T00:00:00.000Z"`).Replace

@@ -21,10 +21,10 @@ import (
 )
 
 // join runs one more node, and waits until it is up.
-func (c *Cluster) join(port int) (token string) {
+func (c *Cluster) join() (token string) {
 	c.t.Helper()
 	token = strings.TrimSpace(c.Run(nil, "cluster", "token"))
-	port = room(c.t, port)
+	port := c.port(len(c.Nodes))
 	n := Process{Name: fmt.Sprint("n", len(c.Nodes)+1), Dir: filepath.Join(c.t.TempDir(), "node"), HTTP: fmt.Sprint("http://127.0.0.1:", port)}
 	c.Nodes, c.logDir = append(c.Nodes, n), filepath.Dir(c.profile)
 	c.serve(len(c.Nodes)-1, "--join", token, "--dir", n.Dir, "--port", fmt.Sprint(port))
@@ -146,13 +146,14 @@ func (s *steady) check(at Process) {
 
 // TestLifeGrowsAndShrinks: 1, 3, 5 and 3 nodes under load, and then a backup in a cluster of 2.
 func TestLifeGrowsAndShrinks(t *testing.T) {
-	c := Start(t, 28300, "--nodes=1")
+	slow(t)
+	c := Start(t, "--nodes=1")
 	load := c.steady()
 	defer load.stop()
 	load.quiet()
 	for range 2 {
-		c.join(28340)
-		c.join(28340)
+		c.join()
+		c.join()
 		c.Run(nil, "cluster", "rebalance")
 		load.say(fmt.Sprint("growing to ", len(c.Nodes)))
 		load.quiet()
@@ -176,14 +177,15 @@ func TestLifeGrowsAndShrinks(t *testing.T) {
 	c.Run(nil, "backup", "verify", backups)
 	c.Stop()
 
-	other := Start(t, 28500, "--nodes=2")
+	other := Start(t, "--nodes=2")
 	other.Run(nil, "backup", "restore", backups)
 	load.check(other.Nodes[1])
 	agree(t, other)
 }
 
 func TestLifeRollingRestart(t *testing.T) {
-	c := Start(t, 28600)
+	slow(t)
+	c := Start(t)
 	load := c.steady()
 	defer load.stop()
 	load.quiet()
@@ -200,17 +202,17 @@ func TestLifeRollingRestart(t *testing.T) {
 // TestReplaceAndRefuse replaces a node, and then those come who must not.
 func TestReplaceAndRefuse(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 28700)
+	c := Start(t)
 	load := c.steady()
 	defer load.stop()
 	c.Kill(2)
-	used := c.join(28740)
+	used := c.join()
 	c.Run(nil, "node", "replace", "n3", "--with", "n4")
 
 	stranger := must[node.Token](t)(node.ParseToken(c.Run(nil, "cluster", "token")))
 	stranger.Authority[0]++
 	for token, want := range map[string]string{used: "has used this token", stranger.Text(): "another cluster"} {
-		_, err := c.Try(nil, "serve", "--join", token, "--dir", filepath.Join(t.TempDir(), "node"), "--port", fmt.Sprint(room(t, 28800)))
+		_, err := c.Try(nil, "serve", "--join", token, "--dir", filepath.Join(t.TempDir(), "node"), "--port", fmt.Sprint(c.port(4)))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
 		}
@@ -235,7 +237,7 @@ func TestReplaceAndRefuse(t *testing.T) {
 // TestFlippedByteInAStore: the node names the file, and gets its data anew by itself.
 func TestFlippedByteInAStore(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 28900)
+	c := Start(t)
 	load := c.steady()
 	defer load.stop()
 	for _, pattern := range []string{"state/*.sst", "meta/raft.db", "meta/marks.json"} {
@@ -267,7 +269,7 @@ func TestRollingUpgrade(t *testing.T) {
 	if program == "" {
 		t.Skip(`no QUORATE_RELEASED: "make upgrade" builds one`)
 	}
-	c := StartIn(t, program, t.TempDir(), 29000, "--shards=4")
+	c := StartIn(t, program, t.TempDir(), "--shards=4")
 	c.binary = binary(t)
 	load := c.steady()
 	defer load.stop()
@@ -296,11 +298,11 @@ func TestRollingUpgrade(t *testing.T) {
 // TestWholeDirectoryIsLost, with configuration and certificates: one command brings the node back, at another address.
 func TestWholeDirectoryIsLost(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 29200)
+	c := Start(t)
 	load := c.steady()
 	defer load.stop()
 	c.Kill(2)
-	port := fmt.Sprint(room(t, 29240))
+	port := fmt.Sprint(c.port(3))
 	c.serve(2, "--disk-lost", "--join", c.Run(nil, "cluster", "token"), "--name", "n3", "--dir", c.Nodes[2].Dir+"-new", "--port", port)
 	c.Nodes[2].HTTP = "http://127.0.0.1:" + port
 	c.awaitHealth(t)

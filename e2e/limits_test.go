@@ -42,6 +42,7 @@ type limitCase struct {
 }
 
 func TestLimits(t *testing.T) { //nolint:paralleltest // it sets the environment of its nodes
+	slow(t)
 	t.Setenv("GOMEMLIMIT", strconv.Itoa(memoryCap))
 	t.Setenv("GOMAXPROCS", "2")
 	var args []string
@@ -51,7 +52,7 @@ func TestLimits(t *testing.T) { //nolint:paralleltest // it sets the environment
 	for _, s := range []string{"users.search=on", "livekit.url=wss://media.test", "livekit.key=key", "livekit.secret=" + strings.Repeat("s", 32)} {
 		args = append(args, "--app-setting", s)
 	}
-	l := &limitsRun{Cluster: Start(t, 25600, args...)}
+	l := &limitsRun{Cluster: Start(t, args...)}
 	// A POST is not retried, so it must never get a connection that the node closes: an unused one after
 	// 10 s, an idle one after 2 minutes, or the 201st from one address.
 	l.client = &http.Client{Timeout: time.Minute, Transport: &http.Transport{MaxConnsPerHost: 128, MaxIdleConnsPerHost: 128, IdleConnTimeout: 5 * time.Second}}

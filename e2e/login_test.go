@@ -15,8 +15,9 @@ import (
 // TestPeopleSignUpWhileNodesDie: whoever was told that he is signed up is, with the id that he
 // was told; whoever has tried again has one account; and he signs in at any node.
 func TestPeopleSignUpWhileNodesDie(t *testing.T) {
+	slow(t)
 	t.Parallel()
-	c := Start(t, 25300)
+	c := Start(t)
 	const at, each = 4, 6 // people at a time, and one after another
 	ids := make([][each]string, at)
 	var all sync.WaitGroup

@@ -14,7 +14,7 @@ import (
 // says what to do; told that the disk is lost it comes back, and nothing is missing.
 func TestLostDisk(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 17500)
+	c := Start(t)
 	conv := create(t, c, nil)
 	c.Kill(1)
 	c.awaitEnd(1)
@@ -61,7 +61,7 @@ func TestLostDisk(t *testing.T) {
 // identities get them, and then a lost disk is noticed as any other.
 func TestLostDiskAfterAnUpgrade(t *testing.T) {
 	t.Parallel()
-	c := StartIn(t, binary(t), unpack(t, releases+"/v0.0.0-20261126121845-88eceed9682a.tar.gz"), 18300)
+	c := StartIn(t, binary(t), unpack(t, releases+"/v0.0.0-20261126121845-88eceed9682a.tar.gz"))
 	conv := create(t, c, nil)
 	acked := map[uint64]Message{}
 	for m := range sendMany(t, c, nil, conv, 20) {

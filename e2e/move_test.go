@@ -43,7 +43,7 @@ func (c *Cluster) answerTo(r *http.Request) string {
 // TestOutOfACluster moves an app from one cluster to another: its users stay signed in, and sign
 // in with their passwords, and what was closed to others stays so.
 func TestOutOfACluster(t *testing.T) {
-	from := Start(t, 24600)
+	from := Start(t)
 	var ann struct {
 		ID    string `json:"objectId"`
 		Token string `json:"sessionToken"`
@@ -64,7 +64,7 @@ func TestOutOfACluster(t *testing.T) {
 	from.Run(nil, "leancloud", "fetch", "--server", from.HTTP(0), "--app", from.App.ID, "--patience", "1m", dir)
 	from.Stop()
 
-	to := Start(t, 24700)
+	to := Start(t)
 	to.Run(nil, "app", "import", dir, "--patience", "1m")
 	if text := to.as(ann.Token, http.MethodGet, "/1.1/users/me", ""); !strings.Contains(text, `"ann"`) {
 		t.Errorf("her session: %s", text)

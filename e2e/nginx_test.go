@@ -13,7 +13,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -23,6 +22,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -56,7 +56,7 @@ func startNginx(t *testing.T, addresses ...string) *tls.Config {
 			t.Fatal(err)
 		}
 	}
-	nginx := exec.CommandContext(t.Context(), "/usr/sbin/nginx", "-p", dir, "-c", "nginx.conf", "-e", "stderr")
+	nginx := exectest.Command(t.Context(), "/usr/sbin/nginx", "-p", dir, "-c", "nginx.conf", "-e", "stderr")
 	nginx.Stderr = t.Output()
 	if err := nginx.Start(); err != nil {
 		t.Fatal(err)
@@ -75,8 +75,8 @@ func TestNginx(t *testing.T) {
 	if _, err := os.Stat(nginxStream); err != nil {
 		t.Skip("needs Debian's nginx and libnginx-mod-stream")
 	}
-	c, port := Start(t, 27700, "--nodes", "1"), room(t, 27740)
-	at := func(i int) string { return fmt.Sprint("127.0.0.1:", port+i) }
+	c := Start(t, "--nodes", "1")
+	at := func(i int) string { return fmt.Sprint("127.0.0.1:", c.port(1)+i) }
 	c.reconfigure(0, fmt.Sprintf("[proxy]\ntrusted = ['127.0.0.1']\nlisten = %q\n", at(0)), "--log-level", "debug")
 	trust := startNginx(t, "127.0.0.1:7400", strings.TrimPrefix(c.HTTP(0), "http://"), "127.0.0.1:7404", at(0), "443 ssl", at(1)+" ssl", "443;", at(2)+";")
 	for i, base := range []string{"https://" + at(1), "http://" + at(2), c.HTTP(0)} {

@@ -15,7 +15,7 @@ import (
 // it gets everything from the others.
 func TestOldCopy(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 21300)
+	c := Start(t)
 	conv := create(t, c, nil)
 	acked := map[uint64]Message{}
 	send := func(what string) {

@@ -14,7 +14,7 @@ import (
 // TestPublicKeyCommands follows docs/access.md with the real program, across a restart.
 func TestPublicKeyCommands(t *testing.T) {
 	t.Parallel()
-	c := Start(t, 29400)
+	c := Start(t)
 	if out := c.Run(nil, "doctor"); !strings.Contains(out, "key.public=on") {
 		t.Errorf("doctor does not warn:\n%s", out)
 	}

@@ -13,7 +13,6 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -22,6 +21,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/exectest"
 )
 
 // releases holds for each release VERSION.tar.gz, the directory of a development
@@ -67,16 +67,16 @@ func TestMakeReleased(t *testing.T) {
 	if program == "" {
 		t.Skip("no QUORATE_RELEASED")
 	}
-	version, err := exec.CommandContext(t.Context(), program, "version").Output()
+	version, err := exectest.Command(t.Context(), program, "version").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
 	time.Local = time.UTC // so that answers are the same everywhere
-	w := &world{t: t, c: StartIn(t, program, dir, 28100, "--shards=2"), Names: map[string]string{}}
+	w := &world{t: t, c: StartIn(t, program, dir, "--shards=2"), Names: map[string]string{}}
 	w.fill()
 	w.c.Stop()
-	w.c = StartIn(t, program, dir, 28100) // what is asked for now is what was stored
+	w.c = StartIn(t, program, dir) // what is asked for now is what was stored
 	a := answered{Names: w.Names, Made: time.Now(), Answers: w.ask()}
 	w.c.Stop()
 
@@ -161,7 +161,7 @@ func TestReleasedDataOpens(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			w := &world{t: t, c: StartIn(t, binary(t), unpack(t, path), 28100), Names: want.Names}
+			w := &world{t: t, c: StartIn(t, binary(t), unpack(t, path)), Names: want.Names}
 			got := w.ask()
 			for _, question := range slices.Sorted(maps.Keys(want.Answers)) {
 				// What ends by itself has ended some day.
@@ -183,12 +183,12 @@ func TestReleasedDataOpens(t *testing.T) {
 func (w *world) runProgram(path string) {
 	w.t.Helper()
 	dir := unpack(w.t, path)
-	build := exec.CommandContext(w.t.Context(), "go", "build", "-o", "old", "./program")
+	build := exectest.Command(w.t.Context(), "go", "build", "-o", "old", "./program")
 	build.Dir = dir
 	if out, err := build.CombinedOutput(); err != nil {
 		w.t.Fatalf("build the release's client: %v\n%s", err, out)
 	}
-	program := exec.CommandContext(w.t.Context(), filepath.Join(dir, "old"))
+	program := exectest.Command(w.t.Context(), filepath.Join(dir, "old"))
 	program.Env = append(os.Environ(), "PROGRAM_APP="+w.c.App.ID, "PROGRAM_KEY="+w.c.App.Key, "PROGRAM_SERVERS="+w.c.HTTP(1)+","+w.c.HTTP(2))
 	if out, err := program.CombinedOutput(); err != nil {
 		w.t.Errorf("the release's client: %v\n%s", err, out)

@@ -19,7 +19,7 @@ func TestScaleQUIC(t *testing.T) {
 	if out == "" {
 		t.Skip("a measurement: make scale-quic")
 	}
-	c := Start(t, 29000)
+	c := Start(t)
 	c.UseTLS()
 	const target = 1.25
 	var table strings.Builder

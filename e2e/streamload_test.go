@@ -97,7 +97,7 @@ func TestStreamLoad(t *testing.T) {
 	if os.Getenv("QUORATE_COSTS") == "" {
 		t.Skip("a measurement: run make stream-load")
 	}
-	c := costs{Start(t, 29500), new(atomic.Int64)}
+	c := costs{Start(t), new(atomic.Int64)}
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	dial := func(user string) *client.Client {

@@ -75,7 +75,7 @@ func TestTracing(t *testing.T) {
 	got := &collector{t: t, spans: map[string]*tracepb.Span{}}
 	server := httptest.NewServer(got)
 	t.Cleanup(server.Close)
-	c := Start(t, 27600, "--nodes", "1", "--edges", "2")
+	c := Start(t, "--nodes", "1", "--edges", "2")
 	c.Run(nil, "app", "set", "events.webhook="+server.URL+"/events", "events.secret=whsec_"+strings.Repeat("A", 44))
 	for i := range c.Nodes {
 		c.reconfigure(i, fmt.Sprintf("[tracing]\nendpoint = %q\n", server.URL))

@@ -13,8 +13,9 @@ import (
 
 // TestUpRestore loses a cluster, restores it with an interruption, lets two servers join, and loses a disk.
 func TestUpRestore(t *testing.T) {
+	slow(t)
 	t.Parallel()
-	s := newSite(t, 22500, 90*24*time.Hour)
+	s := newSite(t, 90*24*time.Hour)
 	saved, first := filepath.Join(s.dir, "saved"), s.up(1, "--domain chat.test"+agreed)
 	lose := func(host string) {
 		s.kill(host)

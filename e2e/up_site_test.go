@@ -18,6 +18,7 @@ import (
 
 	"github.com/quic-go/quic-go"
 
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/transport"
 )
 
@@ -43,14 +44,14 @@ type site struct {
 	processes map[string]*exec.Cmd
 }
 
-func newSite(t *testing.T, port int, lifetime time.Duration) *site {
+func newSite(t *testing.T, lifetime time.Duration) *site {
 	t.Helper()
 	for _, program := range []string{"pebble", "pebble-challtestsrv"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("%s is not installed (Debian: apt-get install pebble)", program)
 		}
 	}
-	s := &site{t: t, dir: t.TempDir(), port: room(t, port), roots: x509.NewCertPool(), processes: map[string]*exec.Cmd{}}
+	s := &site{t: t, dir: t.TempDir(), port: reservePorts(t), roots: x509.NewCertPool(), processes: map[string]*exec.Cmd{}}
 	ca := must[*transport.CA](t)(transport.NewCA("pebble", time.Now))
 	pair := must[*transport.KeyPair](t)(ca.IssueServer([]string{"127.0.0.1"}, 0))
 	s.write("pebble.pem", string(must[[]byte](t)(pair.MarshalPEM())))
@@ -113,7 +114,7 @@ func (s *site) point(name string, host int) {
 // start runs a program until the test ends. Its output goes to NAME.log.
 func (s *site) start(name string, args ...string) {
 	log := must[*os.File](s.t)(os.Create(filepath.Join(s.dir, name+".log")))
-	p := exec.CommandContext(s.t.Context(), args[0], args[1:]...)
+	p := exectest.Command(s.t.Context(), args[0], args[1:]...)
 	p.Dir, p.Stdout, p.Stderr, p.Env = s.dir, log, log, []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_AUTHZREUSE=0", "QUORATE_PROFILE=none"}
 	if err := p.Start(); err != nil {
 		s.t.Fatal(err)
@@ -151,7 +152,7 @@ func (s *site) run(host int, args string, status int, want string) string {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), sitePatience)
 	defer cancel()
-	p := exec.CommandContext(ctx, binary(s.t), strings.Fields(args)...)
+	p := exectest.Command(ctx, binary(s.t), strings.Fields(args)...)
 	p.Dir, p.Env = s.dir, []string{fmt.Sprintf("QUORATE_PROFILE=h%d/profile.json", host)}
 	out, err := p.CombinedOutput()
 	if p.ProcessState.ExitCode() != status || !strings.Contains(string(out), want) {

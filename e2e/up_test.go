@@ -21,7 +21,7 @@ const agreed = " --acme-ca pebble-root.pem --agree-tos"
 // TestUp follows docs/operations/new-cluster.md, with the mistakes of a new operator.
 func TestUp(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, 22100, 90*24*time.Hour)
+	s := newSite(t, 90*24*time.Hour)
 	first := s.up(1, "--domain chat.test --email ann@chat.test --backup "+filepath.Join(s.dir, "backups"))
 
 	s.run(1, first, 1, "--acme-ca")
@@ -104,7 +104,7 @@ func TestUp(t *testing.T) {
 // TestACMEInAnExistingCluster also covers http-01, and renewals that nobody asks for.
 func TestACMEInAnExistingCluster(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, 22300, 20*time.Second)
+	s := newSite(t, 20*time.Second)
 	s.run(1, fmt.Sprint("cluster init --dir h1 --port ", s.port+siteNodes), 0, "Created")
 	move := strings.NewReplacer(s.address(1, siteNodes), s.address(1, siteHTTPS), "[listen]", fmt.Sprintf("[listen]\nhttp = %q", s.address(1, siteHTTP)))
 	for _, name := range []string{"h1/quorate.toml", "h1/profile.json"} {

@@ -27,8 +27,9 @@ func (f then) Read([]byte) (int, error) {
 // TestUploadsWhileNodesDie: each node in turn is killed in the middle of an upload. Whoever sends the file again until
 // that is acknowledged finds it at every node, once, and each disk has it once.
 func TestUploadsWhileNodesDie(t *testing.T) {
+	slow(t)
 	t.Parallel()
-	c := Start(t, 23100)
+	c := Start(t)
 	want := map[string][]byte{}
 	for i := range c.Nodes {
 		var file struct {

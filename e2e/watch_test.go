@@ -17,6 +17,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/exectest"
 )
 
 // prometheus has one ask a cluster, with the rules of deploy/alerts.yml. What it returns tells whether a query finds anything.
@@ -26,8 +28,8 @@ func prometheus(t *testing.T, c *Cluster) func(query string) bool {
 		at := netip.MustParseAddrPort(strings.TrimPrefix(n.HTTP, "http://"))
 		targets = append(targets, fmt.Sprintf(`"127.0.0.1:%d"`, at.Port()+3))
 	}
-	address := fmt.Sprint("127.0.0.1:", room(t, 29150))
-	server := exec.CommandContext(t.Context(), "prometheus", "--config.file=config.yml", "--storage.tsdb.path=data", "--web.listen-address="+address)
+	address := fmt.Sprint("127.0.0.1:", c.port(len(c.Nodes)))
+	server := exectest.Command(t.Context(), "prometheus", "--config.file=config.yml", "--storage.tsdb.path=data", "--web.listen-address="+address)
 	server.Dir = t.TempDir()
 	config := fmt.Appendf(nil, "global: {scrape_interval: 1s, evaluation_interval: 1s}\nrule_files: [%q]\nscrape_configs: [{job_name: quorate, static_configs: [{targets: [%s]}]}]\n",
 		must[string](t)(filepath.Abs("../deploy/alerts.yml")), strings.Join(targets, ","))
@@ -50,7 +52,7 @@ func TestDashboardAndAlerts(t *testing.T) {
 	if _, err := exec.LookPath("prometheus"); err != nil {
 		t.Skip("there is no prometheus")
 	}
-	c := Start(t, 29100, "--edges", "1")
+	c := Start(t, "--edges", "1")
 	read := func(path string) []byte { return must[[]byte](t)(os.ReadFile(path)) }
 	config := filepath.Join(c.Nodes[0].Dir, "quorate.toml")
 	if err := os.WriteFile(config, append(read(config), "\n[backup]\nto = \"backups\"\nevery = \"10s\"\n"...), 0o600); err != nil {

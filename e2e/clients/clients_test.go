@@ -14,10 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-const (
-	binary    = "../../bin/quorate"
-	firstPort = 26000
-)
+const binary = "../../bin/quorate"
 
 var (
 	quick         = flag.Bool("quick", false, "kill only one node, and use short timeouts")

@@ -31,7 +31,7 @@ func TestDartGuide(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort+300, "--nodes", "1")
+	cluster := e2e.StartIn(t, binary, t.TempDir(), "--nodes", "1")
 	env := append(os.Environ(), "PUB_CACHE="+t.TempDir(),
 		"QUORATE_SERVER="+cluster.HTTP(0), "QUORATE_APP="+cluster.App.ID, "QUORATE_KEY="+cluster.App.Key)
 	run := func(dir, name string, args ...string) string {

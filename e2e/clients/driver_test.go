@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -98,7 +99,7 @@ func startProcess(t *testing.T, cmd *exec.Cmd, ca string) *process {
 	t.Helper()
 	p := &process{cmd: cmd, ended: make(chan struct{})}
 	p.cmd.Env = append(cmd.Environ(), "QUORATE_CA="+ca, "LC_ALL=C.UTF-8") // a JVM encodes file names by the locale
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	exectest.Bind(cmd).SysProcAttr.Setpgid = true
 	p.cmd.Stderr = os.Stderr
 	in, err := p.cmd.StdinPipe()
 	must(t, err)

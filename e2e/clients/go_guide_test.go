@@ -24,7 +24,7 @@ func TestGoGuide(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(project, "go.sum"), sums, 0o600))
 
 	// "go mod tidy" would download the dependencies' test dependencies. -mod=mod adds only what the build needs.
-	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort+500, "--nodes", "1")
+	cluster := e2e.StartIn(t, binary, t.TempDir(), "--nodes", "1")
 	script := strings.NewReplacer("/path/to/your/clone", fmt.Sprintf("%q", checkout), "go mod tidy\n", "", "go run", "go run -mod=mod",
 		"APP=…", "APP="+cluster.App.ID, "KEY=…", "KEY="+cluster.App.Key).Replace(blocks["sh"][0])
 	run := exec.CommandContext(t.Context(), "sh", "-ec", script)

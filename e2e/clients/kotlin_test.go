@@ -51,7 +51,7 @@ func TestKotlinGuide(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(project, "pom.xml"), []byte(blocks["xml"][0]), 0o600))
 	must(t, os.WriteFile(filepath.Join(project, "src", "Main.kt"), []byte(strings.Join(blocks["kotlin"], "\n")), 0o600))
 
-	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort+100, "--nodes", "1")
+	cluster := e2e.StartIn(t, binary, t.TempDir(), "--nodes", "1")
 	maven := exec.CommandContext(t.Context(), "mvn", "-B", "-q", "-Dkotlin.compiler.daemon=false", "compile", "exec:java")
 	maven.Dir = project
 	maven.Env = append(os.Environ(), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 "+os.Getenv("MAVEN_OPTS"),

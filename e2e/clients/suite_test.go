@@ -25,7 +25,7 @@ type suite struct {
 // startSuite starts three nodes that serve clients only over TLS.
 func startSuite(t *testing.T) *suite {
 	t.Helper()
-	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort, "--app-setting", "session.expire=on", "--app-setting", `push.notice={"alert":"news"}`)
+	cluster := e2e.StartIn(t, binary, t.TempDir(), "--app-setting", "session.expire=on", "--app-setting", `push.notice={"alert":"news"}`)
 	s := &suite{t: t, cluster: cluster, ca: cluster.CA(), pushes: startPushService(t, cluster)}
 	s.tls = cluster.UseTLS()
 	return s

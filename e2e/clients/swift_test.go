@@ -34,7 +34,7 @@ func TestSwiftGuide(t *testing.T) {
 	if !available(t, "swift") {
 		return
 	}
-	cluster := e2e.StartIn(t, binary, t.TempDir(), firstPort+200, "--nodes", "1")
+	cluster := e2e.StartIn(t, binary, t.TempDir(), "--nodes", "1")
 	token, err := client.SignToken(wire.AppID(cluster.App.ID), "tom", cluster.App.Key, time.Now(), time.Hour)
 	must(t, err)
 	run := func(dir, name string, args ...string) string {

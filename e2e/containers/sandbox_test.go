@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/exectest"
 )
 
 // sandbox is the machine of a test: private namespaces with only loopback and their own /etc/hosts.
@@ -34,7 +36,7 @@ func inSandbox(t *testing.T, body func(*sandbox)) {
 	const setup = `PATH=$PATH:/sbin d=$` + variable + `; ip link set lo up; touch "$d/hosts"; echo 'hosts: files' >"$d/nss"
 		mount --bind "$d/hosts" /etc/hosts; mount --bind "$d/nss" /etc/nsswitch.conf; exec "$@"`
 	enter := func(args ...string) ([]byte, error) {
-		cmd := exec.Command("unshare", append([]string{"--map-root-user", "--net", "--mount", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", setup, "-"}, args...)...)
+		cmd := exectest.Command(t.Context(), "unshare", append([]string{"--map-root-user", "--net", "--mount", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", setup, "-"}, args...)...)
 		cmd.Env = append(os.Environ(), variable+"="+t.TempDir())
 		return cmd.CombinedOutput()
 	}

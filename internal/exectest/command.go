@@ -1,0 +1,19 @@
+// Package exectest starts processes that end with the test binary, even if that is killed, panics or
+// times out, and so runs no cleanup.
+package exectest
+
+import (
+	"context"
+	"os/exec"
+)
+
+// Command is [exec.CommandContext] followed by [Bind].
+func Command(ctx context.Context, name string, args ...string) *exec.Cmd {
+	return Bind(exec.CommandContext(ctx, name, args...))
+}
+
+// Bind sets cmd.SysProcAttr so that Linux kills the process when this one ends, and returns cmd.
+func Bind(cmd *exec.Cmd) *exec.Cmd {
+	cmd.SysProcAttr = attributes()
+	return cmd
+}
