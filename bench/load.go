@@ -70,8 +70,11 @@ func (l Load) run(ctx context.Context, lanes int, do work, measure func(begins b
 	start := cmp.Or(l.start, time.Now())
 	o := &outcome{from: start.Add(l.Warmup)}
 	o.until = o.from.Add(l.Duration)
-	running, cancel := context.WithDeadline(ctx, o.until)
+	// Offering has no deadline: a process that is held up past the end still begins all that was due.
+	offering, cancel := context.WithCancel(ctx)
 	defer cancel()
+	running, end := context.WithDeadline(offering, o.until)
+	defer end()
 	answers, stop := context.WithDeadline(ctx, o.until.Add(drainTimeout))
 	defer stop()
 
@@ -91,7 +94,7 @@ func (l Load) run(ctx context.Context, lanes int, do work, measure func(begins b
 	}
 	if measure != nil {
 		all.Go(func() {
-			if clock.Sleep(running, time.Until(o.from)) == nil {
+			if clock.Sleep(ctx, time.Until(o.from)) == nil { // a short load may have ended already
 				measure(true)
 				<-running.Done()
 				measure(false)
@@ -101,7 +104,7 @@ func (l Load) run(ctx context.Context, lanes int, do work, measure func(begins b
 	for lane := range lanes {
 		all.Go(func() {
 			if l.Rate > 0 {
-				l.offer(running, o, paceOf(start, l.Rate, lane, lanes), func(due time.Time) { begin(lane, due, func() {}) })
+				l.offer(offering, o, paceOf(start, l.Rate, lane, lanes), func(due time.Time) { begin(lane, due, func() {}) })
 			} else {
 				saturate(running, share(l.InFlight, lane, lanes), func(answered func()) { begin(lane, time.Now(), answered) })
 			}

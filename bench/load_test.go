@@ -193,6 +193,19 @@ func TestPieces(t *testing.T) {
 	})
 }
 
+// TestShortLoadIsMeasured: a load can end before the goroutine that measures it has run.
+func TestShortLoadIsMeasured(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		for range 100 {
+			looks := 0
+			l := Load{InFlight: 2, Duration: time.Hour, pieces: 1}
+			if l.run(t.Context(), 1, answerAfter(0), func(bool) { looks++ }); looks != 2 {
+				t.Fatalf("%d looks, want 2", looks)
+			}
+		}
+	})
+}
+
 // TestLoads: loads that make no sense are refused.
 func TestLoads(t *testing.T) {
 	good := Load{Rate: 1, Limit: 1, Duration: 1}

@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,7 @@ import (
 type figures struct {
 	Commit    string  `json:"commit"`
 	Completed float64 `json:"completed_per_s"`
+	Answered  int     `json:"messages"`
 	Errors    int     `json:"errors"`
 	ServerCPU float64 `json:"server_cpu_us_per_message"`
 	DiskBytes float64 `json:"disk_bytes_per_payload_byte"`
@@ -26,10 +28,11 @@ type figures struct {
 	} `json:"sync_ms"`
 }
 
-func (f *figures) check(t *testing.T, scenario string) {
+// check expects an answer to every request that was due, however late it came.
+func (f *figures) check(t *testing.T, scenario string, due int) {
 	t.Helper()
-	if f.Completed <= 0 || f.Errors != 0 || f.ServerCPU <= 0 || f.Latency.P50 <= 0 || f.Latency.Max < f.Latency.P50 {
-		t.Errorf("%s: %+v", scenario, f)
+	if f.Answered != due || f.Errors != 0 || f.ServerCPU <= 0 || f.Latency.P50 <= 0 || f.Latency.Max < f.Latency.P50 {
+		t.Errorf("%s: %+v; want %d answers", scenario, f, due)
 	}
 }
 
@@ -51,7 +54,7 @@ func shortly(scenario string, args ...string) []string {
 }
 
 // TestBench runs each measurement of a running cluster once, for a moment. It is
-// about what they say, not about how fast the cluster is.
+// about what they say, not about how fast the cluster is: package bench checks the rates, in virtual time.
 func TestBench(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -59,30 +62,53 @@ func TestBench(t *testing.T) {
 	t.Run("ingest", func(t *testing.T) {
 		for _, transport := range []string{"ws", "quic"} {
 			var f figures
-			bench(t, c, &f, shortly("ingest", "--transport", transport, "--rate", "200", "--body", "128")...)
-			// On a busy machine sends of the warm-up are completed late, and count.
-			if f.check(t, transport); f.DiskBytes < 3 || f.Sync.P50 <= 0 || f.Commit == "" || f.Completed > 250 {
+			// The nodes must write between the two readings of their usage, so this lasts longer than an election.
+			bench(t, c, &f, "ingest", "--warmup", "200ms", "--duration", "5s", "--transport", transport, "--rate", "50", "--body", "128")
+			// On a busy machine the 10 sends of the warm-up are completed late, and count.
+			if f.check(t, transport, 250); f.DiskBytes < 3 || f.Sync.P50 <= 0 || f.Commit == "" || f.Completed <= 0 || f.Completed > 53 {
 				t.Errorf("%s: %+v; want at least three bytes on three disks for each, and no more than were sent", transport, f)
 			}
 		}
+	})
+	t.Run("search", func(t *testing.T) {
 		var s struct {
-			Saturation float64          `json:"saturation_per_s"`
-			Steps      []map[string]any `json:"steps"`
+			Saturation float64 `json:"saturation_per_s"`
+			Steps      []struct {
+				Offered float64 `json:"offered_per_s"`
+				Failed  string  `json:"failed"`
+			} `json:"steps"`
 		}
-		if bench(t, c, &s, shortly("ingest", "--search", "--search-from", "100", "--search-p99", "10s", "--limit", "100")...); s.Saturation < 100 || len(s.Steps) < 2 {
-			t.Errorf("search: %+v", s)
+		// The low limit ends the search before it takes the whole machine.
+		out, failed := c.Try(nil, strings.Fields("bench ingest --json --warmup 200ms --duration 1s --search --search-from 100 --search-p99 10s --limit 10")...)
+		if err := json.Unmarshal([]byte(out), &s); err != nil || len(s.Steps) < 2 || s.Steps[0].Offered != 100 {
+			t.Fatalf("%v of %s; the command: %v", err, out, failed)
+		}
+		best := 0.0
+		for i, step := range s.Steps {
+			sustained := step.Failed == ""
+			if sustained {
+				best = max(best, step.Offered)
+			}
+			if strings.Contains(step.Failed, "errors") || i+1 < len(s.Steps) && (s.Steps[i+1].Offered > step.Offered) != sustained {
+				t.Errorf("step %d of %+v; want no errors, and a higher rate exactly after a sustained one", i, s.Steps)
+			}
+		}
+		if math.Abs(s.Saturation-best) > 1 || (failed == nil) != (best > 0) { // a step has whole messages
+			t.Errorf("%+v, %v; want the highest sustained rate, and a failure only if there is none", s, failed)
 		}
 	})
 	t.Run("fanout", func(t *testing.T) {
-		for _, members := range []string{"2", "600", "30 --room --light --transport ws"} { // the app speaks to the 600
+		for members, sessions := range map[string]int{"2": 1, "600": 60, "30 --room --light --transport ws": 3} { // the app speaks to the 600
 			var f struct {
 				figures
-				Sessions   int     `json:"sessions"`
-				Deliveries float64 `json:"deliveries_per_s"`
-				Missing    int     `json:"missing"`
+				Sessions   int                   `json:"sessions"`
+				Deliveries float64               `json:"deliveries_per_s"`
+				Missing    int                   `json:"missing"`
+				Delivery   struct{ P50 float64 } `json:"delivery_ms"`
 			}
 			bench(t, c, &f, shortly("fanout", strings.Fields("--online 0.1 --rate 50 --members "+members)...)...)
-			if f.check(t, members); f.Missing != 0 || f.Deliveries < float64(f.Sessions)*f.Completed/2 {
+			// Half of what was due in the measured second arrives within the median, so with a short one some arrive in that second.
+			if f.check(t, members, 50); f.Sessions != sessions || f.Missing != 0 || f.Delivery.P50 <= 0 || f.Delivery.P50 < 100 && f.Deliveries < float64(10*sessions) {
 				t.Errorf("to %s members: %+v", members, f)
 			}
 		}
@@ -116,7 +142,7 @@ func TestBench(t *testing.T) {
 		}
 		bench(t, c, &f, "connections", "--sessions", "100", "--conversations", "2", "--rate", "2", "--idle", "1s", "--settle", "1s")
 		// A session has one goroutine, and others of the nodes come and go meanwhile.
-		if f.Light.check(t, "light"); f.Sessions != 100 || f.PerSession.Goroutines < 0.5 {
+		if f.Light.check(t, "light", 200); f.Sessions != 100 || f.PerSession.Goroutines < 0.5 {
 			t.Errorf("%+v", f)
 		}
 	})
@@ -131,12 +157,12 @@ func TestBench(t *testing.T) {
 					Messages float64 `json:"messages_per_s"`
 				} `json:"reads"`
 			}
-			bench(t, c, &f, shortly("history", "--set", "e2e", "--conversations", "8", "--messages", "40", "--page", "10", "--in-flight", "8")...)
+			bench(t, c, &f, shortly("history", "--set", "e2e", "--conversations", "8", "--messages", "40", "--page", "10", "--rate", "100")...)
 			if f.Found != found || len(f.Reads) != 4 {
 				t.Errorf("%+v; want them to be found: %v", f, found)
 			}
 			for _, r := range f.Reads {
-				if r.check(t, r.By+" "+r.Cache); r.Messages < 2*r.Completed {
+				if r.check(t, r.By+" "+r.Cache, map[string]int{"cold": 16, "warm": 100}[r.Cache]); r.Messages < 2*r.Completed {
 					t.Errorf("%+v: pages are short", r)
 				}
 			}
@@ -156,7 +182,7 @@ func TestBench(t *testing.T) {
 			} `json:"crowd"`
 		}
 		bench(t, c, &f, "login", "--counts", "1,30", "--rounds", "2", "--sessions", "20", "--conversations", "5", "--members", "5", "--changed", "0.1")
-		if f.Crowd.check(t, "crowd"); len(f.Alone) != 2 || f.Alone[1].Followed != 30 || f.Alone[1].ServerCPU <= 0 || f.Crowd.Changed != 2 || f.Crowd.Missed != 10 {
+		if f.Crowd.check(t, "crowd", 20); len(f.Alone) != 2 || f.Alone[1].Followed != 30 || f.Alone[1].ServerCPU <= 0 || f.Crowd.Changed != 2 || f.Crowd.Missed != 10 {
 			t.Errorf("%+v", f)
 		}
 	})
@@ -183,15 +209,28 @@ func TestBenchOwn(t *testing.T) {
 		}
 	})
 	t.Run("cost", func(t *testing.T) {
+		type world struct {
+			Size      int     `json:"size"`
+			ServerCPU float64 `json:"server_cpu_us_per_message"`
+			AboveIdle float64 `json:"server_cpu_us_per_message_above_idle"`
+		}
 		var f struct {
 			Comparisons []struct {
-				Ratio float64 `json:"ratio"`
-			} `json:"comparisons"`
+				Small, Large world
+				Ratio        float64
+			}
 		}
-		out, failed := c.Try(nil, "bench", "cost", "--rate", "100", "--rounds", "1", "--warmup", "100ms", "--duration", "1s",
+		// A fixed rate would fail on a machine that cannot keep it up.
+		out, failed := c.Try(nil, "bench", "cost", "--connections", "1", "--in-flight", "1", "--rounds", "1", "--warmup", "100ms", "--duration", "1s",
 			"--members", "2,600", "--stored", "10,20", "--json", "--port", port, "--dir", t.TempDir()) // so short, the costs may well differ
-		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 || f.Comparisons[0].Ratio <= 0 || f.Comparisons[1].Ratio <= 0 {
-			t.Errorf("%v of %s; the command: %v", err, out, failed)
+		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 {
+			t.Fatalf("%v of %s; the command: %v", err, out, failed)
+		}
+		for i, sizes := range [][2]int{{2, 600}, {10, 20}, {10, 20}} {
+			got := f.Comparisons[i]
+			if [2]int{got.Small.Size, got.Large.Size} != sizes || got.Small.ServerCPU <= 0 || got.Large.ServerCPU <= 0 || got.Ratio != got.Large.AboveIdle/got.Small.AboveIdle {
+				t.Errorf("%+v; want the costs of the sizes %v, and their ratio", got, sizes)
+			}
 		}
 	})
 }
