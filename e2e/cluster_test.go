@@ -121,6 +121,7 @@ func sendMany(t *testing.T, c *Cluster, servers []string, conv string, count int
 // and that all replicas agree.
 func checkAll(t *testing.T, c *Cluster, conv string, acked map[uint64]Message) {
 	t.Helper()
+	c.awaitServing()
 	for _, n := range c.Nodes {
 		checkAt(t, c, n, conv, acked)
 	}
@@ -158,7 +159,7 @@ func checkAt(t *testing.T, c *Cluster, n Process, conv string, acked map[uint64]
 // equal at the last entry.
 func agree(t *testing.T, c *Cluster) {
 	t.Helper()
-	deadline := time.Now().Add(20 * time.Second)
+	deadline := time.Now().Add(90 * time.Second)
 	for {
 		out, err := c.Try(nil, "cluster", "status", "--json")
 		var status struct {

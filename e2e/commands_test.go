@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -32,9 +33,10 @@ func TestCommands(t *testing.T) {
 	tea, _ := line("conversation", "create", "--as", "tom", "--members", "jerry", "--name", "tea", "--json")["id"].(string)
 	c.Run(nil, "message", "send", "--as", "tom", tea, "Number %d", "--count", "30")
 	for _, args := range [][]string{{"conversation", "list", "--as", "jerry"}, {"conversation", "list"}} {
-		if out := c.Run(nil, args...); !strings.Contains(out, tea) || !strings.Contains(out, "tea") {
-			t.Errorf("%v prints\n%s", args, out)
-		}
+		c.await(fmt.Sprint(args, " has tea"), func() bool { // members learn of a conversation in the background
+			out := c.Run(nil, args...)
+			return strings.Contains(out, tea) && strings.Contains(out, "tea")
+		})
 	}
 	if out := c.Run(nil, "message", "list", "--as", "tom", tea, "--before", "11", "--limit", "2"); !strings.HasPrefix(out, "9  ") || !strings.HasSuffix(out, ": Number 10\n") {
 		t.Errorf("the page before is\n%s", out)
@@ -62,9 +64,10 @@ func TestCommands(t *testing.T) {
 		t.Errorf("mary is\n%s", out)
 	}
 
-	if out := c.Run(nil, "app", "stats"); !strings.HasPrefix(out, "DAY         ACTIVE USERS\n") || strings.Count(out, "  0\n") > 30 {
-		t.Errorf("nobody was active:\n%s", out)
-	}
+	c.await("somebody was active", func() bool {
+		out := c.Run(nil, "app", "stats")
+		return strings.HasPrefix(out, "DAY         ACTIVE USERS\n") && strings.Count(out, "  0\n") <= 30
+	})
 
 	path, content := filepath.Join(t.TempDir(), "茶 1.bin"), strings.Repeat("\x00\xff\r\n\x1b", 300_000)
 	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {

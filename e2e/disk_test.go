@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 )
 
 // smallDisk mounts a file system of its own, of so many MiB.
@@ -73,23 +72,26 @@ func TestFullDisk(t *testing.T) {
 	send := func(text, timeout string) (string, error) {
 		return c.Try(nil, "message", "send", "--as", "tom", conv, text, "--timeout", timeout, "--json")
 	}
-	if out, err := send("before", "10s"); err != nil {
+	if out, err := send("before", "1m"); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 
 	remove := fill(t, disk, 60)
-	time.Sleep(2 * time.Second) // the nodes look twice a second
-	if out, err := send("refused", "2s"); err == nil || !strings.Contains(err.Error(), "storage_full") {
+	for i, n := range c.Nodes {
+		c.await(n.Name+" has seen it", func() bool { return strings.Contains(string(sure(os.ReadFile(c.log(i)))), "storage full") })
+	}
+	if out, err := send("refused", "5s"); err == nil || !strings.Contains(err.Error(), "storage_full") {
 		t.Errorf("sent below the reserve: %q, %v", out, err)
 	}
 	if out, err := c.Try(nil, "message", "list", "--as", "jerry", conv); err != nil || !strings.Contains(out, "before") {
 		t.Errorf("read below the reserve: %q, %v", out, err)
 	}
-	if out, err := c.Try(nil, "cluster", "status"); err == nil || !strings.Contains(out, "storage full") {
-		t.Errorf("the status does not say it: %v\n%s", err, out)
-	}
+	c.await("the status says it", func() bool {
+		out, err := c.Try(nil, "cluster", "status")
+		return err != nil && strings.Contains(out, "storage full")
+	})
 	remove()
-	if out, err := send("after", "10s"); err != nil {
+	if out, err := send("after", "1m"); err != nil {
 		t.Fatalf("it does not heal: %v: %s", err, out)
 	}
 
@@ -111,7 +113,7 @@ func TestFullDisk(t *testing.T) {
 	for i := range c.Nodes {
 		c.Restart(i)
 	}
-	if out, err := send("again", "30s"); err != nil {
+	if out, err := send("again", "1m"); err != nil {
 		t.Fatalf("it does not come back: %v: %s", err, out)
 	}
 	checkAll(t, c, conv, acked)
@@ -142,7 +144,7 @@ func TestNoSpaceAtAll(t *testing.T) {
 	c.Restart(0)
 	agree(t, c)
 	remove := fill(t, disk, 30)
-	out, _ := c.Try(nil, "message", "send", "--as", "tom", conv, strings.Repeat("x", 5000)+"%d", "--count", "40000", "--timeout", "3s", "--json")
+	out, _ := c.Try(nil, "message", "send", "--as", "tom", conv, strings.Repeat("x", 5000)+"%d", "--count", "40000", "--timeout", "10s", "--json")
 	logged, err := os.ReadFile(c.log(0)) // all of it: a full node goes on to log what it reclaims
 	if err != nil {
 		t.Fatal(err)

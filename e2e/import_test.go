@@ -119,6 +119,7 @@ func TestPeopleAreBroughtIn(t *testing.T) {
 	if err := <-ended; err != nil {
 		t.Fatalf("%v:\n%s", err, &out)
 	}
+	c.awaitServing()
 	c.Run(nil, "app", "import", fetched, exported, "--verify", "--patience", "1m")
 	t.Setenv("LEANCLOUD_APP_MASTER_KEY", c.App.MasterKey)
 	back := filepath.Join(dir, "back")

@@ -60,6 +60,14 @@ func (c *Cluster) awaitHealth(t *testing.T) {
 	})
 }
 
+// awaitServing waits until every node takes requests, which one that was just restarted does not.
+func (c *Cluster) awaitServing() {
+	c.t.Helper()
+	for i := range c.Nodes {
+		c.AwaitHealthy(i, nil)
+	}
+}
+
 // steady is 200 sends a second over 32 conversations, whatever the answers do.
 type steady struct {
 	c           *Cluster

@@ -34,6 +34,7 @@ func TestPeopleSignUpWhileNodesDie(t *testing.T) {
 		c.Restart(i)
 	}
 	all.Wait()
+	c.awaitServing()
 	seen := map[string]bool{}
 	for i := range at {
 		for j, id := range ids[i] {

@@ -7,9 +7,24 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/node/backup"
 )
+
+// holdRestore makes a restore wait after it has closed the apps: it replaces a file's content in the
+// newest backup with a pipe that has no writer.
+func holdRestore(t *testing.T, dir string) (release func()) {
+	t.Helper()
+	archive := sure(backup.Open(t.Context(), sure(backup.At(dir, os.Getenv)), backup.Options{}))
+	chunk := string(sure(sure(archive.Choose(t.Context(), "", "")).Files[0].Parts[0].MarshalText()))
+	path, aside := filepath.Join(dir, "chunks", chunk[:2], chunk), filepath.Join(t.TempDir(), chunk)
+	sure(0, os.Rename(path, aside))
+	sure(0, syscall.Mkfifo(path, 0o600))
+	return func() { sure(0, os.Rename(aside, path)) }
+}
 
 // TestUpRestore loses a cluster, restores it with an interruption, lets two servers join, and loses a disk.
 func TestUpRestore(t *testing.T) {
@@ -38,9 +53,11 @@ func TestUpRestore(t *testing.T) {
 
 	s.run(1, first+" --backup "+saved, 2, "add --restore")
 	s.run(1, first+" --restore typo", 1, "there is no backup")
+	release := holdRestore(t, saved)
 	s.serve(1, first+" --restore saved", "Restoring backup")
 	s.await("the app is closed", func() bool { return strings.Contains(s.run(1, "app list", 0, ""), "restoring") })
 	s.kill("h1")
+	release()
 	s.run(1, first, 2, "is not finished")
 	s.serve(1, first+" --restore saved", "every 6h to "+saved+", keeping 1")
 	if !strings.Contains(s.read("h1/profile.json"), masterKey) {

@@ -150,15 +150,25 @@ func (s *site) serve(host int, args, want string) string {
 // run runs quorate with a host's profile, and expects an exit status and a text in the output.
 func (s *site) run(host int, args string, status int, want string) string {
 	s.t.Helper()
+	out, got := s.try(host, args)
+	if got != status || !strings.Contains(out, want) {
+		s.t.Fatalf("quorate %s: status %d, want %d and %q:\n%s", args, got, status, want, out)
+	}
+	return out
+}
+
+// try is run for a command whose outcome is open.
+func (s *site) try(host int, args string) (output string, status int) {
+	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), sitePatience)
 	defer cancel()
 	p := exectest.Command(ctx, binary(s.t), strings.Fields(args)...)
 	p.Dir, p.Env = s.dir, []string{fmt.Sprintf("QUORATE_PROFILE=h%d/profile.json", host)}
 	out, err := p.CombinedOutput()
-	if p.ProcessState.ExitCode() != status || !strings.Contains(string(out), want) {
-		s.t.Fatalf("quorate %s: %v, want status %d and %q:\n%s", args, err, status, want, out)
+	if p.ProcessState == nil {
+		s.t.Fatal(err)
 	}
-	return string(out)
+	return string(out), p.ProcessState.ExitCode()
 }
 
 const sitePatience = 2 * time.Minute

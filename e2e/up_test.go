@@ -78,13 +78,19 @@ func TestUp(t *testing.T) {
 	s.serve(4, s.up(4, "--domain edge.test --join "+s.run(1, "cluster join-token --role edge", 0, "")), "cert acme add edge.test")
 	s.run(1, "cert acme add blocked.test edge.test --acme-directory "+s.directory(), 1, "rejectedIdentifier")
 	s.serial(4, "edge.test")
-	if text := exchange(s.web, http.MethodGet, "http://"+s.address(1, siteNodes+4+3)+"/metrics", ""); !strings.Contains(text, "quorate_acme_failing_domains 1") {
-		t.Error("the metrics do not show the failure")
-	}
+	s.await("the metrics show the failure", func() bool {
+		return strings.Contains(exchange(s.web, http.MethodGet, "http://"+s.address(1, siteNodes+4+3)+"/metrics", ""), "quorate_acme_failing_domains 1")
+	})
 	s.run(1, "cert acme remove blocked.test", 0, "removed")
 
 	// The leader dies with the CA stopped in the middle of a renewal. Its successor finishes that.
-	leader := must[int](t)(strconv.Atoi(regexp.MustCompile(`meta leader n(\d)`).FindStringSubmatch(s.run(1, "cluster status", 0, "meta leader n"))[1]))
+	var named []string
+	s.await("the cluster is healthy", func() bool {
+		out, status := s.try(1, "cluster status")
+		named = regexp.MustCompile(`meta leader n(\d)`).FindStringSubmatch(out)
+		return status == 0 && named != nil
+	})
+	leader := must[int](t)(strconv.Atoi(named[1]))
 	survivor := leader%3 + 1
 	s.point("chat.test", survivor)
 	_ = s.processes["pebble"].Process.Signal(syscall.SIGSTOP)
@@ -118,7 +124,5 @@ func TestACMEInAnExistingCluster(t *testing.T) {
 	s.await("the chat page is refused", func() bool { return strings.Contains(s.get(1, "chat.test", "/chat/"), "there is no GET") })
 
 	s.run(1, "cert acme remove chat.test", 0, "removed")
-	if got := s.get(1, "chat.test", "/"); !strings.Contains(got, "not chat.test") {
-		t.Errorf("after the removal: %s", got)
-	}
+	s.await("the certificate is no longer served", func() bool { return strings.Contains(s.get(1, "chat.test", "/"), "not chat.test") })
 }

@@ -51,6 +51,8 @@ func faults() []fault {
 type cast struct {
 	talker *actor
 	steps  map[string]step
+	// openStream runs once all drivers are prepared, because a stream ends after two idle minutes. It may be nil.
+	openStream func(*testing.T)
 }
 
 // prepare runs the first part of a driver's scenarios.
@@ -58,8 +60,14 @@ func (c *cast) prepare(t *testing.T, s *suite, l language, chosen []string) {
 	d, peer := s.startDriver(t, l), s.dial(t, wire.UserID(l.name+"-peer"))
 	c.talker, c.steps = s.newActor(t, l, d, peer, "talker"), map[string]step{}
 	for _, one := range scenarios {
-		if one.prepare != nil && l.runs(one.name) && slices.Contains(chosen, one.name) {
-			t.Run(one.name, func(t *testing.T) { c.steps[l.name+"/"+one.name] = one.prepare(t, s.newActor(t, l, d, peer, one.name)) })
+		if one.prepare == nil || !l.runs(one.name) || !slices.Contains(chosen, one.name) {
+			continue
+		}
+		prepare := func(t *testing.T) { c.steps[l.name+"/"+one.name] = one.prepare(t, s.newActor(t, l, d, peer, one.name)) }
+		if one.name == "stream" {
+			c.openStream = prepare
+		} else {
+			t.Run(one.name, prepare)
 		}
 	}
 }
@@ -79,6 +87,9 @@ func TestClients(t *testing.T) {
 
 	var talkers []*actor
 	for _, c := range casts {
+		if c.openStream != nil {
+			t.Run(c.talker.language.name+"/stream", c.openStream)
+		}
 		if slices.Contains(chosen, failover) && c.talker.language.runs(failover) {
 			talkers = append(talkers, c.talker)
 		}
