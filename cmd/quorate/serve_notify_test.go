@@ -25,13 +25,18 @@ func TestServeNotifiesSystemd(t *testing.T) {
 			}
 			defer func() { _ = systemd.Close() }()
 			ctx, stop := context.WithTimeout(t.Context(), time.Minute)
-			exited := make(chan error)
+			exited, began := make(chan error), time.Now()
 			go func() {
 				run(ctx, []string{"serve", "--config", "quorate.toml"}, io.Discard, t.Output())
 				exited <- sendDatagram(t.Context(), "notify", "exited")
 			}()
 			first := make([]byte, 4096)
-			if n, _, err := systemd.ReadFrom(first); !strings.HasPrefix(string(first[:n]), tc.want) {
+			n, _, err := systemd.ReadFrom(first)
+			// A start that takes startup.LogInterval, as on a busy machine, rightly reports a wait first.
+			for name == "alone" && time.Since(began) >= 5*time.Second && strings.Contains(string(first[:n]), "STATUS=Waiting: ") {
+				n, _, err = systemd.ReadFrom(first)
+			}
+			if !strings.HasPrefix(string(first[:n]), tc.want) {
 				t.Errorf("the first message is %q (%v), want %q", first[:n], err, tc.want)
 			}
 			stop()

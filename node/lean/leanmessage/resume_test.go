@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -35,7 +36,9 @@ func (h *halfOut) Ask(ctx context.Context, app wire.AppID, user wire.UserID, roo
 
 // TestLM083_OneShardDoesNotAnswer: what the others know is told at once, and the
 // rest when it is known, each once.
-func TestLM083_OneShardDoesNotAnswer(t *testing.T) {
+func TestLM083_OneShardDoesNotAnswer(t *testing.T) { virtual.Test(t, testOneShardDoesNotAnswer) }
+
+func testOneShardDoesNotAnswer(t *testing.T) {
 	w := newWorld(t, Options{})
 	h := &halfOut{world: w}
 	h.out.Store(true)

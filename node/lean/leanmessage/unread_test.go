@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -24,7 +25,9 @@ func (w *world) session(user wire.UserID) *client {
 
 // TestLM086_UnreadHasItsPlace: a count is pushed after the messages that are in it
 // and before those that are not, since a client counts these itself.
-func TestLM086_UnreadHasItsPlace(t *testing.T) {
+func TestLM086_UnreadHasItsPlace(t *testing.T) { virtual.Test(t, testUnreadHasItsPlace) }
+
+func testUnreadHasItsPlace(t *testing.T) {
 	w := newWorld(t, Options{})
 	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: []wire.UserID{"tom", "jerry"}})
 	p := w.dial()
@@ -79,7 +82,9 @@ func TestLM086_UnreadHasItsPlace(t *testing.T) {
 // TestLM086_ReadPastWhatIsPushed: where the user has read on while no hub said so,
 // he is told what is left, once the messages in between were pushed, and once the
 // shard answers.
-func TestLM086_ReadPastWhatIsPushed(t *testing.T) {
+func TestLM086_ReadPastWhatIsPushed(t *testing.T) { virtual.Test(t, testReadPastWhatIsPushed) }
+
+func testReadPastWhatIsPushed(t *testing.T) {
 	w := newWorld(t, Options{})
 	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: []wire.UserID{"tom", "jerry"}})
 	p := w.dial()

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/people"
+	"github.com/quorate/quorate/virtual"
 )
 
 // numberedList writes a format n times, each with its number in the place of #.
@@ -30,6 +31,10 @@ func numberedList(n int, format string) string {
 
 func TestObjectSizes(t *testing.T) {
 	testsize.Large(t)
+	virtual.Test(t, testObjectSizes)
+}
+
+func testObjectSizes(t *testing.T) {
 	w := withShards(t)
 	text := func(bytes int) string { return `"text":"` + strings.Repeat("x", bytes-len(`text""`)) + `"` }
 	one := "/1.1/classes/Tea/" + w.object("Tea", `{`+text(1<<20)+`}`)
@@ -88,6 +93,10 @@ func TestColumnTypesDuringUpgrade(t *testing.T) {
 
 func TestBatchSizes(t *testing.T) {
 	testsize.Large(t)
+	virtual.Test(t, testBatchSizes)
+}
+
+func testBatchSizes(t *testing.T) {
 	w := withShards(t)
 	padded := func(bytes int) string {
 		const start = `{"requests":[{"method":"GET","path":"/1.1/date"}]`
@@ -143,7 +152,9 @@ func TestLargeBatchSave(t *testing.T) {
 	}
 }
 
-func TestListSizes(t *testing.T) {
+func TestListSizes(t *testing.T) { virtual.Test(t, testListSizes) }
+
+func testListSizes(t *testing.T) {
 	w := withShards(t)
 	w.client(post, "/1.1/batch", `{"requests":[`+numberedList(1100, `{"method":"POST","path":"/1.1/classes/Tea","body":{"n":#}}`)+`]}`).ok(nil)
 	w.object("Shelf", `{"all":[`+numberedList(1500, "#")+`]}`)
