@@ -134,6 +134,7 @@ func answerOf(id uint64, size int) *pb.Response {
 
 // session returns the only session.
 func (n *node) session() *Session {
+	synctest.Wait() // a client can read the welcome before Started is called
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if len(n.sessions) != 1 {
