@@ -134,7 +134,6 @@ func answerOf(id uint64, size int) *pb.Response {
 
 // session returns the only session.
 func (n *node) session() *Session {
-	synctest.Wait() // a client can read the welcome before Started is called
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if len(n.sessions) != 1 {
@@ -181,6 +180,7 @@ func (n *node) enter() *peer {
 	if f := p.next(); f.GetWelcome() == nil {
 		n.t.Fatalf("not welcome: %v", f)
 	}
+	synctest.Wait() // a client can read the welcome before Started is called
 	return p
 }
 
