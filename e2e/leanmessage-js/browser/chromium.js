@@ -24,8 +24,9 @@ export class Chromium {
     this.#process = spawn(program, [
       '--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--no-first-run',
       '--disable-background-networking', '--disable-component-update', ...alone,
+      '--remote-debugging-pipe', // Chromium exits when the pipe closes, so it does not outlive an interrupted run
       '--remote-debugging-port=0', `--user-data-dir=${this.#directory}`, 'about:blank',
-    ], { stdio: ['ignore', 'ignore', 'pipe'], detached: true });
+    ], { stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'pipe'], detached: true });
     this.#gone = once(this.#process, 'exit');
     this.#process.stderr.on('data', (data) => {
       this.#said = (this.#said + data).slice(-4000);

@@ -65,4 +65,5 @@ const server = http.createServer((request, response) => {
   if (limited && request.url.endsWith('/Large/afterSave')) response.writeHead(413).end();
   else engine(request, response);
 });
+server.keepAliveTimeout = 0; // closing an idle connection would race with the next request
 server.listen(Number(process.env.ENGINE_PORT ?? 0), '127.0.0.1', () => console.log(JSON.stringify({ port: server.address().port })));

@@ -151,6 +151,7 @@ export class Cluster {
         response.writeHead(500).end(String(error));
       }
     });
+    this.#control.keepAliveTimeout = 0; // closing an idle connection would race with the next request
     this.#control.listen(0, '127.0.0.1');
     await once(this.#control, 'listening');
     this.control = `http://127.0.0.1:${this.#control.address().port}`;

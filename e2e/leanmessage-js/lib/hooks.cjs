@@ -39,4 +39,5 @@ for (const name of ['MessageSent', 'ConversationStarted', 'ConversationAdded', '
 AV.Cloud.define('heard', () => heard);
 
 const server = http.createServer(AV.express());
+server.keepAliveTimeout = 0; // closing an idle connection would race with the next request
 server.listen(0, '127.0.0.1', () => console.log(`http://127.0.0.1:${server.address().port}`));

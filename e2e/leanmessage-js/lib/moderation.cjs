@@ -8,4 +8,5 @@ AV.Cloud.beforeSave('Comment', ({ object }) => {
 });
 
 const server = http.createServer(AV.express());
+server.keepAliveTimeout = 0; // closing an idle connection would race with the next request
 server.listen(0, '127.0.0.1', () => console.log(`http://127.0.0.1:${server.address().port}`));

@@ -1,5 +1,5 @@
 // Section A5: messages, without receipts, wills and patches.
-import { area, assert, assertAbout, AV, Event, patience, refused, says, scenario, text } from '../../lib/scenario.js';
+import { area, assert, assertAbout, AV, Event, refused, says, scenario, text } from '../../lib/scenario.js';
 
 area('messages', () => {
   scenario('LM-60 a message has an id and a time of the server, and its text as it was', async (world) => {
@@ -182,7 +182,7 @@ area('messages', () => {
     const message = text(tom, 'once');
     const sending = made.send(message).catch((error) => error);
     setImmediate(() => link.cut());
-    await tom.next(Event.RECONNECT, undefined, Math.max(patience, 30_000));
+    await tom.next(Event.RECONNECT);
     if (process.env.KILL) await sending; // sends again by itself
     else if (message.status !== tom.IM.MessageStatus.SENT) await Promise.race([sending, made.send(message)]);
     await made.send(text(tom, 'a mark'));

@@ -1,5 +1,5 @@
 // LM-50 to LM-54: chat rooms.
-import { area, assert, Event, MessagePriority, patience, refused, says, scenario, text, until } from '../../lib/scenario.js';
+import { area, assert, Event, MessagePriority, refused, says, scenario, text, until } from '../../lib/scenario.js';
 
 /** A chat room, and devices that are in it; the first made it. */
 async function room(world, ...names) {
@@ -75,7 +75,7 @@ area('chat rooms', () => {
     const jerry = await world.open('jerry', { at: { node: 1, link } });
     await (await jerry.im.getConversation(made.id)).join();
     link.cut();
-    await jerry.next(Event.RECONNECT, undefined, Math.max(patience, 30_000));
+    await jerry.next(Event.RECONNECT);
     let welcomes = 0;
     await until('jerry is in the room', async () => {
       await made.send(text(tom, `welcome back ${welcomes++}`));

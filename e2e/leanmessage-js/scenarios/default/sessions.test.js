@@ -1,5 +1,5 @@
 // Section A1: identity, connections, sessions.
-import { area, assert, Event, of, patience, refused, says, scenario, text, until } from '../../lib/scenario.js';
+import { area, assert, Event, of, refused, says, scenario, text, until } from '../../lib/scenario.js';
 
 area('sessions', () => {
   scenario('LM-01 any string is a client, up to 64 characters', async (world) => {
@@ -111,7 +111,7 @@ area('sessions', () => {
     await old.next(Event.DISCONNECT);
     const phone = await world.open('tom', { tag: 'phone', at: { node: 1 } });
     link.up();
-    const [error] = await old.next(Event.RECONNECT_ERROR, undefined, 30_000);
+    const [error] = await old.next(Event.RECONNECT_ERROR);
     assert.equal(error.code, 4111);
     const jerry = await world.open('jerry');
     const made = await jerry.im.createConversation({ members: [phone.id] });
@@ -125,7 +125,7 @@ area('sessions', () => {
     const phone = await world.open('tom', { tag: 'phone', at: { link, node: 0 } });
     link.cut();
     await phone.next(Event.DISCONNECT);
-    await phone.next(Event.RECONNECT, undefined, 30_000);
+    await phone.next(Event.RECONNECT);
     assert.deepEqual(phone.all(Event.CONFLICT), []);
     assert.deepEqual(phone.all(Event.RECONNECT_ERROR), []);
     const rival = await world.open('tom', { tag: 'phone', at: { node: 2 } }); // the tag is held as before
@@ -147,7 +147,7 @@ area('sessions', () => {
     await made.send(text(jerry, 'while away'));
     link.up();
     await tom.next(Event.RETRY);
-    await tom.next(Event.RECONNECT, undefined, 30_000);
+    await tom.next(Event.RECONNECT);
     await tom.next(Event.INVITED, of(group)); // fetched by the SDK
     await made.send(text(jerry, 'back again'));
     const [, conversation] = await tom.next(Event.MESSAGE, says('back again'));
@@ -229,7 +229,7 @@ area('sessions', () => {
     const tom = await world.open('tom', { at: { link, node: 0 }, tag: 'phone' });
     link.targets = [{ host: '127.0.0.1', port: Number(new URL(world.nodes[2].http).port) }];
     link.cut();
-    await tom.next(Event.RECONNECT, undefined, Math.max(patience, 30_000));
+    await tom.next(Event.RECONNECT);
     const jerry = await world.open('jerry', { at: { node: 1 } });
     const made = await jerry.im.createConversation({ members: [tom.id] });
     await made.send(text(jerry, 'found you'));

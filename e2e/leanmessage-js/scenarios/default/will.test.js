@@ -1,5 +1,5 @@
 // LM-70: wills.
-import { area, assert, Event, patience, says, scenario, text, until } from '../../lib/scenario.js';
+import { area, assert, Event, says, scenario, text, until } from '../../lib/scenario.js';
 
 /** Tom, behind a link that can be cut, and Jerry, who would hear of it. */
 async function pair(world) {
@@ -19,7 +19,7 @@ area('wills', () => {
     await jerry.next(Event.MESSAGE, says('still here'));
     assert.deepEqual(jerry.all(Event.MESSAGE, says('I am gone')), []);
     link.down();
-    const [message] = await jerry.next(Event.MESSAGE, says('I am gone'), Math.max(patience, 30_000));
+    const [message] = await jerry.next(Event.MESSAGE, says('I am gone'));
     assert.equal(message.id, will.id);
     assert.equal(message.from, tom.id);
     assert.deepEqual((await jerrys.queryMessages()).map((m) => m.text), ['still here']);
@@ -41,10 +41,11 @@ area('wills', () => {
   scenario('LM-70 the last will counts, also for another conversation', async (world) => {
     const { link, tom, jerry, made } = await pair(world);
     const other = await tom.im.createConversation({ members: [jerry.id], unique: false });
+    await jerry.next(Event.INVITED, (_, where) => where.id === other.id); // a will reaches only those who follow already
     await made.send(text(tom, 'first will'), { will: true });
     await other.send(text(tom, 'last will'), { will: true });
     link.down();
-    const [, where] = await jerry.next(Event.MESSAGE, says('last will'), Math.max(patience, 30_000));
+    const [, where] = await jerry.next(Event.MESSAGE, says('last will'));
     assert.equal(where.id, other.id);
     assert.deepEqual(jerry.all(Event.MESSAGE, says('first will')), []);
   }, { fleeting: true });

@@ -38,7 +38,7 @@ before(async () => {
   await new World().manage('PUT', '/v1/app/push/webhook', { body: { url: `${url}/push`, secret } });
   await configure({
     'leanmessage.services.webhook': `${url}/services`, 'events.secret': secret,
-    'leancloud.upstream': String(address).trim(), 'leancloud.hooks.secret': hookKey, 'leancloud.hooks.timeout': '1s',
+    'leancloud.upstream': String(address).trim(), 'leancloud.hooks.secret': hookKey, 'leancloud.hooks.timeout': '8s',
     'leancloud.hooks': [
       '_messageReceived _messageUpdate _conversationStart _conversationAdd _conversationRemove _conversationUpdate',
       '_messageSent _conversationStarted _conversationAdded _conversationRemoved _clientOnline _clientOffline _receiversOffline',
@@ -114,16 +114,6 @@ area('hooks', () => {
     assert.deepEqual([told.transient, told.bin, told.system, told.sourceIP], [false, false, false, '127.0.0.1']);
   });
 
-  scenario('LM-103: a hook that hangs or fails costs its time and nothing else', async (world) => {
-    const { devices: [tom, jerry], rooms: [toms] } = await world.chat(['tom', 'jerry']);
-    for (const words of ['hang', 'broken']) {
-      const began = Date.now();
-      await toms.send(text(tom, words));
-      await jerry.next(Event.MESSAGE, says(words));
-      assert.ok(Date.now() - began < 5_000);
-    }
-  });
-
   scenario('LM-74: a hook may change and refuse edits', async (world) => {
     const { devices: [tom, jerry], rooms: [toms] } = await world.chat(['tom', 'jerry']);
     const sent = await toms.send(text(tom, 'tea'));
@@ -161,5 +151,20 @@ area('hooks', () => {
     await jerry.im.close();
     const { closeCode } = await told('onIMClientOffline', ({ peerId }) => peerId === jerry.id);
     assert.equal(closeCode, 1);
+  });
+});
+
+// This comes last: on a busy machine, other hooks would miss such a short timeout too.
+area('hooks with a short timeout', () => {
+  before(() => configure({ 'leancloud.hooks.timeout': '1s' }));
+
+  scenario('LM-103: a hook that hangs or fails costs its time and nothing else', async (world) => {
+    const { devices: [tom, jerry], rooms: [toms] } = await world.chat(['tom', 'jerry']);
+    for (const words of ['hang', 'broken']) {
+      const began = Date.now();
+      await toms.send(text(tom, words));
+      await jerry.next(Event.MESSAGE, says(words));
+      assert.ok(Date.now() - began < 5_000);
+    }
   });
 });

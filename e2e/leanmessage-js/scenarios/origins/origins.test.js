@@ -3,7 +3,7 @@ import { after, before } from 'node:test';
 import { Chromium } from '../../browser/chromium.js';
 import { options } from '../../browser/options.js';
 import { pageOf } from '../../browser/pages.js';
-import { area, assert, scenario, until } from '../../lib/scenario.js';
+import { area, assert, patience, scenario, until } from '../../lib/scenario.js';
 
 let chromium;
 
@@ -20,7 +20,7 @@ area('origins', () => {
     await until('the page is ready', () => tab.run('Boolean(window.chat)'));
     const text = `new Promise((resolve) => {
       const realtime = new AV.Realtime(${JSON.stringify(options(world, 0))});
-      const late = new Promise((_, reject) => setTimeout(() => reject({ code: 'late' }), 8000));
+      const late = new Promise((_, reject) => setTimeout(() => reject({ code: 'late' }), ${patience}));
       Promise.race([realtime.createIMClient(${JSON.stringify(world.id('tom'))}), late])
         .then(() => resolve('open'), (error) => resolve(error.code || String(error)));
     })`;

@@ -91,7 +91,7 @@ area('signatures', () => {
     };
     const tom = await world.open('tom', { ...factories, signatureFactory: counting, at: { link, node: 0 } });
     link.cut();
-    await tom.next(Event.RECONNECT, undefined, 30_000);
+    await tom.next(Event.RECONNECT);
     assert.equal(signed, 1);
     await tom.im.createConversation({ members: [world.id('jerry')] });
   });
