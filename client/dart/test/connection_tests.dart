@@ -82,8 +82,15 @@ void connectionTests() {
     expect(await codeOf(() => chat.send('x' * 20000)), Code.limit);
     expect(await codeOf(() => chat.history(query: const History(limit: -1))), Code.invalid);
     await chat.client.ready();
+    // A short timeout could pass before the call is written, so a long one fires early.
     await thrownBy<TimeoutException>(
-      () => chat.send('b', cancel: Cancellation.after(const Duration(milliseconds: 200))),
+      () => runZoned(
+        () => chat.send('b', cancel: Cancellation.after(const Duration(days: 1))),
+        zoneSpecification: ZoneSpecification(
+          createTimer: (_, parent, zone, time, f) =>
+              parent.createTimer(zone, time.inHours >= 23 ? Duration.zero : time, f),
+        ),
+      ),
     );
     await chat.send('c', cancel: Cancellation.after(const Duration(days: 1)));
     expect(node.requests.map((request) => request.sendMessage!.text), ['b']);

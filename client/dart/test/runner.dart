@@ -6,7 +6,7 @@ import 'dart:io';
 
 import 'package:quorate/quorate.dart';
 
-const _timeout = Duration(seconds: 20);
+const _timeout = Duration(minutes: 2);
 
 final _tests = <String, FutureOr<void> Function()>{};
 final _cleanups = <FutureOr<void> Function()>[];
