@@ -14,7 +14,7 @@ import {
   warns,
   type Picked,
 } from "./media-page.js";
-import { photograph, reloadPage, shows, violations } from "./page.js";
+import { photograph, pictures, reloadPage, shows, violations } from "./page.js";
 import { Stage, fill } from "./stage.js";
 
 const located = (file: Picked, orientation?: number): Picked => ({
@@ -451,6 +451,19 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     await ann.recall(last.id);
     await gallery().waitFor({ state: "detached" });
     expect(await input().isVisible()).toBe(true);
+  });
+
+  test("the gallery closes for a recall from before its subscription", async () => {
+    const [ann] = await stage.group();
+    const { id } = await sendFiles(ann, "", [await draw("a.jpg")]);
+    await pictures(await stage.show(ann)).toEqual([60]);
+    onTestFinished(() => setOffline(false));
+    await setOffline(true);
+    await button("a.jpg").click();
+    await gallery().waitFor();
+    await ann.recall(id);
+    await setOffline(false);
+    await gallery().waitFor({ state: "detached" });
   });
 
   test("the gallery finds the next photo behind many newer ones", async () => {

@@ -148,7 +148,8 @@ export class CallManager extends Cell<CallsState> {
     try {
       await request;
     } catch (error) {
-      this.#answered.delete(id);
+      // After a conflict the call has stopped ringing, which the view may not know yet.
+      if (codeOf(error) !== "conflict") this.#answered.delete(id);
       this.#publish();
       throw error;
     }

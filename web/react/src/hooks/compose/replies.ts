@@ -1,5 +1,5 @@
 import type { Message } from "@quorate/client";
-import { useEffect } from "react";
+import { useEffect, useReducer } from "react";
 import { useLogEntries } from "../log.js";
 import { useSession } from "../provider.js";
 import { useStable } from "../resource.js";
@@ -19,9 +19,16 @@ export function useCurrentReply(
         replyTo: message.recalled ? undefined : message,
       });
   });
-  useLogEntries(conversation, ({ what }) => {
-    if (what.case === "edited" || what.case === "recalled") update(what.value);
-  });
+  // The message is read again once the log is followed, for a change in between.
+  const [starts, onStart] = useReducer((count: number) => count + 1, 0);
+  useLogEntries(
+    conversation,
+    ({ what }) => {
+      if (what.case === "edited" || what.case === "recalled")
+        update(what.value);
+    },
+    onStart,
+  );
   useEffect(() => {
     if (!id) return;
     const request = new AbortController();
@@ -31,5 +38,5 @@ export function useCurrentReply(
       () => {}, // sending the reply will tell
     );
     return () => request.abort();
-  }, [client, conversation, id, update]);
+  }, [client, conversation, id, update, starts]);
 }

@@ -109,6 +109,20 @@ class PhotoMessages extends Cell<{ messages: Message[]; error?: Error }> {
     if (left.length < messages.length) this.set({ messages: left });
   }
 
+  /** Drops the opened message if it was recalled before the log was followed. */
+  async checkStart(): Promise<void> {
+    const { id } = this.start;
+    if (!id) return;
+    const page = await this.client
+      .conversation(this.conversation)
+      .call("getMessages", { ids: [id] }, { signal: this.#closed.signal })
+      .catch(() => undefined);
+    if (page?.messages[0]?.recalled)
+      this.set({
+        messages: this.get().messages.filter((one) => one.id !== id),
+      });
+  }
+
   #search(range: {
     sinceMillis?: bigint;
     untilMillis?: bigint;
@@ -164,7 +178,11 @@ export function usePhotos(conversation: string, start?: Message): Photos {
       return { found, close: () => found?.close() };
     }, [client, conversation, start]),
   )?.found;
-  useLogEntries(conversation, (entry) => loader?.apply(entry));
+  useLogEntries(
+    conversation,
+    (entry) => loader?.apply(entry),
+    () => void loader?.checkStart(),
+  );
   const state = useSyncExternalStore(
     loader?.subscribe ?? subscribeToNothing,
     () => loader?.get(),
