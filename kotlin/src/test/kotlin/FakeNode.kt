@@ -22,6 +22,8 @@ import quorate.v1.ServerFrame
 import quorate.v1.Subscribed
 import quorate.v1.SubscribedLog
 import quorate.v1.Welcome
+import java.util.Collections
+import java.util.IdentityHashMap
 import java.util.concurrent.CopyOnWriteArrayList
 import quorate.v1.Error as WireError
 
@@ -50,6 +52,9 @@ internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
     private val clients = ArrayList<Client>()
     private val server = MockWebServer()
 
+    /** Each request is answered on its own socket: the hello of a closed client can be read after that of the next. */
+    private val origins = Collections.synchronizedMap(IdentityHashMap<Request, WebSocket>())
+
     @Volatile var expiresMillis = 0L
 
     @Volatile var files: (RecordedRequest) -> MockResponse = { MockResponse().setResponseCode(404) }
@@ -77,7 +82,8 @@ internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
 
     suspend fun next(): Request = requests.receive()
 
-    fun Request.answer(fill: Response.Builder.() -> Unit = {}) = also { write { setResponse(Response.newBuilder().setId(it.id).apply(fill)) } }
+    fun Request.answer(fill: Response.Builder.() -> Unit = {}) =
+        also { write(origins.getValue(it)) { setResponse(Response.newBuilder().setId(it.id).apply(fill)) } }
 
     fun Request.refuse(code: Code, retryAfterMillis: Int = 0) =
         answer { setError(WireError.newBuilder().setCode(code.ordinal).setRetryAfterMillis(retryAfterMillis)) }
@@ -112,7 +118,7 @@ internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
                     write { setWelcome(welcome.setLogin(7).setServerMillis(now()).setExpiresMillis(expiresMillis)) }
                 }
                 frame.request.hasCloseSession() -> write(webSocket) { setResponse(Response.newBuilder().setId(frame.request.id)) }
-                frame.hasRequest() -> requests.trySend(frame.request)
+                frame.hasRequest() -> requests.trySend(frame.request.also { origins[it] = webSocket })
             }
         }
     }
