@@ -109,6 +109,7 @@ function day(browserName: BrowserName): void {
       await press(page, "Add friend");
       await press(page, "Send request");
       await shows(page, ".qr-profile-note").toEqual(["Request sent"]);
+      await shows(page, "dialog").toHaveLength(1); // the form has a Close button too
       await press(page, "Close");
     }
     await tab(ann, "Contacts");

@@ -37,7 +37,7 @@ export const outbox: Scenarios = {
     resumed.subscribe(() => steps.add(resumed.progress(clientId)?.bytes ?? 0));
     await becomes(() => world.store().all("unsent"), []);
     assert.deepEqual([...steps], [0, 2 ** 20, 2 ** 21, 2_300_000, 2_300_003]);
-    assert.isEmpty(await world.store().all("chats"));
+    await becomes(async () => (await world.store().all("chats")).length, 0);
 
     const { messages } = await tea.history({ oldestFirst: true });
     assert.equal(texts(messages), "look,after");

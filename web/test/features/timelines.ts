@@ -26,7 +26,8 @@ export const timelines: Scenarios = {
     await Promise.all([middle.loadOlder(), middle.loadNewer()]);
     assert.deepEqual(shown(), [false, "a,b,c,d,E,f,g,h", true]);
     await becomes(
-      async () => texts((await store.get("timelines", bobs.id))!.messages),
+      async () =>
+        texts((await store.get("timelines", bobs.id))?.messages ?? []),
       "i,j,k",
     );
     while (middle.moreNewer) await middle.loadNewer();

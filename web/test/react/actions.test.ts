@@ -30,7 +30,7 @@ describe.runIf(hasChromium)("actions on messages", () => {
   const row = (hasText: string) =>
     stage.page.locator(".qr-main .qr-item", { hasText });
   const history = async (chat: Conversation) =>
-    (await chat.history({ oldestFirst: true })).messages;
+    (await chat.history({ oldestFirst: true, atLeastOffset: 0n })).messages;
   const listed = () => shows(stage.page, "dialog .qr-row b");
   const notices = () => shows(stage.page, ".qr-notice");
 
@@ -79,6 +79,11 @@ describe.runIf(hasChromium)("actions on messages", () => {
     await page.keyboard.press("Escape");
     await open();
     expect(await field("Option 3").inputValue()).toBe("Green");
+    await expect
+      .poll(() =>
+        page.evaluate((user) => window.readKitRecords(user), ann.client.user),
+      )
+      .toMatch(/"closesMillis":15\d{11}/);
     await reloadPage(page);
     await stage.show(ann);
     await open();

@@ -332,6 +332,12 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     for (const chat of [bob, cys]) {
       await chat.call("acceptCall", { callId });
       await signal(chat, `join ${callId}`);
+      // After three ticks of silence, the kit shows a member as away.
+      const timer = setInterval(
+        () => void signal(chat, `here ${callId}`).catch(() => {}),
+        2000,
+      );
+      onTestFinished(() => clearInterval(timer));
     }
     await tiles(page).toEqual(["Bob", "Cy", "DiRinging…"]);
     await check(page, "group");
@@ -366,6 +372,7 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     await bob.call("cancelCall", { callId: cancelled.id });
     await offline(false);
     await status(page).toEqual(["Answered on another device, or cancelled"]);
+    expect(await ring(page).count()).toBe(0);
 
     const { id } = await bob.call("startCall", {});
     await button(page, "Accept").click();
@@ -439,6 +446,10 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     expect(await page.locator(".qr-room-heart").count()).toBeLessThan(7);
     await check(page, "room");
 
+    // A heart's animation lasts a second, unless it is paused.
+    await page.addStyleTag({
+      content: ".qr-room-heart { animation-play-state: paused !important }",
+    });
     const moving = expect.poll(() =>
       like.evaluate((one) => one.getAnimations({ subtree: true }).length),
     );

@@ -373,10 +373,24 @@ describe.runIf(hasChromium)("writing", () => {
     const users = [bob.client.user];
     const page = await stage.show(bob);
     const reason = () => shows(page, ".qr-composer-denied [role=status]");
+    // The page's clock stands still until the countdown has been seen.
+    await page.locator(".qr-notice").waitFor();
+    const clock = await page.evaluateHandle(() => {
+      const { now } = Date;
+      const clock = { millis: now(), resume: () => void (Date.now = now) };
+      Date.now = () => clock.millis;
+      return clock;
+    });
     await send("one");
+    await shows(page, stored).toEqual(["one"]);
+    await clock.evaluate(
+      (clock, sent) => (clock.millis = sent + 1900),
+      Number((await history(ann))[0]!.timestampMillis),
+    );
     await shows(page, ".qr-composer [role=timer]").toEqual([
       expect.stringMatching(/[12]/),
     ]);
+    await clock.evaluate(({ resume }) => resume());
     await input().fill("two");
     await button("Send").click();
     await shows(page, stored).toEqual(["one", "two"]);

@@ -78,6 +78,11 @@ export function composerTests(stage: Stage): void {
         page.evaluate((user) => window.countUnsent(user), ann.client.user),
       )
       .toBe(1);
+    await expect
+      .poll(() =>
+        page.evaluate((user) => window.readKitRecords(user), ann.client.user),
+      )
+      .toContain("another");
     await reloadPage(page);
     await stage.show(ann);
     await page.locator(".qr-unsent img").waitFor();

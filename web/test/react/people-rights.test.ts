@@ -13,7 +13,7 @@ import {
   text,
   type Client,
 } from "@quorate/client";
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test, vi } from "vitest";
 import { WebSocket } from "ws";
 import { denialText, errorText } from "../../react/src/error-text.js";
 import { LocalRecords } from "../../react/src/hooks/local-records.js";
@@ -296,17 +296,26 @@ test("fault 12: rights follow mutes, slow mode, removal and the time to recall",
 
   await talk.send("oops");
   const [own] = (await talk.history()).messages;
-  expect(
-    Math.abs(rights().recallUntil(own!) - Number(own!.timestampMillis) - 1000),
-  ).toBeLessThan(500);
+  // A welcome that is read late makes the client's idea of the cluster's clock lag.
+  const now = vi.spyOn(Date, "now").mockReturnValue(Date.now());
+  const until = rights().recallUntil(own!) - Date.now() + ann.serverMillis;
+  now.mockRestore();
+  expect(until).toBe(Number(own!.timestampMillis) + 1000);
 
   const before = rights();
-  await api("mute", { conversation, users, seconds: 2 });
+  await api("mute", { conversation, users, seconds: 3600 });
   await reasons().toEqual(["muted", "muted"]);
   const muted = rights();
   expect(muted).not.toBe(before);
   expect(denialText(muted.denial("send")!, zh)).toMatch(/^你已被禁言至 \d/);
-  await expect.poll(() => rights() !== muted).toBe(true); // so components render again
+  // Components render again when the mute runs out, which takes a new object.
+  let rendered = { rights: muted, maySend: false };
+  cache.subscribe(conversation, () => {
+    if (rights() !== rendered.rights)
+      rendered = { rights: rights(), maySend: rights().may("send") };
+  });
+  await api("mute", { conversation, users, seconds: 2 });
+  await expect.poll(() => rendered.maySend).toBe(true);
   await reasons().toEqual([undefined, undefined]);
 
   await expect.poll(() => rights().mayRecall(own!)).toBe(false);

@@ -101,6 +101,8 @@ describe.runIf(hasChromium)("people and groups", () => {
     await shows(page, ".qr-profile-note").toEqual([
       "You have blocked this user.",
     ]);
+    // The block can show before its response closes the confirmation, which has a Close button too.
+    await shows(page, "dialog").toHaveLength(1);
     await press("Close");
     await shows(page, ".qr-friend b").toEqual(["Bobby"]);
     await button("Blocked").click();
@@ -286,6 +288,7 @@ describe.runIf(hasChromium)("people and groups", () => {
     const [ann, bob] = await stage.group();
     const cat = await stage.user("Cat");
     await cat.call("addFriend", { user: ann.client.user });
+    await contactOf(ann.client, cat.user).toHaveProperty("received");
     await ann.client.call("decideFriend", { user: cat.user, accept: true });
     await bob.send("Tea?");
     const page = await stage.show(ann);
