@@ -59,7 +59,8 @@ export class Reader {
   async #serve(command: string): Promise<void> {
     const vite = spawn(command, {
       cwd: this.dir,
-      env: this.#env,
+      // Unless CI is "true", Vite exits when its input closes, so it does not outlive an interrupted run.
+      env: { ...this.#env, CI: "" },
       shell: true,
       detached: true,
     });
