@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"strings"
 )
 
 // This file stores and reads back what releases since 917f1b5 have: accounts, objects, roles,
@@ -45,7 +44,7 @@ func (w *world) askData(note noteFunc) {
 		w.t.Fatal(err)
 	}
 	for _, file := range files.Results {
-		ask("content", "GET", strings.TrimPrefix(file.URL, w.c.HTTP(0)), nil)
+		ask("content", "GET", sure(url.Parse(file.URL)).RequestURI(), nil) // the stored URL has the port of the cluster that wrote it
 	}
 }
 
