@@ -4,19 +4,34 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { web } from "./paths.js";
 
-/** Returns the code blocks of a Markdown file of the repository, each with the heading above it. */
-export function codeBlocks(
-  page: string,
-): { heading: string; language: string; code: string }[] {
-  return readFileSync(path.join(web, "..", page), "utf8")
-    .split(/^## /m)
-    .flatMap((section) =>
-      Array.from(section.matchAll(/^```(\w*)\n(.*?)^```$/gms), (block) => ({
-        heading: section.slice(0, section.indexOf("\n")),
-        language: block[1]!,
-        code: block[2]!,
-      })),
-    );
+/** A fenced block of a Markdown file. */
+export interface Block {
+  /** The nearest second-level heading above it. */
+  heading: string;
+  language: string;
+  code: string;
+  /** The line of its opening fence, counted from 1. */
+  line: number;
+  /** The last line above it that is not blank. */
+  above: string;
+}
+
+/** Returns the code blocks of a Markdown file, whose path is absolute or starts at the repository. */
+export function codeBlocks(page: string): Block[] {
+  const text = readFileSync(path.resolve(web, "..", page), "utf8");
+  return Array.from(
+    text.matchAll(/^( *)(`{3,})([^\n`]*)\n(.*?)^\1\2$/gms),
+    ({ 1: indent, 3: language, 4: code, index }) => {
+      const lines = text.slice(0, index).split("\n").reverse();
+      return {
+        heading: lines.find((line) => line.startsWith("## "))?.slice(3) ?? "",
+        language: language!,
+        code: code!.replace(new RegExp(`^${indent}`, "gm"), ""),
+        line: lines.length,
+        above: lines.find((line) => line.trim())?.trim() ?? "",
+      };
+    },
+  );
 }
 
 /** Runs shell commands until the first failure, and returns their output. */

@@ -22,6 +22,11 @@ export class Reader {
     return this.#env.PWD!;
   }
 
+  /** The terminal's variables. */
+  get env(): NodeJS.ProcessEnv {
+    return this.#env;
+  }
+
   /** Follows the sections whose headings match. */
   async follow(headings: RegExp): Promise<void> {
     for (const { heading, language, code } of codeBlocks(this.#page)) {
