@@ -8,19 +8,46 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-const description = `Quorate is an instant-messaging cluster: conversations in replicated logs, clients on QUIC and WebSocket.
+const overview = `Usage: quorate <command> [flags]
 
-Start with "quorate dev". Then, in another terminal:
+Quorate is a self-hosted chat server. Run "quorate dev", and then try:
 
   quorate conversation create --as tom --members jerry,mary --join invited
   quorate message send --as tom CONVERSATION 'Hello!'
   quorate message tail --as jerry CONVERSATION
-  quorate cluster status`
+%s
+Run "quorate <command> --help" for its subcommands, flags and examples.
+`
+
+// printOverview lists the top-level commands by task.
+func printOverview(ctx *kong.Context) error {
+	help := map[string]string{}
+	for _, n := range ctx.Model.Children {
+		help[n.Name] = n.Help
+	}
+	var list strings.Builder
+	for _, task := range []struct{ title, commands string }{
+		{"Start a cluster", "dev up serve"},
+		{"Build an app", "app user conversation message push mail leancloud"},
+		{"Watch and diagnose", "console doctor audit bench store"},
+		{"Maintain a cluster", "cluster node shard backup cert operator"},
+		{"Use this tool", "profile completion version help"},
+	} {
+		fmt.Fprintf(&list, "\n%s:\n", task.title)
+		for name := range strings.FieldsSeq(task.commands) {
+			fmt.Fprintf(&list, "  %-12s %s\n", name, help[name])
+		}
+	}
+	if _, err := fmt.Fprintf(ctx.Stdout, overview, list.String()); err != nil {
+		return fmt.Errorf("print the help: %w", err)
+	}
+	return nil
+}
 
 // newParser returns the parser of the whole command line.
 func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 	return kong.New(c, append([]kong.Option{
-		kong.Name("quorate"), kong.Description(description), kong.Help(printHelp), kong.Resolvers(kong.ResolverFunc(resolveFlag)),
+		kong.Name("quorate"), kong.Help(printHelp), kong.Resolvers(kong.ResolverFunc(resolveFlag)),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, FlagsLast: true}), kong.ValueFormatter(flagHelp),
 	}, options...)...)
 }
@@ -46,10 +73,12 @@ func asFlags(args []string) []string {
 // into every path, as in "app dead-letters (letters) retry (again)", which nobody can copy.
 // It changes the model, so nothing may be parsed afterwards.
 func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
-	if n := ctx.Selected(); n != nil {
-		if old := oldPath(n); old != "" {
-			n.Detail = strings.TrimSpace(fmt.Sprintf("%s\n\nThe old name %q also works.", n.Detail, old))
-		}
+	selected := ctx.Selected()
+	if selected == nil {
+		return printOverview(ctx)
+	}
+	if old := oldPath(selected); old != "" {
+		selected.Detail = strings.TrimSpace(fmt.Sprintf("%s\n\nThe old name %q also works.", selected.Detail, old))
 	}
 	for _, n := range commands(ctx.Model.Node) {
 		n.Aliases = nil

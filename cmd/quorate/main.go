@@ -107,7 +107,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 		return exit
 	}
 	if err != nil {
-		e.say("quorate: %v", err)
+		e.say("quorate: %v", suggestCommand(err))
 		if strings.Contains(err.Error(), "unknown flag -") && !strings.Contains(err.Error(), "unknown flag --") {
 			e.say(`To pass an argument that begins with "-", put it last, after "--".`)
 		}

@@ -1,0 +1,75 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/alecthomas/kong"
+)
+
+// suggestCommand replaces the error for an unknown command with one that names the nearest
+// commands. Kong searches only one level, so it would not find "cluster status" for "status".
+func suggestCommand(err error) error {
+	wrong, ok := errors.AsType[*kong.ParseError](err)
+	rest, unexpected := strings.CutPrefix(err.Error(), "unexpected argument ")
+	if !ok || !unexpected {
+		return err
+	}
+	parent := wrong.Context.Selected()
+	if parent == nil {
+		parent = wrong.Context.Model.Node
+	}
+	word, _, _ := strings.Cut(rest, ", did you mean ")
+	nearest := nearestCommands(parent, strings.ToLower(word))
+	if len(nearest) == 0 {
+		return err
+	}
+	return fmt.Errorf("unknown command %q: did you mean %s?", word, strings.Join(nearest, " or "))
+}
+
+// nearestCommands returns the quoted commands below parent whose names need the fewest edits of
+// word, and of those the least nested. It allows one edit for every three letters.
+func nearestCommands(parent *kong.Node, word string) (nearest []string) {
+	var best []int
+	for _, n := range commands(parent)[1:] {
+		edits := editDistance(word, n.Name)
+		if strings.HasPrefix(n.Name, word) {
+			edits = min(edits, 1)
+		}
+		if n.Hidden || edits > len(word)/3 {
+			continue
+		}
+		rank := []int{edits, n.Depth()}
+		if best == nil || slices.Compare(rank, best) < 0 {
+			best, nearest = rank, nil
+		}
+		if slices.Equal(rank, best) {
+			nearest = append(nearest, strconv.Quote(usualPath(n)))
+		}
+	}
+	return nearest
+}
+
+// editDistance counts the bytes to insert, delete, replace or swap with a neighbour to turn a into b.
+func editDistance(a, b string) int {
+	d := make([][]int, len(a)+1)
+	for i := range d {
+		d[i] = make([]int, len(b)+1)
+		for j := range d[i] {
+			switch {
+			case i == 0 || j == 0:
+				d[i][j] = i + j
+			case a[i-1] == b[j-1]:
+				d[i][j] = d[i-1][j-1]
+			case i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1]:
+				d[i][j] = 1 + min(d[i-1][j], d[i][j-1], d[i-2][j-2])
+			default:
+				d[i][j] = 1 + min(d[i-1][j], d[i][j-1], d[i-1][j-1])
+			}
+		}
+	}
+	return d[len(a)][len(b)]
+}
