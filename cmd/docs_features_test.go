@@ -10,21 +10,23 @@ import (
 	"testing"
 )
 
+const featureMatrix = "testdata/features.tsv"
+
 var (
 	featureSpan = regexp.MustCompile(`\b([MG])(\d+)(?:-(\d+))?\b`)
 	webTest     = regexp.MustCompile(`web/test/[\w/.-]+\.ts`)
 )
 
 // TestEveryFeatureIsAccountedFor checks that each of Tencent's features is in a row of the feature
-// list that names an existing test, or a reason why it does not apply.
+// matrix that names an existing test, or a reason why it does not apply.
 func TestEveryFeatureIsAccountedFor(t *testing.T) {
-	page, err := os.ReadFile("../docs/reference/features.md")
+	matrix, err := os.ReadFile(featureMatrix)
 	if err != nil {
 		t.Fatal(err)
 	}
 	packagesOf, covered, column := testPackages(t), map[string]bool{}, ""
-	for line := range strings.Lines(string(page)) {
-		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
+	for line := range strings.Lines(string(matrix)) {
+		cells := strings.Split(strings.TrimSpace(line), "\t")
 		switch {
 		case len(cells) != 3:
 		case cells[1] == "Features":
@@ -42,7 +44,7 @@ func TestEveryFeatureIsAccountedFor(t *testing.T) {
 		}
 	}
 	if len(missing) > 0 {
-		t.Errorf("docs/reference/features.md has neither a test nor a reason for %v", missing)
+		t.Errorf("%s has neither a test nor a reason for %v", featureMatrix, missing)
 	}
 }
 

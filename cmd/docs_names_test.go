@@ -24,7 +24,7 @@ var (
 // One that begins with testdata, or names a Go file, may be in any package.
 func TestDocPaths(t *testing.T) {
 	paths := repositoryPaths(t)
-	for _, page := range manualPages(t) {
+	for _, page := range append(manualPages(t), featureMatrix) {
 		for _, span := range pathSpan.FindAllStringSubmatch(readProse(t, page), -1) {
 			name := strings.TrimSuffix(span[1], "/")
 			top, _, nested := strings.Cut(name, "/")
@@ -51,7 +51,7 @@ func TestDocPaths(t *testing.T) {
 // they are in the package that it names before them.
 func TestDocTestNames(t *testing.T) {
 	packagesOf := testPackages(t)
-	for _, page := range manualPages(t) {
+	for _, page := range append(manualPages(t), featureMatrix) {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)

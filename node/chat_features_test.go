@@ -30,29 +30,29 @@ func featureIDs() (ids []string) {
 	return ids
 }
 
-// TestFeatures writes the table of docs/reference/features.md from the names and comments of tests.
+// TestFeatures writes the first table of cmd/testdata/features.tsv from the names and comments of tests.
 func TestFeatures(t *testing.T) {
 	files, _ := filepath.Glob("chat_*_test.go")
 	id, left := regexp.MustCompile(`TX([MG]\d+)`), featureIDs()
 	if len(left) != 112 {
 		t.Errorf("%d features, want 112", len(left))
 	}
-	table := "| What works | Features | Test |\n|---|---|---|\n"
+	table := "What works\tFeatures\tTest\n"
 	for _, name := range files {
 		for _, d := range sure(parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)).Decls {
 			if f, ok := d.(*ast.FuncDecl); ok && id.MatchString(f.Name.Name) {
 				named := pick(id.FindAllStringSubmatch(f.Name.Name, -1), func(m []string) string { return m[1] })
 				left = slices.DeleteFunc(left, func(one string) bool { return slices.Contains(named, one) })
 				short, _, _ := strings.Cut(f.Name.Name, "_")
-				table += fmt.Sprintf("| %s | TX-%s | `%s` |\n", strings.Join(strings.Fields(f.Doc.Text()), " "), strings.Join(named, ", "), short)
+				table += fmt.Sprintf("%s\tTX-%s\t`%s`\n", strings.Join(strings.Fields(f.Doc.Text()), " "), strings.Join(named, ", "), short)
 			}
 		}
 	}
 	if len(left) > 0 {
 		t.Errorf("no test names %v", left)
 	}
-	const page = "../docs/reference/features.md"
-	before, rest, _ := strings.Cut(string(sure(os.ReadFile(page))), "| What works |")
+	const matrix = "../cmd/testdata/features.tsv"
+	before, rest, _ := strings.Cut(string(sure(os.ReadFile(matrix))), "What works\t")
 	_, after, _ := strings.Cut(rest, "\n\n")
-	golden.File(t, page, before+table+"\n"+after)
+	golden.File(t, matrix, before+table+"\n"+after)
 }
