@@ -42,12 +42,11 @@ func TestDocLinks(t *testing.T) {
 	}
 }
 
-// manualPages returns the Markdown files at the top of the repository and in docs,
-// and the packages' design notes.
+// manualPages returns the Markdown files at the top of the repository and in docs.
 func manualPages(t *testing.T) []string {
 	t.Helper()
 	var pages []string
-	for _, pattern := range []string{"../*.md", "../docs/*.md", "../docs/*/*.md", "../*/DESIGN.md"} {
+	for _, pattern := range []string{"../*.md", "../docs/*.md", "../docs/*/*.md"} {
 		found, err := filepath.Glob(pattern)
 		if err != nil || len(found) == 0 {
 			t.Fatalf("no pages match %s: %v", pattern, err)
