@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/url"
 	"runtime/debug"
+	"strings"
 
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/lean/leanrest"
@@ -60,11 +61,21 @@ func (f *Router) route(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// noRoute responds with the status and headers of the mux's fallback, but with a JSON body.
+// noRoute responds with the status and headers of the mux's fallback, but with a JSON body. Its code is
+// a name below /v1/, as the server API promises, and elsewhere a number, as LeanCloud's SDKs expect.
 func noRoute(rw http.ResponseWriter, r *http.Request, fallback http.Handler) {
 	recorded := &statusRecorder{header: rw.Header(), status: http.StatusOK}
 	fallback.ServeHTTP(recorded, r)
-	httpjson.Write(rw, recorded.status, map[string]any{"code": 1, "error": "there is no " + r.Method + " " + r.URL.Path + " here"})
+	var code any
+	switch {
+	case !strings.HasPrefix(r.URL.Path, "/v1/"):
+		code = 1
+	case recorded.status == http.StatusNotFound:
+		code = wire.CodeNotFound.String()
+	default:
+		code = wire.CodeInvalid.String()
+	}
+	httpjson.Write(rw, recorded.status, map[string]any{"code": code, "error": "there is no " + r.Method + " " + r.URL.Path + " here"})
 }
 
 // trackingWriter records whether the response has started.

@@ -53,6 +53,27 @@ func TestPanicIsAnswered(t *testing.T) {
 	}
 }
 
+// TestNoRouteInServerAPI: the code is a name, so that a generated client can decode the error.
+func TestNoRouteInServerAPI(t *testing.T) {
+	own := http.NewServeMux()
+	own.HandleFunc("POST /v1/history", func(http.ResponseWriter, *http.Request) {})
+	router := NewRouter(http.NotFoundHandler(), own, func(string) wire.AppID { return "" }, slog.New(slog.DiscardHandler))
+	for _, c := range []struct {
+		method, path string
+		status       int
+		body         string
+	}{
+		{"POST", "/v1/set_status", 404, `{"code":"not_found","error":"there is no POST /v1/set_status here"}`},
+		{"GET", "/v1/history", 405, `{"code":"invalid","error":"there is no GET /v1/history here"}`},
+	} {
+		rw := httptest.NewRecorder()
+		router.ServeHTTP(rw, httptest.NewRequest(c.method, c.path, http.NoBody))
+		if rw.Code != c.status || strings.TrimSpace(rw.Body.String()) != c.body {
+			t.Errorf("%s %s: got %d %s, want %d %s", c.method, c.path, rw.Code, rw.Body, c.status, c.body)
+		}
+	}
+}
+
 // TestErrorLog: a panic is logged as an error, and a failed handshake is not.
 func TestErrorLog(t *testing.T) {
 	var logged bytes.Buffer
