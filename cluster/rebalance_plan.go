@@ -14,6 +14,22 @@ const baseMoves, movesPerNode = 4, 2
 // Arrange returns what the leader of the meta group should propose next. It is a pure
 // function, and a world that is as it should be gives nothing. Each command names the
 // version that it replaces, so those of a leader that was deposed do no harm.
+//
+// The table is the desired state. A move of a replica is four versions of its shard's placement, each
+// of which waits until the shard's leader has reconfigured Raft for the one before:
+//
+//  1. Add the new replica without a vote.
+//  2. Promote it.
+//  3. Demote the old replica.
+//  4. Release it.
+//
+// The new voter comes first even when it replaces a dead one, because a group of two would not survive
+// a lost disk. A node that gets a replica for the second time is a new server to Raft, so nothing
+// relies on what it has forgotten.
+//
+// For disk space, a replica counts as its rows, its Raft log and its files, and moves under way count
+// too. A node needs more free space to take a replica than to keep it, so replicas do not move back and
+// forth.
 func Arrange(w World) []Command {
 	if !KnowsLife(w.Table) {
 		return nil

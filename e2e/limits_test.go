@@ -20,8 +20,6 @@ import (
 	"time"
 )
 
-// docs/design/leanmessage-tests.md describes the method of this test.
-
 const (
 	memoryCap = 1_000_000_000 // bytes of one node
 	timeLimit = 2 * time.Second
@@ -41,6 +39,25 @@ type limitCase struct {
 	prepare func() func() string
 }
 
+// TestLimits checks that no request takes more than timeLimit or memoryCap.
+//
+// It starts three nodes, and kills one whose resident memory passes memoryCap. It stores the largest
+// objects, lists with the most parts, cycles of pointers and full conversations. Then it sends:
+//
+//   - ordinary large requests, which must be answered;
+//   - the most expensive request known for each route of both OpenAPI documents, for file URLs and for
+//     the costly WebSocket commands;
+//   - the requests that take most memory, sixteen at once.
+//
+// A route without a case fails the test. Routes that are most expensive with their largest parameters
+// are listed in testdata/limits.routes, and their requests are generated. Every case states its
+// outcome, so a request that is refused before its handler fails. The operator's routes are not
+// covered.
+//
+// A case passes if, in one try, two times are below timeLimit. One is the CPU time of all nodes, which
+// a busy route cannot hide. The other is the wall time less the time that threads waited for a core,
+// which a waiting route cannot hide. Other load on the machine adds little to either. A batch of more
+// than 256 KiB gets 1 ms more for each object that it saves, and 0.5 s more for each MB.
 func TestLimits(t *testing.T) { //nolint:paralleltest // it sets the environment of its nodes
 	slow(t)
 	t.Setenv("GOMEMLIMIT", strconv.Itoa(memoryCap))

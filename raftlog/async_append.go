@@ -9,10 +9,32 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Eager is a shard's log for a running raft: commands are written at once and synced in
-// the background, together with those of all other shards. They can be read before they
-// are on the disk. So whoever would promise something about them asks first:
-// [Eager.Synced], [Eager.Await] or [Eager.AfterSync].
+// Eager is a shard's log for a running Raft instance. It writes commands at once and syncs them in the
+// background, together with those of all other shards. A leader thus sends an entry to its followers
+// while its own disk writes it.
+//
+// Raft assumes that an entry is on disk when StoreLogs returns. Returning earlier is safe only because
+// nothing that depends on the assumption leaves Raft before the sync. Callers check with
+// [Eager.Synced], [Eager.Await] or [Eager.AfterSync]. Each rule has a mutant that breaks it:
+//
+//   - A follower answers an append, even a repeated one, only after its sync. Otherwise the leader
+//     counts a disk that lacks the entry (M37).
+//   - No replica applies an entry before its own sync. Otherwise a leader acknowledges with one disk
+//     too few, and a state gets ahead of its log (M38).
+//   - A leader announces commits only as far as it has synced. Otherwise a follower applies an entry
+//     that only one disk has (M39).
+//   - Configurations, barriers and no-ops wait for the disk, because Raft acts on their commit
+//     internally (M40).
+//   - A sync covers only what was written before it began (M41).
+//   - Votes and truncations are synced in the same write-ahead log, after the entries. Otherwise a vote
+//     rests on a log that a crash can change (M1, M42).
+//   - Unsynced entries can be read, even after they have left the ring of recent entries (M43).
+//   - Heartbeats bypass Raft's main goroutine only while that is inside a write. Otherwise the term can
+//     go back (M44).
+//
+// A leader that loses power may lack entries that it has sent. It cannot lead that term again, so it
+// never writes different entries under the same index and term. Because the leader holds back apply and
+// the commit index, and not its followers' responses, a single voter is no special case.
 type Eager struct{ *Group }
 
 // write is entries that the store has and the disk may lack.

@@ -11,6 +11,9 @@ import (
 // A compaction of the state rewrites hundreds of megabytes, and the replicas of a shard begin theirs at
 // about the same time. At full speed it takes two cores from the commands, one to merge and one to write.
 // So it works in slices, which count as the node's bulk work.
+//
+// The price is a deeper level 0, which slows cold reads. So the rests shrink as level 0 falls behind,
+// and there are none while somebody waits for the compaction, as an erasure does.
 const (
 	compactionSlice = 500 * time.Microsecond
 	// maxSlice is the most that one slice counts for. A longer one has waited for the disk.

@@ -34,4 +34,27 @@
 //
 // Time comes from package time, the disk from a vfs.FS, so that a simulator
 // can stand in for both. No mutex is held over a write, a wait or a callback.
+//
+// # Upgrading Raft or Pebble
+//
+// Each guard against a library's behaviour has a test that fails without it. Check these, and those in
+// the comments of [Stores] and [Snapshots]:
+//
+//   - Raft writes a vote in two steps: see [Votes] (TestVoteCutBetweenItsValues, TestGuardVotes,
+//     TestBoltVoteIsOneWrite).
+//   - Raft truncates past what the state has flushed (TestPowerLossIsNoticed).
+//   - Raft lets committed entries pile up behind a slow apply: see [Group.SetBacklog]
+//     (TestBacklogHoldsAppends, TestBacklogIsWired).
+//   - Raft's entries keep their commands' results alive, so the ring holds copies
+//     (TestRecentEntriesPinNoResults).
+//   - Raft panics at a store's error, which hides the cause (TestNobodyGoesOnWhileTheProcessEnds).
+//   - Pebble takes a flipped byte in its newest write-ahead log for a torn write. [Open] checks the
+//     file first, and a node that stops gracefully records its checksum (TestFlippedByteIsNoTornWrite,
+//     TestFileChangedWhileStopped).
+//   - Pebble can flush away rows that a batch replaces before the batch is visible, so readers check
+//     the record and try again (TestViewWaitsForItsRows).
+//   - Opening a store waits for running compactions, so none starts before both are open
+//     (TestOpenWaitsForNoCompaction).
+//   - Pebble requests a compaction only once (TestRefusedCompactionIsNotForgotten).
+//   - Deleted entries keep their space until more is written: see [Stores.Reclaim] (TestReclaim).
 package raftlog

@@ -92,6 +92,8 @@ func (g *Group) loadSpan() (span, error) {
 // at most Options.BacklogWait, so that a slow disk slows acknowledgements and
 // not the next failover. Only committed entries may count: others are applied
 // only if StoreLogs returns.
+//
+// StoreLogs polls, so that apply pays nothing for a signal that is seldom needed.
 func (g *Group) SetBacklog(bytes func() int64) { g.backlog.Store(&bytes) }
 
 // IsMonotonic implements raft.MonotonicLogStore: the log has no gap, and raft

@@ -52,12 +52,30 @@ type Installer interface {
 	Install() error
 }
 
-// Snapshots is one shard's raft.SnapshotStore. It holds no data.
+// Snapshots is one shard's raft.SnapshotStore. It holds no data, because snapshot files would double
+// the disk space and the writes.
 //
-// There is one snapshot, the state itself: List tells where it is, Open streams
-// it. To take a snapshot is to flush the state, which the sink does when it is
-// closed; an FSM's Persist has nothing to do. Only what raft copies into a sink
-// is kept, beside the stores, until it is installed or given up.
+// The only snapshot is the state itself: the shard's key range, whose first row records the index, the
+// term and the Raft configuration. List reports that record. Taking a snapshot means flushing the
+// state, which the sink does when it is closed, so an FSM's Persist has nothing to do.
+//
+// A follower that needs more than the log still has gets the whole range:
+//
+//  1. Open streams the record and the rows through one iterator. A Pebble snapshot would not do,
+//     because an install empties open snapshots but not iterators (TestStreamWhileInstalled,
+//     TestPebbleSnapshotIsEmptied).
+//  2. The follower's sink writes the rows as tables beside the stores. They reach the disk in pieces,
+//     because one large sync would hold up those of the log.
+//  3. The install ingests the tables over the range, which is atomic and uses no memtable. It flushes
+//     before, or the ingest would block the commits of all shards (TestInstallFlushesFirst). It flushes
+//     afterwards, so that nothing is only in memory (TestInstallSurvivesPowerCut).
+//  4. Raft clears the follower's log, because the stores declare themselves monotonic. Otherwise the
+//     snapshot would be sent again for ever (TestLogAfterInstall, TestClearable). Entries after the
+//     snapshot stay if the log agrees with it, since this node may have acknowledged them.
+//
+// The leader keeps its log from the snapshot's index on, during the transfer and for twice its duration
+// afterwards: see [Snapshots.OldestTransfer]. An erasure, a full disk or a receiver that is too slow
+// ends that early.
 type Snapshots struct {
 	stores *Stores
 	group  *Group

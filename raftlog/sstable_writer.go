@@ -17,6 +17,9 @@ type piece [pieceBytes]byte
 
 // tableFS writes a store's tables in large pieces. Pebble writes them block by block, and each
 // such write costs the kernel a journal entry and small pages.
+//
+// Page allocation would then take a ninth of a busy machine's CPU time. The log's tables also bypass
+// the page cache. The state's do not, because readers want recent rows.
 type tableFS struct {
 	vfs.FS
 

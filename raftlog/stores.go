@@ -26,7 +26,41 @@ var ErrLogMissing = errors.New("raftlog: the state store is there, the log store
 // slowFactor is how many times WriteLimit a flush or an install may take.
 const slowFactor = 6
 
-// Stores are a node's log store and state store.
+// Stores are a node's two Pebble stores, which all its shards share.
+//
+// # The log store
+//
+// The log store holds every shard's entries and votes, so one sync of its write-ahead log serves all
+// shards that are waiting. With 64 shards that append one entry each, that is 15 times the rate of a
+// bolt file for each shard. A plain write-ahead log for each shard wins only with few shards and large
+// batches, where it is 1.2 to 3 times cheaper.
+//
+// Commands go into Pebble unsynced, and one goroutine syncs them: see [Eager]. Unlike a queue in front
+// of Pebble, this lets Raft read them at once, and keeps them in order with votes and truncations.
+//
+// # The state store
+//
+// The state store holds the rows, and has no write-ahead log. The Raft log already is one, and a second
+// would write each change twice only to shorten the replay after a crash. The log must therefore keep
+// every entry that the flushed state has not reached. Raft's own requests are no guide to that: it
+// counts no-ops as applied, although they never reach the state, and so may ask to delete the entry
+// that a restart needs. A write-ahead log would pay off if replays took longer than a failover.
+//
+// # Sizes
+//
+//   - Small memtables keep three busy nodes below 600 MB together. The log's is the smaller one,
+//     because nothing in it is overwritten and a start must replay it.
+//   - The cache of recent entries is small too. At 64 MiB it took 120 MB of heap with 16 shards, and
+//     sends were no faster. A larger one helps only if followers often lag beyond it.
+//   - Level 0 of the state is compacted after 12 flushes. Compared with 6, that saves 15 % of the CPU
+//     time of a send, and costs 6 to 28 % of the history pages a second right after heavy writing.
+//
+// # Failures
+//
+// Any error, or a write that exceeds Options.WriteLimit, ends the process. Timing out and continuing
+// would be unsafe, because the late write may land after its index has been reused. Waiting would be no
+// better: a leader with a hung disk keeps sending heartbeats, and is never voted out (TestHungDisk,
+// TestWatchdog).
 type Stores struct {
 	opts  Options
 	fs    *recycling

@@ -34,4 +34,20 @@
 //   - deliver never blocks: queues are bounded, and beyond the bound frames are lost.
 //   - No lock is held while a frame is sent or raft is called, but the gate's,
 //     around a handler that touches no disk.
+//
+// # Upgrading Raft
+//
+// Each guard has a test that fails without it:
+//
+//   - skipApplied, and the refusal of old snapshots: TestFollowerNeverGoesBack,
+//     TestStaleSnapshotIsRefused, TestLossAndReordering.
+//   - cutCommit: TestCommitsOnlyWhatMatched.
+//   - [Gate]: TestHeartbeatsWaitForRaft, TestLeaderStaysWhileItSendsASnapshot,
+//     TestInstallOverConflictingEntries.
+//   - vouch: TestVoteForAVoterNeverHeardOf, TestRemovedServerWinsNoVote,
+//     TestLeaderLostAfterAMoveThatOneMissed.
+//   - demotions, and a leader's transfer before it loses its own vote: TestDemotionWaitsForItsCommit,
+//     TestMetaLeaderKeepsItsVote.
+//   - A snapshot's announcement takes the only install slot only once it is queued, or a lost one would
+//     hold it for ever: TestInstallIsAnnouncedAgain.
 package raftnet

@@ -10,6 +10,9 @@ import (
 // in fewer, larger appends, which saves it and the leader most of their rounds. To raft that is a
 // slow link, so nothing but time is at stake: when the follower is needed after all, commands
 // wait for the end of its pause.
+//
+// That takes up to two pauses, also for a leadership transfer. Large appends are not delayed, because
+// Raft sends what does not fit into one append only with the next entry, or after CommitTimeout.
 
 const (
 	// sparePause is how long a spare follower goes without an append, give or take a half.

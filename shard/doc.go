@@ -35,4 +35,20 @@
 //   - The raft log is cut only up to what the state has made durable.
 //   - An error of the stores or the state machine goes to Options.Fatal, after
 //     which the replica applies nothing more.
+//
+// # Upgrading Raft
+//
+// Each guard against the library's behaviour has a test that fails without it:
+//
+//   - VerifyLeader counts responses to old heartbeats: see observedTransport
+//     (TestStrongReadIsNeverStale).
+//   - A new leader may not have applied what its predecessor acknowledged, so a barrier in its own term
+//     precedes its first strong read (TestStrongReadOfANewLeaderWaitsForItsBarrier).
+//   - A second transfer to a stalled follower ignores its timeout: see failedTransfers
+//     (TestRetriedTransferBlocksNoCommands).
+//   - A transfer that never ends blocks all commands. The replica then restarts its Raft instance,
+//     without waiting for dead nodes (TestStuckTransferIsNoticed, TestRaftIsRestarted,
+//     TestRaftIsRestartedBesideADeadNode).
+//   - After a snapshot, Raft reads the term of the state's last entry from the log, so that entry is
+//     never truncated (TestSnapshotOfAnIdleLeader).
 package shard

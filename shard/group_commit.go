@@ -15,6 +15,13 @@ import (
 //     which begins 12 to 25 ms after the last. Any other command takes them along at once.
 //   - At high load the other commands wait too, but only while the last cycle's responses bring new
 //     commands: until as many wait as it had, or for 1.5 times its duration.
+//
+// A command's priority decides only when an entry is proposed. The entry takes all waiting commands in
+// their order, and a full entry never waits. Commands that name no session, such as those of the server
+// API, sign-ins and outbox deliveries, are prompt. Those with a [BackgroundKey] wait at any load.
+//
+// Each node has its own cycles. Synchronising them across nodes is slower, because the CPUs idle while
+// all disks sync.
 type Beat struct {
 	sessions sessionRates
 

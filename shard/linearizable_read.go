@@ -153,9 +153,15 @@ const (
 	reverify = 20 * time.Millisecond
 )
 
-// confirmLead returns the commit index of a moment at which this replica
-// certainly led in the term. It tries the cheapest proof first. Timeouts only choose
-// among the proofs, each of which is a quorum's answer to something sent after the call.
+// confirmLead returns the commit index of a moment at which this replica certainly led in the term. The
+// proof is a quorum's answer to something sent after the call. It tries the cheapest first:
+//
+//  1. The next entry, if the group commit expects it within entryWait. This costs no message.
+//  2. Heartbeats to the followers that were the first to confirm the last read. With three replicas,
+//     this costs two messages.
+//  3. Heartbeats to all followers, which cost four.
+//
+// Timeouts only choose among the proofs. No read relies on a clock or a lease.
 func (r *Replica) confirmLead(ctx context.Context, term uint64) (uint64, error) {
 	instance, ok := r.group.enter()
 	if !ok {

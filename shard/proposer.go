@@ -17,8 +17,17 @@ import (
 // second only when a full one waits.
 const maxInFlight = 2
 
-// proposer brings commands into the raft log: one goroutine packs them into
-// entries and proposes these, another tells the answers in the same order.
+// proposer takes commands into the Raft log. With three replicas, a Raft round costs four messages and
+// three syncs however few commands it has, so the proposer makes as few rounds as it can:
+//
+//  1. Commands wait in a bounded queue, of which one key may take a quarter.
+//  2. When [Beat] allows a round, the goroutine of run packs the waiting commands into one entry, by
+//     default up to 256 or 128 KiB. It gives the entry a timestamp, which is the only clock that apply
+//     has.
+//  3. That entry is in flight while the next one fills. A second is proposed only when it is full.
+//  4. The goroutine of answer reports the results, in log order.
+//
+// Followers learn of a commit from the next append, which an idle leader sends within a second.
 type proposer struct {
 	shard       wire.ShardID
 	enter       func() (raftApplier, bool) // false while raft is being stopped

@@ -29,4 +29,12 @@
 //   - Close tells the other side why, after what was written before it, and
 //     takes at most [CloseLinger].
 //   - A goroutine started here is waited for by the Close of what started it.
+//
+// # Costs
+//
+// A write system call costs about 7 µs, and each frame in it 0.1 to 0.6 µs, which is why WriteFrames
+// takes many. An idle client holds no read buffer: it waits in a one-byte Peek, or in the WebSocket
+// library's 512 bytes, and takes a buffer from a pool when data arrives. It does hold a goroutine.
+// Beyond 50,000 idle connections a poller may be worth its saving of 4 KB each, and kernel TLS or
+// io_uring in package net would change these trade-offs too.
 package transport

@@ -45,6 +45,14 @@ const (
 
 // quicConn carries frames on the first bidirectional stream of a QUIC
 // connection or of a WebTransport session.
+//
+// It uses neither datagrams nor 0-RTT.
+//
+// QUIC costs more CPU time and memory than WebSocket. Each packet passes three goroutines of quic-go,
+// acknowledgements are handled in user space, and an idle session's heap is nearly all inside quic-go
+// and crypto/tls. A reply that takes over 25 ms is preceded by a packet that only acknowledges, and
+// quic-go has no setting for that delay. The socket options for batching, ECN, GSO and MTU discovery
+// make no measurable difference.
 type quicConn struct {
 	raw    QUICSession
 	stream QUICStream

@@ -1,8 +1,26 @@
-// Command nemesis runs a cluster of real processes under random faults, with the simulator's users
-// and checkers. docs/design/nemesis.md describes the method.
+// Command nemesis runs a cluster of real processes under random faults, with the simulator's users and
+// checkers.
 //
 // It runs in network, mount and process namespaces of its own. No packet leaves them, and the kernel
-// removes all nodes, links and disks when it ends, however that happens.
+// removes all nodes, links and disks when it ends, however that happens. Each node has its own network
+// namespace and tmpfs, and clients have a route only to the edges.
+//
+// One cluster lives through the run. Dividing it into rounds bounds memory and the checkers' time, and
+// shows a violation within minutes. A round:
+//
+//  1. creates an app, and starts users over WebSocket, QUIC and HTTP;
+//  2. injects faults one at a time, and waits for a healthy cluster after each repair;
+//  3. lets the users read everything, and copies the disks while the storage nodes are paused;
+//  4. checks the history and every replica on those disks, and deletes the app.
+//
+// A pause is the time from the start of a probe's send to its acknowledgement or delivery. When a fault
+// hits all storage nodes or the only edge, it counts from the repair. A violation or a pause above
+// -bound fails the run, which goes on. It ends at once if a node exits by itself, a probe gets a wrong
+// message, or the cluster is stuck for 150 s.
+//
+// With -edge-kill, it signs many clients in at one edge, kills that, and measures until each has
+// received a message that was sent afterwards. Each edge then has its own zone, so that no session is
+// moved early.
 package main
 
 import (

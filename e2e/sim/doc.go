@@ -31,4 +31,40 @@
 //   - Everything is logged, always, into a ring in memory: a run that is logged
 //     is another run than one that is not.
 //   - Nothing in a run depends on real time, on the process or on the machine.
+//
+// # Faults
+//
+// A period lasts 2 to 10 s, and has up to four kinds of faults:
+//
+//   - Processes are killed or stopped. One, two or all machines lose power, and keep none, some or all
+//     of their unsynced writes.
+//   - Partitions isolate a node, or form halves, a bridge or a ring, in one or both directions, lasting
+//     or flapping. Connections break, and clients cannot reach a node ("no doors" in a plan). Raft
+//     frames are lost, duplicated, delayed and reordered.
+//   - Disks are slow, hang, fill up, come back as an old copy, or are lost, as many as a quorum can
+//     spare.
+//   - The clocks of edges and of a minority of the storage nodes jump by up to 20 years. At the end of
+//     some runs, all do.
+//   - Leaderships are transferred, logs are truncated, and the number of replicas changes.
+//
+// In 70 % of the runs, an operator also splits, merges and moves shards and drains nodes. In 30 %,
+// another cluster's backup is restored. Two runs in five have edges, which get faults of their own and
+// stay connected to both sides of a random partition. Their disks must never hold a key or a message.
+//
+// # The end of a run
+//
+// All nodes must be up within 20 s of the last fault. The event sink must have every entry of every
+// log, all replicas must have applied the same entries, and every node must serve every file and store
+// those that belong on its disk. A run also fails if a node exits although its disk did not hang, or if
+// a replica goes out of service, even though the cluster repairs it.
+//
+// # Replay
+//
+// Package overlay makes Go's runtime follow the seed. The rest needs care in the program:
+//
+//   - Maps that are iterated have no pointer keys, because those have no fixed order.
+//   - The build has CGO_ENABLED=0, because calls into C yield the processor.
+//   - The system calls before a run are locked to the first thread, because each thread has its own
+//     random state.
+//   - The log is a memory-mapped file, which needs no system call and survives a panic.
 package sim

@@ -39,6 +39,13 @@ type probe struct {
 
 // prober checks A24 with a sender and a silent listener for each node. They have the client's default
 // options, and fail over like any client. A probe's time starts anew whenever a fault begins or ends.
+//
+// It runs only while [faultState.allowsProgress]. Wrong clocks, filling disks and the operator's
+// changes excuse nothing.
+//
+// Random faults seldom stay the same until a deadline, so each run also holds some. Half of the runs
+// hold a fault for 12 s straight after the random ones, under all workloads and with recoveryBound. The
+// others cut a link or isolate a node for 6 s in a cluster at rest, with progressBound.
 type prober struct {
 	w             *world
 	bound         time.Duration

@@ -34,6 +34,17 @@ func Streaming(rows, bytes int) time.Duration {
 func Replicated(apply time.Duration) time.Duration { return 3 * apply }
 
 // Limiter is a token bucket that all bulk work of a node shares. It delays nothing while the node is idle.
+//
+// Each job pays for one short step at a time, so a request never waits behind much of it:
+//
+//   - A compaction of the state pays for slices of 0.5 ms, which it times.
+//   - A snapshot pays for 64 KiB. That allows about 25 MB/s for each processor with large rows, and 5
+//     MB/s with rows of 100 bytes. A backup gets half of that.
+//   - Retention pays for each sweep of a backlog, and for visiting conversations. It does not wait on a
+//     full disk, nor while most conversations need a longer retention.
+//   - Search pays for building filters and for loading its working set. The load does not wait in a
+//     replica's first 10 s.
+//   - A shard pays for loading its timers and the key filter in the background.
 type Limiter struct {
 	processors int
 	events     func() uint64

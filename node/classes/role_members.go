@@ -19,9 +19,13 @@ import (
 // his account.
 const mostHeld = 2000
 
-// Roster knows who is in which roles. A member of a role is a user, or another role, and says so in
-// its own object: so who asks is known with his roles, however many an app has, and a role may
-// have any number of users.
+// Roster knows who is in which roles. A member of a role is a user or another role, and lists its roles
+// in its own object.
+//
+// Every request of a signed-in user reads their account anyway, so finding the roles of a user who has
+// none costs nothing. For other users, one more query checks that the node's cached roles are current.
+// A list of users in each role would be reread whenever someone joined, and the size of an object would
+// limit it. The column index finds a role's users instead.
 type Roster struct {
 	store data.Store
 	fits  func(ctx context.Context, roles []string) error // refuses those that nobody can be in together; nil: none

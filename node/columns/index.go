@@ -28,6 +28,11 @@ const (
 )
 
 // Index is the index of one replica. Its methods may be called from any goroutine.
+//
+// It is in memory because the cluster learns which columns an app queries only when it queries them. An
+// index on disk would have to be declared in advance, and would cost a command in another slot for each
+// value written. Stored under each row's own slot instead, it would have to be read in 65,536 places.
+// The price is one scan of the rows after a restart.
 type Index struct {
 	rows   rows
 	room   *Room

@@ -44,6 +44,11 @@ type Objects interface {
 var errMissed = errors.New("files: other nodes do not give the files that are missing here")
 
 // Steward keeps the files of one node's disk as the objects say.
+//
+// Content is named by its hash, so there is nothing to order or merge, and a node that missed a file
+// copies it from any other. Content has no reference count. The steward scans all objects once an hour
+// instead, which costs little and cannot be wrong after a crash. A crash between storing content and
+// recording it leaves content without an object, which is deleted after a day.
 type Steward struct {
 	c       *Cluster
 	objects Objects

@@ -21,12 +21,21 @@ const (
 	marksVersion = 1
 )
 
-// Marks tell a disk from an old copy of it. Now and then a node tells each other one a
-// number, its mark, and each time a higher one. It writes the number down first. So nobody has
-// heard a higher one than the disk knows of, unless the disk has been put back to what it was before.
+// Marks detect an old copy of a disk, such as a machine snapshot. A copy has the right store name, but
+// has forgotten votes and acknowledgements, so it must be treated as a lost disk.
 //
-// Each other node has numbers of its own. A copy that has begun where nobody could tell it what it
-// is thus never gets past what a node has heard that comes later.
+// At each start and once a minute, a node sends each peer an increasing counter, its mark. A disk whose
+// mark is below one that a peer has received is an old copy. The node syncs a mark before it sends it,
+// so no crash can make a healthy disk look old.
+//
+// There is a separate counter for each peer. With one for all, a copy that ran for a while without some
+// peer would count past what that peer has received.
+//
+// Two kinds of copy are not detected:
+//
+//   - one taken less than a minute before the disk's last use, with no start in between;
+//   - one that meets only nodes that have no later mark, because they have been down since, or lost
+//     power within a minute of receiving it.
 type Marks struct {
 	Version int `json:"v"`
 

@@ -25,4 +25,19 @@
 //     comes later without data gets a later generation, so two stores are never the same raft server.
 //   - A store that answers is not lost, whatever the operator declares about its node.
 //   - The contents of a directory are never deleted, only moved aside.
+//
+// # Replacing a lost disk
+//
+// Raft's servers are stores, not nodes. A later store has its generation in its server name, and a
+// replica drops requests for another generation. To Raft, the lost server has died and never returns,
+// which is a case that it handles. Each group's leader removes that server, adds the new one without a
+// vote, and promotes it when it has caught up. No acknowledged write is lost:
+//
+//  1. The write is on a majority of the old members, counting the lost one.
+//  2. While the lost server is a member, every leader needs a majority without its vote. That majority
+//     includes a server that has the write.
+//  3. Each membership change is committed by a leader that has the write, and by a majority of the new
+//     members, which overlaps every majority of the old.
+//  4. The new server votes only for candidates that know the change that made it a voter, and therefore
+//     everything committed before it.
 package identity

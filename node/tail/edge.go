@@ -60,7 +60,18 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// Edge follows logs for the sessions of its node.
+// Edge subscribes to logs for the sessions of its node, over one stream to the [Hub] of each shard in
+// which it has subscriptions.
+//
+// It encodes an entry once for all subscriptions that are up to date. It filters out what a reader may
+// not see, which is other users' targeted messages, and membership notifications if the policy has
+// none. Every batch names its interval (after, upto], so an entry that is absent from it is not for
+// this reader.
+//
+// After a missing message number, 2.5 s of silence, a new leader or a lost stream, the edge registers
+// all its subscriptions again, and each client reads what it has missed. That work is linear in the
+// subscriptions, even for a paced log. An edge that does not know the leader asks all voters in turn,
+// because a single one may be wrong for ever.
 type Edge struct {
 	dialer Dialer
 	opts   Options

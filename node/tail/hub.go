@@ -36,7 +36,19 @@ const maxFeedBytes = 8 << 20
 // ErrNotLeading ends the streams of a hub whose replica does not lead.
 var ErrNotLeading = errors.New("tail: the replica does not lead")
 
-// Hub sends what is appended to a shard's logs to the edges that want it.
+// Hub sends the new entries of a shard's logs to the edges that subscribe to them. It serves only while
+// its replica leads.
+//
+//  1. An [Edge] registers a subscription. The hub records it first, and then reads from the state
+//     whether the user may read the log and where it ends. So nothing falls between this grant and the
+//     first push.
+//  2. After each commit, the state machine reports what it has appended. The hub encodes each
+//     subscribed log's entries once, and adds them to the feed of each edge. Apply never waits for a
+//     feed.
+//  3. Each feed sends all that is waiting as one numbered message, and at least one a second.
+//
+// The hub does not confirm its leadership for a grant or a push. If it was deposed, the edge registers
+// again at the next leader, whose grant shows what is missing.
 type Hub struct {
 	access     Access
 	feedGrants FeedGrants    // may be nil

@@ -14,6 +14,9 @@ import (
 // pushed to all of them at once. A pacer visits them in rounds, and gives each everything that has
 // arrived since its last visit. The writes are then independent of the message rate, and are spread
 // evenly, so other logs never wait behind more than one chunk of them.
+//
+// The users whom an entry names get it at once. So senders see their own messages, and a ban ends a
+// subscription, without waiting for a round.
 const (
 	// pacedFrom is the number of subscriptions on one edge from which a log is paced.
 	pacedFrom = 512

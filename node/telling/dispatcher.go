@@ -25,8 +25,18 @@ const (
 	retried = 64
 )
 
-// teller tells one outlet of one app what a shard has for it. What could not be told before
-// is tried beside what is new, so that it holds nobody up.
+// teller delivers a shard's events to one sink of one app. A send writes nothing for the sinks, because
+// the conversation's log already has the event:
+//
+//  1. Every replica remembers in memory which conversations have had entries recently.
+//  2. In each round, the leader reads their logs and delivers the entries.
+//  3. It then advances the sink's cursor, with one command for hundreds of conversations.
+//
+// A new leader continues from the cursor. If its memory does not reach back that far, it searches for
+// conversations that have grown since. So a crash repeats a few events and loses none.
+//
+// A conversation whose delivery fails, or takes longer than slowAfter, goes into the retry queue, and
+// the cursor moves on without it. Retries run beside the rounds, so they hold nobody up.
 type teller struct {
 	r       *Replica
 	key     key

@@ -19,6 +19,28 @@ import (
 // times what one large batch does, in which a row that changed often is written
 // once. Nothing is less durable for it: the store has no log of its own, and
 // after a crash the entries since its last flush are applied again either way.
+//
+// # Reads
+//
+// A send reads the conversation's head and info and the sender's membership. Chat lists and cursors add
+// reads that mostly find nothing. Each would search every level of the store, so memory answers first:
+//
+//   - Decoded rows, for each shard, are objects that apply changes in place.
+//   - The node's [PackedCache] has small rows and command numbers. A conversation with one sender takes
+//     about 250 bytes and its journal.
+//   - The node's [KeyFilter] answers for keys and prefixes that do not exist.
+//   - Mirrors have the outbox and the timers that are due soon, where the leader finds its work.
+//   - Key lists have the keys of tables that leaders read across slots, which saves a seek in each
+//     slot.
+//
+// A [TableHint] says which tables are cached, filtered and listed. Messages are not cached: the newest
+// are in the memtable anyway. None of this may change what apply writes. To check that, every second
+// node of the simulator keeps hardly any decoded rows, and its hash chain must match the others'.
+// BenchmarkColdSend in package state compares the layers.
+//
+// The children of a split inherit all of it but the decoded rows and command numbers. After a start, a
+// merge or a snapshot, a shard loads from the store. A background job then fills the filter, and reads
+// use it for the slots that are done.
 type Core struct {
 	*Source
 

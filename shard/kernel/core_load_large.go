@@ -14,6 +14,11 @@ import (
 // A large shard opens with what apply and users cannot wait for: its outbox, its key lists and its
 // deadlines. Those rows are few. Cleanup timers and idempotency keys are in nearly every slot, and are
 // loaded in the background.
+//
+// Until then, retention is late and apply looks keys up in the store. A shard below 16 MiB visits all
+// its slots when it opens. So does one with more than a ninth of its data in files of release 0.3.0 or
+// earlier, which lack [classProperty]. That takes seconds, until compactions or a move have replaced
+// those files.
 const (
 	// maxOpenDeadlines is how many deadlines are read while a shard opens. Others are found in the background.
 	maxOpenDeadlines = 10_000

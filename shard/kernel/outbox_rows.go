@@ -148,7 +148,16 @@ func readOutboxNote(r *bin.Reader) OutboxNote {
 	return n
 }
 
-// An OutboxRow is one thing that one slot has to tell another.
+// An OutboxRow is an update that one slot owes another, such as a membership for a user's list, a block
+// or a will. There are no transactions across slots, so such updates go through a transactional outbox:
+//
+//  1. The command writes the row under its own slot, in the same batch as its change.
+//  2. The shard's leader proposes it to the target's shard in a [DeliverOutbox].
+//  3. The leader deletes it with an [AckOutbox]. The next delivery does not wait for that.
+//
+// After a failover or a failed acknowledgement, the row is delivered again. Each row has a version: a
+// newer one replaces one that is still waiting, and the target ignores versions that are not newer than
+// its own. So order and repetition do not matter.
 type OutboxRow struct {
 	OutboxRef
 	OutboxNote

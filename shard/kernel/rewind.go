@@ -15,6 +15,25 @@ const RewindLevel = 16
 // Rewind sets back the time of a shard that is more than [MaxAheadMillis] ahead, from the next entry
 // on. Otherwise it takes one step of the repair that follows a rewind. It is harmless to repeat.
 // Result.More says that the repair has not finished.
+//
+// A shard's time is the highest timestamp of its entries, so a wrong clock can leave it in the future.
+// Its time then stands still, and its timers are late. A leader whose own time is not in doubt corrects
+// that in two stages:
+//
+//  1. When the shard has stayed ahead for 7 s, it proposes a Rewind, which sets the time to
+//     [Rewind.Target].
+//  2. Further Rewinds have the [Repairer] correct the rows in steps, while the shard serves. The cursor
+//     is in the shard's record, so it survives failovers and snapshots. After a split or merge, the
+//     repair starts again.
+//
+// Versions keep growing across a rewind, because they use [Txn.Monotonic]. Idempotency keys stay valid
+// for at least 24 hours more. Event delivery that catches up from an earlier cursor starts at the time
+// of the rewind, and may repeat events.
+//
+// A point-in-time restore to a time after the rewind includes all entries before it. A time between the
+// jump and the rewind restores the shard as it was at the jump. The meta group needs no rewind, because
+// each command brings its own time. A restore gives a future-dated change of an app the time of the
+// next change.
 type Rewind struct {
 	Slot wire.Slot // any of the shard's
 	Now  int64     // the trusted time, in milliseconds since 1970

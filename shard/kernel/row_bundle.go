@@ -10,6 +10,10 @@ import (
 //
 // Until it is written no read finds it. So only a [Bundler] may open one, and all bundles of
 // a slot are written before another kind of command comes to it, and when the entry ends.
+//
+// The sends of one entry thus write one row of unread exceptions for each sender, and one row of
+// responses for every 16 command numbers of a client. Bundled responses are stored at the ring position
+// of the last of them, so none is overwritten while it can still be retried.
 type Bundle struct{ Key, Value []byte }
 
 // Open tells whether the row is not written yet, and may be added to.

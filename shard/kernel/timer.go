@@ -31,6 +31,14 @@ const maxTimerKeyBytes = 256
 // slot of the row it is about, and a slot's timers in the order they are due:
 //
 //	| slot, 2 | table, 1 | due, 8 | kind, 1 | key of the row without its slot |
+//
+// Timers are rows because apply has no clock. The leader finds those that are due, and proposes a
+// [Sweep] that names them.
+//
+// Timers of retention and of idempotency keys are cleanups, and all others are deadlines. The leader
+// queues the two apart, and [Sweep.Budget] bounds the cleanups, so no deadline waits behind their
+// backlog. A sweep that only cleans up is a background command, unless it is part of a backlog or of a
+// deletion in several steps.
 type Timer struct {
 	Due  int64 // milliseconds
 	Kind TimerKind

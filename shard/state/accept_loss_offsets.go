@@ -13,6 +13,10 @@ import (
 // behind them. If new entries got the same offsets, he would pass over them in
 // silence. So all logs of the shard skip more offsets than can be lost, and whoever has
 // a position among those is told to start over; who was behind the loss just reads on.
+//
+// A LeanMessage session cannot be told to start over, and continues after the gap. Each log's head
+// records the gap, so it travels into snapshots and to other shards. An epoch beside every offset would
+// also work, but old clients and apps that have stored an offset would not have one.
 
 // lostOffsets is how many offsets a log skips after an accepted loss: more than a log
 // grows by while a replica is away.

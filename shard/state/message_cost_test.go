@@ -104,7 +104,8 @@ func tableBytes(t *testing.T, s *script) (flushed, compacted int) {
 	return int(m.Levels[0].TableBytesFlushed), int(m.Total().TablesSize)
 }
 
-// TestSendCost keeps the figures of docs/design/write-path.md. With -v it prints them, beside those of level 16.
+// TestSendCost bounds the rows and bytes that a message of 256 random bytes costs when two users take
+// turns, without chat lists and cursors. With -v it prints them, beside those of level 16.
 func TestSendCost(t *testing.T) {
 	for _, c := range []struct {
 		perInstance int

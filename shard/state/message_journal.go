@@ -21,6 +21,20 @@ import (
 //
 // From the first record on, every counted message is in the journal, and no exception has a row. So
 // whatever counts a message in another way flushes first. See also [kernel.Deferrer].
+//
+// The store's cost is per row more than per byte. With a record of about 7 bytes, a send usually writes
+// only two rows: the message and the head. A flush writes the rows that earlier format levels write at
+// once, so old rows need no migration. It happens:
+//
+//   - when the journal is full;
+//   - before a message that is targeted, has an id from the app, follows a future timestamp, or is in
+//     an entry below journalLevel;
+//   - before any other response is stored for a client instance that has a record;
+//   - when one of its messages is trimmed, one of its senders is erased, or the conversation is
+//     destroyed.
+//
+// A response in the journal has no timer: its 24 hours begin with the flush. A random idempotency key,
+// as LeanMessage and the server API use, always has its own row.
 type journal []byte
 
 // A journal that has reached either limit is flushed before the next record. Apply depends on both.

@@ -8,9 +8,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The repair after a [kernel.Rewind] treats what is dated in the future as if it had happened now.
-// That is later than the truth, so nothing ends early. It never changes a time that retention
-// deletes by, so a rewind to a wrong time cannot delete history. See docs/design/time.md.
+// The repair after a [kernel.Rewind] treats what is dated in the future as if it had happened now. That
+// is later than the truth, so nothing ends early. It never changes a time that retention deletes by, so
+// a rewind to a wrong time cannot delete history.
+//
+// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps
+// never change, and never decrease within a conversation. Behind a future-dated message they grow by 1
+// ms each until the clock catches up, and each message also stores its real time. That makes three
+// times:
+//
+//   - Timestamp stays in the future. LeanCloud's protocols, queries by time, the order of search
+//     results and retention use it.
+//   - ShownTime is real for the later messages. The native protocol and webhooks use it.
+//   - Arrived is real for the later messages too. The repair sets it for disappearing messages and the
+//     newest 256. Lifetimes, the recall window, chat lists and push notifications use it.
+//
+// Other data is treated by what its time means:
+//
+//   - Durations start again: mutes, bans, ringing calls, streams and a room's grace period. A mute's
+//     start is read from the log's changes. If those have future times, a mute that began after a
+//     rewind can be shortened, by at most the length of the jump.
+//   - The times in chat lists, drafts, memberships and read marks of requests move to the present.
+//     Future days of active users are added to today, which may count a user twice.
+//   - Slow mode, room budgets, counters, read cursors and claims of unique values ignore a future time.
+//   - Scheduled messages, polls, audit records and an object's createdAt keep their times. The next
+//     save corrects updatedAt.
+//   - Ended logins stay ended, and access tokens issued after the repair are valid.
+//
+// docs/design/failures.md lists what the repair cannot undo.
 
 // storedRow is a row with its key split up.
 type storedRow struct {

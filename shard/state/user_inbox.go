@@ -10,6 +10,9 @@ import (
 
 // A user's inbox records in which order the logs of their chats have grown, so that one number is a
 // position in all of them. It holds no messages. Only users who have opened a message stream have one.
+//
+// Each stored chat update appends the range of offsets that it covers, in about 50 bytes without a text
+// or a time. The newest maxInboxEntries stay, whatever their age, until the user is erased.
 const (
 	maxInboxEntries = 100_000
 	inboxPage       = 200

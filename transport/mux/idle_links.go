@@ -24,6 +24,10 @@ import (
 // A dead node is still missed everywhere after DeadAfter. Whoever expects prompt pings from it suspects it
 // early, and tells all others, which probe it. Telling them is also a probe, so a node that is cut off
 // loses its idle links just as soon.
+//
+// This begins at 20 peers, and keeps a node at about 20 pings a second on idle links. Only a cut
+// between two nodes that exchange nothing is noticed later: with 100 nodes after up to 12 s, or
+// DeadAfter after the next call.
 
 // IdleLevel is the lowest [Options.MaxLevel] at which a node takes part in this.
 const IdleLevel = 19

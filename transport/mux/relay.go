@@ -22,6 +22,11 @@ import (
 // Both hops are direct links, so there are no loops. Each hop is authenticated, and the target
 // trusts the relay to name the source and its role. An edge is therefore never a relay.
 // A node that does not relay closes the stream.
+//
+// The relayed link carries everything but gossip, at the lowest priority on both hops, and the relay
+// can read it. Both nodes keep dialing, and a direct link replaces it. A node whose certificate has
+// expired can be relayed over the connections that it still has. Nodes of release 0.2.0 and earlier
+// take no part.
 const (
 	methodRelayedEdge uint8 = 253 // as methodRelayed, and the source is an edge
 	methodRelayed     uint8 = 254

@@ -29,6 +29,11 @@ const (
 )
 
 // circle is the users of the chat product. They have conversations of their own.
+//
+// The groups cover each way in which chat lists follow a conversation. One is always busy. One with 37
+// members alternates between warm and cold, and another may cross the size up to which changes are
+// pushed. One is a basic conversation, which is listed only when someone first reads the list. In one
+// run out of eight a group has 500 members, so that the next join makes it permanently warm.
 type circle struct {
 	crew     *Crew
 	users    []wire.UserID

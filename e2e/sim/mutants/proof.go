@@ -21,6 +21,22 @@ const maxTries = 30
 
 // proofs has one for each mutant.
 //
+// Random seeds find most of the scenarios' bugs too, but not within maxTries. Some bugs are out of
+// their reach, and need a directed test:
+//
+//   - M8 needs a power cut between the two writes of a vote, and then a candidate with an old log that
+//     asks for the same term. Pre-votes stop such a candidate, unless it gets a delayed leadership
+//     transfer.
+//   - M9 needs a leader whose state is behind a follower's, but apply takes no time in the simulator.
+//   - M21 needs an empty append from a deposed leader to arrive after entries that no other replica
+//     has.
+//   - M32 and M34 need a node that dies between a claim and its save, and then another request for the
+//     same value.
+//
+// Two mutants only approximate their bugs. M13 changes the row itself, because history has no cache to
+// invalidate. M10 writes the index with the next rows, because the simulator never interrupts a
+// goroutine between two writes. M19 is not planted.
+//
 //nolint:gochecknoglobals // a table
 var proofs = []proof{
 	{mutant: mutant.NoLogSync, seeds: true},

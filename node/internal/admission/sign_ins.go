@@ -22,6 +22,13 @@ const (
 )
 
 // SignIns bounds the sign-ins that a node runs at once, in all protocols. A nil SignIns admits everybody.
+//
+// A refusal carries a retry time, which spreads the refused clients over the time that the node needs
+// for all of them. LeanMessage has no retry time: its frontend holds a returning client's socket for
+// that time, at most 7.5 s, and then closes it. A first open gets error 4200.
+//
+// The app's own sessions and operator keys skip the queue. The sign-ins of a keyless edge are admitted
+// by the storage nodes.
 type SignIns struct {
 	queue   *queue
 	permits int

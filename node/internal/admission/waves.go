@@ -22,7 +22,9 @@ const (
 	wavePause = time.Second
 )
 
-// waves gathers sign-ins.
+// waves gathers sign-ins, in effect from about 80 a second. A program whose four or more workers sign
+// in back to back therefore gets about 20 sign-ins a second from each. The metrics do not count the
+// wait for a wave.
 type waves struct {
 	lone *rate.Limiter
 

@@ -39,7 +39,16 @@ type Poller interface {
 	Statuses(ctx context.Context) []adminapi.ProcessStatus
 }
 
-// Deleter coordinates deletions.
+// Deleter coordinates deletions on the leader of the meta group. A deletion begins when the meta group
+// closes the app: nodes treat it as unknown, and its id stays reserved. The Deleter then takes these
+// steps, which a new leader repeats from the start:
+//
+//  1. It waits until all nodes have closed the app, and drainDelay more for requests in flight.
+//  2. It removes the files, while their objects still name them.
+//  3. Each shard deletes the rows, whole slots at a time, so that a timer never finds half a
+//     conversation. Each command empties the shard's caches of decoded rows.
+//  4. It repeats step 3 until that finds nothing, because an outbox row may have been on its way.
+//  5. It releases the id, once cacheLife has passed.
 type Deleter struct {
 	meta   *cluster.Meta
 	nodes  Poller

@@ -42,6 +42,11 @@ type Poller interface {
 }
 
 // Source implements [backup.Source] for the running cluster.
+//
+// It streams rows and not store files, so a backup can be restored into any number of shards. Package
+// backup cuts the rows into chunks at boundaries that depend on their keys, so backups share unchanged
+// chunks. A restore is a series of commands. It skips 2³² offsets in each log, so that no client
+// mistakes new entries for those that it had.
 type Source struct {
 	Meta  *cluster.Meta
 	Nodes Poller

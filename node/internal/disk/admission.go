@@ -44,6 +44,19 @@ type Quorum struct {
 }
 
 // Admission decides what the replicas of a node may write, from its own disk and those of their quorums.
+//
+// A failed write ends the process, so each writer stops before the disk does:
+//
+//   - A leader refuses commands unless its own disk and those of a quorum have room. Those of
+//     [state.MayUseReserve] may use half of the reserve.
+//   - A follower on a full disk drops appends with commands while the shard can commit without it.
+//     Otherwise it takes them, down to half of the reserve and then inFlightBytes more.
+//   - An incoming snapshot does not begin on a full disk, and is abandoned when the disk becomes full.
+//   - A compaction is discarded when three eighths of the reserve are left, and tried again later.
+//
+// Votes, heartbeats and membership changes need almost no space and always pass, so a full shard can
+// elect a leader and move. A node whose disk is full notifies the others, and all then poll their
+// neighbours once a second.
 type Admission struct {
 	level    func() Level
 	quorums  atomic.Pointer[map[wire.ShardID]Quorum]

@@ -28,6 +28,12 @@ const (
 )
 
 // Eraser coordinates erasures.
+//
+// It ends a user's sessions before the sweeps, and fails if new rows still appear after 30 of them.
+// shard/state/row_table.go says what a sweep does to each kind of row, and which copies, such as
+// quotes, it scrubs once their source is gone. TestErasureLeavesNoMarker checks the whole: it writes a
+// marker into every text field of every operation, erases the user, and searches all rows, files and
+// responses.
 type Eraser struct {
 	table   func() *cluster.Table
 	world   func(context.Context) cluster.World

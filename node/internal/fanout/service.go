@@ -29,6 +29,30 @@ type Cluster interface {
 }
 
 // Service is the fan-out of one node.
+//
+// A change of a small conversation writes only its dirty mark, and then takes these steps:
+//
+//  1. The publisher at the conversation's leader computes each member's preview, counts and new
+//     messages. The service sends them to the leaders of the members' slots, in one frame for each
+//     node.
+//  2. Those add the member's own settings, and pass the update to the nodes with the member's sessions.
+//     They remember its revision, so that a read of the list does not trust the row.
+//  3. The watch sends the chat, with the stored totals corrected by the chats that are ahead of their
+//     rows.
+//  4. After storeDelay the storer writes the rows, and then clears the mark unless it was set again.
+//     Both commands are batched, and join other Raft entries.
+//
+// Any step may fail:
+//
+//   - If an update is lost, the user's change feed reports the stored row with a newer revision, and
+//     the watch reads the chat. A loss in that feed shows in its offsets, and the watch resumes from
+//     its last event.
+//   - A new leader of the conversation publishes all marks again.
+//   - A new leader of the user's slot asks all nodes for the unstored revisions before it serves lists.
+//     After recoveryTimeout it goes on without a node, whose changes may be missing from totals and
+//     order until they are stored.
+//   - A full backlog drops chats, first those whose members' shard is down, and finds them again by
+//     their marks.
 type Service struct {
 	self    wire.NodeID
 	cluster Cluster

@@ -11,6 +11,9 @@
 //   - While an app's server is unreachable, a shard probes it with one event of each class at a time.
 //   - A class whose hooks hang or fail delays no other class.
 //   - Nothing runs for an app that has no server.
+//
+// Unlike conversations, objects have no log to read later. So a write with an after-hook queues its
+// event under the object's slot, in the same command. A write without one stores nothing extra.
 package hookqueue
 
 import (

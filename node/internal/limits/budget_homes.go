@@ -12,6 +12,10 @@ import (
 // Telling every node of every use would make a request's cost grow with the cluster. So in a large
 // cluster each budget has a home node. Nodes report their uses there, and the home passes them on
 // only to the other nodes on which that budget is in use. Nodes of earlier releases still get all uses.
+//
+// The home is chosen by the budget's hash among the nodes that can be reached. If it dies, each node
+// keeps the count that it has. A node that is new to a budget accepts one request before the home tells
+// it the level, and counts the retry of another node's request again.
 
 // largeCluster is the number of nodes from which budgets have homes, and unchanged quota reports are rare.
 const largeCluster = 20

@@ -4,4 +4,6 @@
 // forgets the report once it is delivered. After an accepted data loss, or the restore of a single
 // conversation, the user's shard may lack it. Replaying a membership that the user's shard already
 // has changes nothing.
+//
+// Blocks and the entries of unique conversations also go through the outbox, but are not replayed.
 package memberreplay

@@ -16,6 +16,14 @@ import (
 )
 
 // Importer merges rows of one class into a store. Its methods may be called from any goroutine.
+//
+// It writes an object's base in the same command as its values, and a deletion leaves its tombstone in
+// one command too. A base in the export directory would be wrong after an interrupted import, or on
+// another machine.
+//
+// In a conflict the cluster's value stays, because it is the only copy: the source's is still in the
+// directory. "The later one wins" cannot be decided, since neither side records when a single column
+// changed.
 type Importer struct {
 	Store  data.Store
 	Millis func() int64 // the time since 1970

@@ -26,6 +26,9 @@ const (
 )
 
 // Tracker keeps presence for the shards that this node leads.
+//
+// It writes who is online to the shard's state, many users in one command. So others can watch it, and
+// "last seen" survives a failover. A new leader compares the stored presence with who is connected.
 type Tracker struct {
 	Replicas *replicas.Set
 	Router   *route.Router

@@ -25,6 +25,11 @@ const freeingTime = 30 * time.Second
 
 // Planner proposes the steps of [cluster.Arrange] while this node leads the meta group. Its only
 // state is since when each node has been down and when it gave up a replica. The next leader starts counting again.
+//
+// Only the planner polls all nodes. The jobs that run on every node poll just those with which it
+// shares a Raft group. While all is well, polling alone would take 50 s to notice that one of 100 nodes
+// is down. An unreachable node, a full disk or a change of the table wakes the planner sooner, and
+// elections never wait for it.
 type Planner struct {
 	meta     *cluster.Meta
 	sealer   *Sealer

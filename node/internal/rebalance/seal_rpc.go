@@ -21,6 +21,24 @@ const stragglerTimeout = 2 * time.Second
 
 // Sealer seals the parent shards of a split or merge; see [cluster.Reshape]. The leader of the
 // meta group sends the requests, and every voter of the parents serves them.
+//
+// The slots of a Raft group never change. A split or a merge ends the parent groups and starts their
+// children:
+//
+//  1. The table records the plan. For a merge, both parents are on the same nodes by then.
+//  2. Each parent commits a seal, and its replicas flush. After it, apply refuses every command and no
+//     replica answers strong reads.
+//  3. When a majority has all parents sealed on disk, the table replaces them with their children.
+//  4. Each of those nodes hands the rows to the children in place: see package holding. Nothing is
+//     copied, because keys begin with their slot. A replica that missed the seal starts empty and gets
+//     a snapshot.
+//
+// The replicas of a child thus start with equal rows or none. Every majority includes one that is not
+// empty, so an empty one is never elected. Idempotency keys are stored under their slots, so retries
+// stay safe.
+//
+// A seal cannot be undone, which rules out a race between finishing a split and cancelling it. The
+// price is that a sealed shard waits for the meta group.
 type Sealer struct {
 	meta     *cluster.Meta
 	replicas *replicas.Set

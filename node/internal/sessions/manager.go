@@ -70,6 +70,21 @@ type Options struct {
 }
 
 // Manager owns the sessions of this node.
+//
+// When a node dies, all its clients return at once, so a return must be cheap. TestReturnCosts counts
+// what it takes between nodes:
+//
+//  1. The sign-in is one strong read, of the ban, revoked logins, the profile and the end of the user's
+//     log. A known device writes nothing on the same day.
+//  2. The subscription to the user's log, which makes them online, is one registration. The user is
+//     read again only if the log has grown since, or the session has a tag.
+//  3. A chat list is one registration, whose grant brings the list's version, totals and unsettled
+//     chats. It needs a query only if the client's cursor has another version.
+//  4. Titles of direct chats take one registration for each peer that the node does not follow yet.
+//     These are batched, so a changed title can arrive just after the list.
+//
+// There is no Raft round, unless the user was away for more than 3 s, or the session has a tag or a
+// will. Below format level 20, a return also repeats the sign-in's read and queries the list.
 type Manager struct {
 	opts     Options
 	registry registry

@@ -81,6 +81,26 @@ type Holder struct {
 }
 
 // Door serves the clients of a node that speak LeanMessage.
+//
+// It only translates. Whatever LeanMessage needs of the data is a rule of the state machine, and so
+// applies to native clients too. Session tokens are signed and carry the tag, the device and the
+// client's capabilities. Rooms and wills are in the user's shard, and acknowledgements become cursors.
+// So a client can reconnect to any node.
+//
+// A session opens in three steps, so that counts and live pushes meet exactly:
+//
+//  1. The frontend asks the user's shard whether they were signed out, which device has the tag, and
+//     which room they are in. Then it replies.
+//  2. Each shard reports, for the user's conversations that it holds, what is unread, what was edited,
+//     and up to which offset that is true.
+//  3. The session subscribes to each log from that offset.
+//
+// A session is not pushed its own messages, nor an entry of the user's log that a later reply has made
+// obsolete. The protocol cannot tell a client that it is behind, so the frontend reads the log for it,
+// in order, whenever its socket has room.
+//
+// A conversation query goes to the shards of the ids that it names, or of a member's conversations. Any
+// other goes to all shards, each of which uses its column index or scans within the work limit.
 type Door struct {
 	host        Host
 	opts        Options
