@@ -133,7 +133,12 @@ var accessRows = [][2]string{
 	{"edit_message", `{"conversation":"G","id":"M","if_edited_millis":"0"}`},
 }
 
-// TestChatAccess writes a table of docs/access.md. The answers say what of ann's is in them.
+// TestChatAccess records the outcome of each request for each kind of caller.
+//
+// G is a group with the preset "public", and M is a message of its member ann. "stranger" and "blocked"
+// are not members, and ann has blocked the latter. "other app" has the owner's id in another app.
+// "reads" is a success whose response has ann's message, receipts or status. Watches and set_status have
+// no row: they concern only the caller, and a watch shows what list_chats and get_people show.
 func TestChatAccess(t *testing.T) {
 	testsize.SkipRace(t)
 	play(t, func(s *stage) {
@@ -194,7 +199,7 @@ func TestChatAccess(t *testing.T) {
 				t.Errorf("%s is in no row", op.Name)
 			}
 		}
-		golden.Section(t, accessPage, "chats", out.String())
+		golden.Check(t, "access_chats", out.String())
 	})
 }
 

@@ -17,10 +17,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// These tests write what the app id and a public app key allow into docs/access.md. The LeanCloud
-// REST routes are in package leanrest.
-
-const accessPage = "../docs/access.md"
+// These tests record what the app id and a public app key allow. docs/access.md is the summary. The
+// LeanCloud REST routes are in package leanrest.
 
 // nativeRoutes lists the routes of the client port outside the LeanCloud API.
 func nativeRoutes(n *Node) (routes []string) {
@@ -50,7 +48,7 @@ func TestPublicKeyAccessNative(t *testing.T) {
 		for _, status := range slices.Sorted(maps.Keys(byStatus)) {
 			table += fmt.Sprintf("| %d %s | %s |\n", status, http.StatusText(status), strings.Join(byStatus[status], ", "))
 		}
-		golden.Section(t, accessPage, "native", table)
+		golden.Check(t, "access_native", table)
 	})
 }
 
@@ -124,6 +122,12 @@ func (c *testCluster) knownFrames() (known [][2]int32) {
 	return known
 }
 
+// TestPublicKeyAccessFrames sends each LeanMessage command about Ann, her conversation or her message.
+// With sign.login the caller has no session. Without it they are Eve, who is not a member.
+//
+// In the table, a number is LeanMessage's error code. "ok" neither changes nor reveals anything of
+// Ann's, except that "conv add" joins the conversation, "conv count" counts its members, and
+// "session query" and "session add" show who is online.
 func TestPublicKeyAccessFrames(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		c.settings(`{"key.public":"on","leanmessage.edit":"on","leanmessage.blacklist":"on","leanmessage.roles":"on",
@@ -158,6 +162,6 @@ func TestPublicKeyAccessFrames(t *testing.T) {
 			}
 			table += fmt.Sprintf("| `%s` | %s | %s | %s |\n", strings.TrimSuffix(fmt.Sprint(cmd, " ", op), " 0"), closed, dialect, private)
 		}
-		golden.Section(t, accessPage, "frames", table)
+		golden.Check(t, "access_frames", table)
 	})
 }

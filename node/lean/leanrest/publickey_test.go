@@ -15,9 +15,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// TestPublicKeyAccess asks for every route with the app id and the app key alone, and writes the
-// outcomes into docs/access.md. Whatever the settings, the key never reads or changes what an ACL
-// or the native protocol protects.
+// TestPublicKeyAccess asks for every route with the app id and the app key alone, and records the
+// outcomes. Whatever the settings, the key never reads or changes what an ACL or the native protocol
+// protects.
+//
+// Each request is about Ann's account, objects, file, device or conversations, whose ACLs name only
+// her. In the table, a number is the HTTP status, "ok" is a success that neither changes nor returns
+// anything that she has protected, and {} answers the read of a missing or hidden object. The app has
+// no class permissions. They can close more, and can open the listing and deletion of files and the
+// creation of roles.
 func TestPublicKeyAccess(t *testing.T) {
 	testsize.SkipRace(t)
 	open := map[string]string{"leanmessage.rest.open": "on", "users.search": "on", "push.clients": "on"}
@@ -39,7 +45,7 @@ func TestPublicKeyAccess(t *testing.T) {
 	for _, row := range slices.Sorted(maps.Keys(rows)) {
 		fmt.Fprintf(&table, "| %s | %s |\n", strings.Join(rows[row], ", "), row)
 	}
-	golden.Section(t, "../../../docs/access.md", "rest", table.String())
+	golden.Check(t, "access", table.String())
 }
 
 // tryPublicKey sends one request about what is Ann's. With private, her conversation is a native
