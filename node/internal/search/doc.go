@@ -2,6 +2,15 @@
 //
 // A [Client] runs on the caller's node, and merges what [Execute] finds at the shards' leaders.
 //
+// Each block of 32 messages has a Bloom filter, and a search reads only the blocks that may match. All
+// replicas store the filters, so they outlast a restart, a failover, a move and a restore. A stored
+// filter is deleted when one of its messages changes or expires. The cached filter of expired messages
+// stays until it is evicted, but finds nothing.
+//
+// Some blocks are read whatever the query: the one in which the user's history begins, those with a
+// targeted message that they may read, and, once after each restart or change of leader, those without
+// a stored filter, such as the last one of each conversation.
+//
 // What always holds:
 //
 //   - The rows decide. Each result is read from the state, passes the access rules of history, and
