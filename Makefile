@@ -220,7 +220,7 @@ web/node_modules/.package-lock.json: web/package-lock.json
 	cd web && npm ci --no-audit --no-fund --ignore-scripts
 	@touch $@
 
-# Follows docs/tutorial.md and the README's first program in a new directory, with the packed packages and Chromium.
+# Follows docs/tutorial.md and the guides' first example in a new directory, with the packed packages and Chromium.
 # It also installs them in projects with Jest and Next.js.
 tutorial: build web/node_modules/.package-lock.json
 	cd web && TUTORIAL=1 npx vitest run tutorial packaging

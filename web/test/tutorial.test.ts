@@ -319,16 +319,19 @@ describe.runIf(runs)("the tutorial", () => {
       expect(built.includes(key)).toBe(false);
   });
 
-  test("the README's first program runs", async () => {
-    const blocks = codeBlocks("README.md");
-    const first = blocks.findIndex(({ language }) => language === "js");
+  test("the guides' first example runs and exits, twice", async () => {
+    const [install, module, newApp, example] = codeBlocks(
+      "docs/guides/local-cluster.md",
+    ).map(({ code }) => code);
     // Its first command packs the client, which the tutorial has done.
-    const install = blocks[first - 1]!.code.replace(
-      /^.*npm pack.*\n/,
-      "",
-    ).replace("../../web", `"${reader.dir}"`);
-    await reader.type(`cd "$QUORATE"\n${install}`);
-    writeFileSync(path.join(reader.dir, "hello.mjs"), blocks[first]!.code);
-    expect(await reader.type("node hello.mjs")).toBe("tom: Anyone for tea?\n");
+    const rest = install!
+      .replace(/^.*npm pack.*\n/, "")
+      .replace("../../web", `"${reader.dir}"`);
+    await reader.type(`cd "$QUORATE"\n${rest}`);
+    writeFileSync(path.join(reader.dir, "quorate.mjs"), module!);
+    writeFileSync(path.join(reader.dir, "example.mjs"), example!);
+    expect(await reader.type(`${newApp}node example.mjs\n`.repeat(2))).toBe(
+      "ann: Anyone for tea?\n".repeat(2),
+    );
   });
 });
