@@ -84,7 +84,7 @@ func closedChannel() chan struct{} {
 	return c
 }
 
-// TestClassBytes holds the memory of a table to what docs/leancloud/indexes.md says, also after each
+// TestClassBytes holds the memory of a table to what the comment on objectTable says, also after each
 // object has changed several times.
 func TestClassBytes(t *testing.T) {
 	const objects = 2000

@@ -12,6 +12,16 @@ import (
 
 // objectTable is what is in memory of one class in one shard: a numbered row for each object, the
 // columns that searches have needed, and indexes of them.
+//
+// A row takes about 62 bytes with its id, createdAt and the index by id. A number adds 9 to 15 bytes, a
+// date 15, a text 7 and its length (137 at most), and a pointer 9 and the lengths of its id and class.
+// A list takes 7, and 5 less than those for each element. An ACL that is not public takes the readers'
+// names and 2 or 3 bytes for each. An index adds 8 bytes for each row, element or reader, and three
+// times that while it is sorted. Spare capacity adds up to an eighth, or half in a column that changes
+// often.
+//
+// Only a new column needs a read of the class. A new order of known columns is sorted from memory: a
+// search waits half a second for that, and then filters the rows without the index.
 type objectTable struct {
 	ids      *values // missing where a row is free
 	columns  map[string]*values

@@ -19,6 +19,12 @@ func entriesFor(bytes int64) int { return int((bytes + entryBytes - 1) / entryBy
 const maxBuilds = 64
 
 // Room is the memory that indexes have together: those of all replicas of a node.
+//
+// Builds are charged to no request, and anyone with an app's key can start one. So they share half of
+// the node's cores, and may fill only seven eighths of the room. When it is short, what no search has
+// used for ten minutes goes first. Then indexes make way for columns, since a search without its index
+// still runs in memory, while one without its column reads the class. What does not fit is tried again
+// after a minute.
 type Room struct {
 	most int64 // values
 	held atomic.Int64
