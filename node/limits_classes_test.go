@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// rateSettings is the setting and the period of each rate class, as docs/guides/limits.md has them.
+// rateSettings is the setting and the period of each rate class, as docs/guides/rate-limits.md has them.
 var rateSettings = map[operations.RateClass]struct {
 	name   string
 	period time.Duration

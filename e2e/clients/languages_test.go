@@ -114,7 +114,7 @@ func guideBlocks(t *testing.T, page string) map[string][]string {
 	return blocks
 }
 
-// TestTable checks that the manual says "yes" exactly where TestClients runs a scenario.
+// TestTable checks that the table, which the manual links to, says "yes" exactly where TestClients runs a scenario.
 func TestTable(t *testing.T) {
 	var columns []language
 	for _, l := range languages {
@@ -138,7 +138,7 @@ func TestTable(t *testing.T) {
 		row(s.feature, func(l language) string { return map[bool]string{true: "yes", false: "no"}[l.runs(s.name)] })
 	}
 
-	const path = "../../docs/guides/clients.md"
+	const path = "testdata/scenarios.golden"
 	page, err := os.ReadFile(path)
 	must(t, err)
 	old := regexp.MustCompile(`(?m)^\| Scenario \|.*\n(\|.*\n)*`).FindString(string(page))

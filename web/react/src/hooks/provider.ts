@@ -50,7 +50,13 @@ const SessionContext = createContext<Session | undefined>(undefined);
 /** The provider's `locale`. */
 export const LocaleContext = createContext<string | undefined>(undefined);
 
-/** Connects the hooks and components below it as one user. */
+/**
+ * Connects the hooks and components below it as one user.
+ *
+ * If its client has ended, or the session refuses a new token string, that token creates a new client, which
+ * takes over the unsent messages. On unmount it waits up to 2 s for the last read receipts and drafts, and
+ * then closes the client that it created. It works in `StrictMode`.
+ */
 export function QuorateProvider({
   user,
   store,

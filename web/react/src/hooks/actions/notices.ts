@@ -10,8 +10,12 @@ const none: readonly Notice[] = [];
 const noReader = { close() {} };
 
 /**
- * Follows the joins, departures, role changes, renames and timer changes among the messages that `useMessages`
- * has loaded, oldest first. A message comes before a notice if its `offset` is lower. For "" there are none.
+ * Follows the joins, departures, role changes, renames and timer changes among the messages that
+ * `useMessages` has loaded, oldest first. A message comes before a notice if its `offset` is lower. For ""
+ * there are none.
+ *
+ * Notices are read from the log and not stored, so a page that starts offline has none. Between two messages,
+ * only the newest 5,000 log entries are examined.
  */
 export function useNotices(
   conversation: string,

@@ -140,7 +140,11 @@ function asMember({ label }: { label: string }): Mentionable {
   return { user: "", name: label };
 }
 
-/** Returns where a message's text mentions somebody. */
+/**
+ * Returns where a message's text mentions somebody.
+ *
+ * Only the first 200 `@` of a text are examined.
+ */
 export function useMentionSpans(
   message: Pick<Message, "mentions" | "mentionAll">,
   text: string,

@@ -94,7 +94,12 @@ const topicsQuery =
 const useAll = /* @__PURE__ */ sharedQuery(/* @__PURE__ */ topicsQuery(30));
 const useFew = /* @__PURE__ */ sharedQuery(/* @__PURE__ */ topicsQuery(3));
 
-/** Follows the topics of a community, with their unread counts and last messages. It loads nothing for undefined. */
+/**
+ * Follows the topics of a community, with their unread counts and last messages. It loads nothing for
+ * undefined.
+ *
+ * Only the 30 most recently active are followed live. A topic's id works as a `conversation`.
+ */
 export function useTopics(community: string | undefined): Topics {
   const { value, error } = useAll(community);
   return {

@@ -28,7 +28,13 @@ export interface Attachments {
   record: (empty: FileContent) => Recording;
 }
 
-/** Holds the files that the user has attached in a conversation or a thread. They survive a switch of chats, and with a store a reload. */
+/**
+ * Holds the files that the user has attached in a conversation or a thread. They survive a switch of chats,
+ * and with a store a reload.
+ *
+ * More than 10 files, or a long caption, make several messages. Later texts wait for photos that are being
+ * scaled, but polls and forwards do not.
+ */
 export function useAttachments(conversation: string, thread = ""): Attachments {
   const { pendingFiles: pending } = useSession();
   const all = useSyncExternalStore(pending.all.subscribe, pending.all.get);
