@@ -124,7 +124,7 @@ live-room: build
 stream-load: build
 	QUORATE_COSTS=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestStreamLoad ./e2e
 
-# All measurements of docs/operations/sizing.md, one after another. A missed target stops none of the others.
+# The measurements of scale in docs/performance.md, one after another. A missed target stops none of the others.
 .PHONY: scale
 scale:
 	$(MAKE) -j1 --keep-going scale-counts scale-life scale-processes scale-shard scale-reconnect scale-quic

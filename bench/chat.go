@@ -10,7 +10,17 @@ import (
 
 // Chat is a load shaped like a chat app. Many users each write rarely, to conversations
 // chosen by a Zipf law. Recipients receive the messages, move their read cursors and watch
-// their chat lists, while others read history and sign in. docs/operations/bench.md has the model.
+// their chat lists, while others read history and sign in.
+//
+// Messages are evenly spaced, and come from a random connected member. Each picks its conversation
+// independently: by default the top 1,000 get 26 % of them, and the top 100,000 get 75 %. The connected
+// members subscribe half a second before a message is due, and mark it as read when it arrives. A history
+// read fetches the newest 20 messages from the leader. In a login, an offline user signs in, gets the
+// first page of their chat list, and leaves.
+//
+// A run fails if anything failed, or is still missing after 5 s without progress. A step of a search also
+// fails if the p99 of deliveries or acknowledgements exceeds the limit, or that of the chat lists exceeds
+// ten times the limit. docs/operations/bench.md says how the model differs from a real app.
 type Chat struct {
 	Load // needs a rate, unless there is a Search
 	ChatData

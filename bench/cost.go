@@ -15,13 +15,13 @@ import (
 // empty where the nodes could not be asked.
 type Cost struct {
 	Known       bool        `json:"cost_measured"`
-	ServerCPU   float64     `json:"server_cpu_us_per_message"`
+	ServerCPU   float64     `json:"server_cpu_us_per_message"` // including what idle nodes use
 	ServerCores float64     `json:"server_cores"`
-	BenchCores  float64     `json:"bench_cores"` // of this process, which makes the load
-	DiskBytes   float64     `json:"disk_bytes_per_payload_byte"`
+	BenchCores  float64     `json:"bench_cores"`                 // of this process, which makes the load
+	DiskBytes   float64     `json:"disk_bytes_per_payload_byte"` // including all replicas, whole blocks for each sync, and compactions
 	Syncs       uint64      `json:"syncs"`
-	SyncEntries float64     `json:"entries_per_append"`
-	Sync        Percentiles `json:"sync_ms"` // what the nodes' disks took for a sync
+	SyncEntries float64     `json:"entries_per_append"` // Raft entries, each of up to 256 messages
+	Sync        Percentiles `json:"sync_ms"`            // what the nodes' disks took for a sync
 	RSS         uint64      `json:"server_rss_bytes"`
 }
 

@@ -19,7 +19,8 @@ import (
 // one: in groups of few members and of many; where few conversations are stored
 // and many, as many of which are sent to; and where of many that are stored few are
 // sent to and all. Rounds in the one and in the other take turns, so that what
-// happens to the machine meanwhile happens to both.
+// happens to the machine meanwhile happens to both. A pair of rounds is repeated if either did not
+// finish in time. The CPU use of idle nodes is subtracted, because it would hide a difference.
 type SendCost struct {
 	Load // of each round
 

@@ -33,7 +33,8 @@ type searched struct {
 
 // WorkingSet lists what a shard's slow searches have read from the disk. A leader sends it to its followers
 // and each replica saves it, so that the cache is warm after a failover or a restart. It is only a hint:
-// no result depends on it.
+// no result depends on it, it is in neither the Raft log nor a backup, and an erasure clears it.
+// Until a search uses them, the filters that it loads displace at most a quarter of the cache.
 type WorkingSet struct {
 	changed chan struct{}
 
