@@ -30,7 +30,9 @@ func TestDocLinks(t *testing.T) {
 			}
 			file, anchor, _ := strings.Cut(link[1], "#")
 			target := page
-			if file != "" {
+			if strings.HasPrefix(file, "/") { // GitHub starts at the repository's root
+				target = filepath.Join("..", file)
+			} else if file != "" {
 				target = filepath.Join(filepath.Dir(page), file)
 			}
 			if _, err := os.Stat(target); err != nil {
