@@ -43,7 +43,7 @@ describe.runIf(["curl", "jq"].every(installed))("examples", () => {
     symlinkSync(cluster.dir, path.join(clone, "data/dev"));
     symlinkSync(path.join(web, "node_modules"), path.join(dir, "node_modules"));
     writeFileSync(path.join(dir, "quorate.mjs"), module!.code);
-    // In a terminal, curl shows no progress meter.
+    // curl shows no progress meter if it prints to a terminal. Before a pipe, an example needs -s.
     writeFileSync(path.join(dir, ".curlrc"), "silent\nshow-error\n");
     const reader = new Reader(page, {
       PATH: process.env.PATH,
