@@ -100,7 +100,9 @@ const (
 	Join_JOIN_ANYONE      Join = 1 // anyone who knows the id can join
 	Join_JOIN_INVITED     Join = 2 // users must be added by the app, or by a member who may invite
 	Join_JOIN_APPROVAL    Join = 3 // strangers ask with request_join; only in a policy
-	Join_JOIN_NOBODY      Join = 4 // only the app adds users; only in a policy
+	// Only the app adds users; only in a policy. Setting it also restricts "invite" to the app. To undo that, change
+	// "invite", or set JOIN_INVITED.
+	Join_JOIN_NOBODY Join = 4
 )
 
 // Enum value maps for Join.
@@ -201,7 +203,8 @@ func (Role) EnumDescriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{2}
 }
 
-// Priority says which messages a room drops first when it is over its budget.
+// Priority says which messages a room drops first when it is over its budget. A message is dropped once the room is
+// ahead of its budget by 2 s (high), 1 s (normal), 0.5 s (low) or 0.25 s (lowest).
 type Priority int32
 
 const (
@@ -502,7 +505,8 @@ func (TopicChange) EnumDescriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{7}
 }
 
-// StreamEnd says why a streamed message has ended.
+// StreamEnd says why a streamed message has ended. The end is logged as an edit, and sets edited_millis. Until then,
+// edits fail with "conflict".
 type StreamEnd int32
 
 const (
@@ -1723,19 +1727,24 @@ func (x *Error) GetEnded() EndReason {
 
 // Hello signs in. It must be the first frame and at most 2 KiB.
 type Hello struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Version       uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"`        // 1
-	App           string                 `protobuf:"bytes,2,opt,name=app,proto3" json:"app,omitempty"`                 // app id
-	Token         string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`             // a JWT (HS256) signed with the app's key or master key, or a session token from a welcome
-	Device        string                 `protobuf:"bytes,4,opt,name=device,proto3" json:"device,omitempty"`           // names the device among the user's; empty: none
-	Instance      []byte                 `protobuf:"bytes,5,opt,name=instance,proto3" json:"instance,omitempty"`       // 16 random bytes, chosen when the client starts and kept while it retries: the space of its tokens
-	Agent         string                 `protobuf:"bytes,6,opt,name=agent,proto3" json:"agent,omitempty"`             // the client's name and version, for people
-	Tag           string                 `protobuf:"bytes,7,opt,name=tag,proto3" json:"tag,omitempty"`                 // one session a user and tag: a login with it closes the others
-	Reconnect     bool                   `protobuf:"varint,8,opt,name=reconnect,proto3" json:"reconnect,omitempty"`    // with tag: do not take the tag from another device, be refused with "conflict"
-	Will          *Will                  `protobuf:"bytes,9,opt,name=will,proto3" json:"will,omitempty"`               // sent by the cluster when the user's last session is lost
-	Platform      string                 `protobuf:"bytes,10,opt,name=platform,proto3" json:"platform,omitempty"`      // of the device: android, ios, ipad, web, windows, mac or linux; any other counts as "other"
-	Login         int64                  `protobuf:"varint,11,opt,name=login,proto3" json:"login,omitempty"`           // when a client reconnects by itself: that of its last welcome. Refused if that login has ended
-	Background    bool                   `protobuf:"varint,12,opt,name=background,proto3" json:"background,omitempty"` // the session starts in the background, see SetForeground
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Version uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"` // 1
+	App     string                 `protobuf:"bytes,2,opt,name=app,proto3" json:"app,omitempty"`          // app id
+	Token   string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`      // a JWT (HS256) signed with the app's key or master key, or a session token from a welcome
+	Device  string                 `protobuf:"bytes,4,opt,name=device,proto3" json:"device,omitempty"`    // names the device among the user's; empty: none
+	// 16 random bytes, chosen when the client starts and kept across reconnects. They scope its command numbers.
+	Instance []byte `protobuf:"bytes,5,opt,name=instance,proto3" json:"instance,omitempty"`
+	Agent    string `protobuf:"bytes,6,opt,name=agent,proto3" json:"agent,omitempty"` // the client's name and version, for people
+	// Signing in with a tag closes the user's other session with that tag: with "conflict", or with "unavailable" if that
+	// session has the same instance and device.
+	Tag string `protobuf:"bytes,7,opt,name=tag,proto3" json:"tag,omitempty"`
+	// With a tag: fail with "conflict" instead of taking it from another device. Without a device, the client's own lost
+	// session counts as another device.
+	Reconnect     bool   `protobuf:"varint,8,opt,name=reconnect,proto3" json:"reconnect,omitempty"`
+	Will          *Will  `protobuf:"bytes,9,opt,name=will,proto3" json:"will,omitempty"`               // sent by the cluster when the user's last session is lost
+	Platform      string `protobuf:"bytes,10,opt,name=platform,proto3" json:"platform,omitempty"`      // of the device: android, ios, ipad, web, windows, mac or linux; any other counts as "other"
+	Login         int64  `protobuf:"varint,11,opt,name=login,proto3" json:"login,omitempty"`           // when a client reconnects by itself: that of its last welcome. Refused if that login has ended
+	Background    bool   `protobuf:"varint,12,opt,name=background,proto3" json:"background,omitempty"` // the session starts in the background, see SetForeground
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1854,8 +1863,8 @@ func (x *Hello) GetBackground() bool {
 	return false
 }
 
-// Will is a message that the cluster sends when a user's last session is lost
-// without a close.
+// Will is a message that the cluster sends when a user's last session is lost without a close. It reaches a direct chat
+// only if the two users are friends.
 type Will struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -1917,21 +1926,25 @@ func (x *Will) GetContentType() string {
 }
 
 type Welcome struct {
-	state           protoimpl.MessageState `protogen:"open.v1"`
-	Session         string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`                               // names the session in logs
-	Node            string                 `protobuf:"bytes,2,opt,name=node,proto3" json:"node,omitempty"`                                     // the node that holds it
-	User            string                 `protobuf:"bytes,3,opt,name=user,proto3" json:"user,omitempty"`                                     // who the token says the client is
-	SessionToken    string                 `protobuf:"bytes,4,opt,name=session_token,json=sessionToken,proto3" json:"session_token,omitempty"` // signs in again, on any node, until it expires
-	Nodes           []*NodeInfo            `protobuf:"bytes,5,rep,name=nodes,proto3" json:"nodes,omitempty"`                                   // where else to connect to
-	MaxInFlight     uint32                 `protobuf:"varint,6,opt,name=max_in_flight,json=maxInFlight,proto3" json:"max_in_flight,omitempty"` // requests without a response, at most
-	MaxFrameBytes   uint32                 `protobuf:"varint,7,opt,name=max_frame_bytes,json=maxFrameBytes,proto3" json:"max_frame_bytes,omitempty"`
-	HeartbeatMillis uint32                 `protobuf:"varint,8,opt,name=heartbeat_millis,json=heartbeatMillis,proto3" json:"heartbeat_millis,omitempty"` // send something at least this often
-	ServerMillis    int64                  `protobuf:"varint,9,opt,name=server_millis,json=serverMillis,proto3" json:"server_millis,omitempty"`          // the node's wall time
-	Cluster         string                 `protobuf:"bytes,10,opt,name=cluster,proto3" json:"cluster,omitempty"`                                        // the cluster's id
-	Chats           bool                   `protobuf:"varint,11,opt,name=chats,proto3" json:"chats,omitempty"`                                           // false: an older node, which ignores the fields that came with chats
-	Device          string                 `protobuf:"bytes,12,opt,name=device,proto3" json:"device,omitempty"`                                          // the session's device: that of the token, or else of the hello
-	Login           int64                  `protobuf:"varint,13,opt,name=login,proto3" json:"login,omitempty"`                                           // opaque; send it in the hello of each reconnect. 0: an older node
-	ExpiresMillis   int64                  `protobuf:"varint,14,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"`      // send refresh_token before this time, by the clock of server_millis. 0: an older node
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Session string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"` // names the session in logs
+	Node    string                 `protobuf:"bytes,2,opt,name=node,proto3" json:"node,omitempty"`       // the node that holds it
+	User    string                 `protobuf:"bytes,3,opt,name=user,proto3" json:"user,omitempty"`       // who the token says the client is
+	// Signs in again on any node, until 24 hours after the original access token was issued; renewing does not extend
+	// that. It expires earlier if the app revokes the key that signed the access token, or a master key with which nodes
+	// have signed session tokens since.
+	SessionToken string `protobuf:"bytes,4,opt,name=session_token,json=sessionToken,proto3" json:"session_token,omitempty"`
+	// The nodes to fail over to. With three or more zones, those that would fail together with this node are left out.
+	Nodes           []*NodeInfo `protobuf:"bytes,5,rep,name=nodes,proto3" json:"nodes,omitempty"`
+	MaxInFlight     uint32      `protobuf:"varint,6,opt,name=max_in_flight,json=maxInFlight,proto3" json:"max_in_flight,omitempty"` // requests without a response, at most
+	MaxFrameBytes   uint32      `protobuf:"varint,7,opt,name=max_frame_bytes,json=maxFrameBytes,proto3" json:"max_frame_bytes,omitempty"`
+	HeartbeatMillis uint32      `protobuf:"varint,8,opt,name=heartbeat_millis,json=heartbeatMillis,proto3" json:"heartbeat_millis,omitempty"` // send something at least this often
+	ServerMillis    int64       `protobuf:"varint,9,opt,name=server_millis,json=serverMillis,proto3" json:"server_millis,omitempty"`          // the node's wall time
+	Cluster         string      `protobuf:"bytes,10,opt,name=cluster,proto3" json:"cluster,omitempty"`                                        // the cluster's id
+	Chats           bool        `protobuf:"varint,11,opt,name=chats,proto3" json:"chats,omitempty"`                                           // false: an older node, which ignores the fields that came with chats
+	Device          string      `protobuf:"bytes,12,opt,name=device,proto3" json:"device,omitempty"`                                          // the session's device: that of the token, or else of the hello
+	Login           int64       `protobuf:"varint,13,opt,name=login,proto3" json:"login,omitempty"`                                           // opaque; send it in the hello of each reconnect. 0: an older node
+	ExpiresMillis   int64       `protobuf:"varint,14,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"`      // send refresh_token before this time, by the clock of server_millis. 0: an older node
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -4933,7 +4946,9 @@ type CreateConversation struct {
 	Kind    Kind                   `protobuf:"varint,1,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"` // the type of conversation; not together with a preset
 	Name    string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                       // the display name, at most 1 KiB
 	Members []string               `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"`                 // the ids of the first members, at most 500; the creator is added, except to system conversations
-	Unique  bool                   `protobuf:"varint,4,opt,name=unique,proto3" json:"unique,omitempty"`                  // return the conversation of exactly these members if there is one, and create it otherwise
+	// Return the conversation of exactly these members if there is one, and create it otherwise. Nobody can join it on
+	// their own. Its members can add others, which makes it the unique conversation of the new set.
+	Unique bool `protobuf:"varint,4,opt,name=unique,proto3" json:"unique,omitempty"`
 	// An id of your choice, at most 64 bytes without a tilde. The server API and the client libraries generate one if it
 	// is empty. Leave it empty with "unique".
 	Id            string            `protobuf:"bytes,5,opt,name=id,proto3" json:"id,omitempty"`
@@ -5500,12 +5515,13 @@ func (x *Membership) GetJoinedMillis() int64 {
 
 // UpdateConversation changes a conversation's name or properties, or mutes it. Absent fields stay as they are.
 type UpdateConversation struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                                         // the conversation's id
-	Name          *string                `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`                                                                   // the new display name, at most 1 KiB
-	Set           map[string][]byte      `protobuf:"bytes,3,rep,name=set,proto3" json:"set,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // properties to add or replace, with JSON values. A conversation has up to 100, of 16 KiB together
-	Unset         []string               `protobuf:"bytes,4,rep,name=unset,proto3" json:"unset,omitempty"`                                                                       // the names of properties to remove
-	Muted         *bool                  `protobuf:"varint,5,opt,name=muted,proto3,oneof" json:"muted,omitempty"`                                                                // whether only owners and managers may speak
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                                         // the conversation's id
+	Name         *string                `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`                                                                   // the new display name, at most 1 KiB
+	Set          map[string][]byte      `protobuf:"bytes,3,rep,name=set,proto3" json:"set,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // properties to add or replace, with JSON values. A conversation has up to 100, of 16 KiB together
+	Unset        []string               `protobuf:"bytes,4,rep,name=unset,proto3" json:"unset,omitempty"`                                                                       // the names of properties to remove
+	// Whether only owners and managers may speak. In a community, it does not affect the topics.
+	Muted         *bool `protobuf:"varint,5,opt,name=muted,proto3,oneof" json:"muted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5622,6 +5638,10 @@ func (x *DestroyConversation) GetConversation() string {
 
 // AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are
 // listed in "skipped".
+//
+// With the app setting "conversation.adders" at "unblocked", a user who has blocked the caller is skipped with
+// "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and so does creating a
+// unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.
 type AddMembers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -5958,7 +5978,8 @@ func (x *Member) GetProperties() map[string][]byte {
 	return nil
 }
 
-// SetRole changes a member's rank. Making a member the owner demotes the former owner.
+// SetRole changes a member's rank. Making a member the owner demotes the former owner. It also lifts the new owner's
+// mute, unless only the app may mute.
 type SetRole struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`       // the conversation's id
@@ -6019,8 +6040,8 @@ func (x *SetRole) GetRole() Role {
 	return Role_ROLE_UNSPECIFIED
 }
 
-// Mute stops users from sending, editing, reacting and pinning in a conversation. The mute continues if they leave and
-// return.
+// Mute stops users from sending, editing, reacting, voting, pinning and changing names in a conversation. The mute
+// continues if they leave and return. A mute in a community applies in all its topics.
 type Mute struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -6198,18 +6219,20 @@ func (x *SetQuiet) GetQuiet() bool {
 // SetDevice registers a phone or browser for push notifications. It replaces the user's device with that id, and
 // anyone's device with that push token. A user has at most 20, and the oldest is dropped.
 type SetDevice struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                   // identifies the device among the user's devices
-	Service       string                 `protobuf:"bytes,2,opt,name=service,proto3" json:"service,omitempty"`                         // the push service: apns, fcm, webpush, huawei, harmony, honor, xiaomi, oppo, vivo, meizu or webhook
-	Token         string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`                             // the push token, at most 1 KiB. For a browser, the endpoint of its subscription
-	Profile       string                 `protobuf:"bytes,4,opt,name=profile,proto3" json:"profile,omitempty"`                         // the name of the app's credentials for the service; empty: the default ones
-	Topic         string                 `protobuf:"bytes,5,opt,name=topic,proto3" json:"topic,omitempty"`                             // for apns: the bundle id, if it differs from that of the credentials
-	Sandbox       bool                   `protobuf:"varint,6,opt,name=sandbox,proto3" json:"sandbox,omitempty"`                        // for apns: the app is a development build
-	P256Dh        string                 `protobuf:"bytes,7,opt,name=p256dh,proto3" json:"p256dh,omitempty"`                           // for webpush: the subscription's public key, in base64url
-	Auth          string                 `protobuf:"bytes,8,opt,name=auth,proto3" json:"auth,omitempty"`                               // for webpush: the subscription's authentication secret, in base64url
-	QuietHours    string                 `protobuf:"bytes,9,opt,name=quiet_hours,json=quietHours,proto3" json:"quiet_hours,omitempty"` // when the device shows no notifications, such as "22:00-07:00"; empty: never
-	TimeZone      string                 `protobuf:"bytes,10,opt,name=time_zone,json=timeZone,proto3" json:"time_zone,omitempty"`      // the time zone of the quiet hours, such as "Asia/Shanghai"; empty: UTC
-	VoipToken     string                 `protobuf:"bytes,75,opt,name=voip_token,json=voipToken,proto3" json:"voip_token,omitempty"`   // for apns: the PushKit token, which gets incoming calls and nothing else
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Id         string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                   // identifies the device among the user's devices
+	Service    string                 `protobuf:"bytes,2,opt,name=service,proto3" json:"service,omitempty"`                         // the push service: apns, fcm, webpush, huawei, harmony, honor, xiaomi, oppo, vivo, meizu or webhook
+	Token      string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`                             // the push token, at most 1 KiB. For a browser, the endpoint of its subscription
+	Profile    string                 `protobuf:"bytes,4,opt,name=profile,proto3" json:"profile,omitempty"`                         // the name of the app's credentials for the service; empty: the default ones
+	Topic      string                 `protobuf:"bytes,5,opt,name=topic,proto3" json:"topic,omitempty"`                             // for apns: the bundle id, if it differs from that of the credentials
+	Sandbox    bool                   `protobuf:"varint,6,opt,name=sandbox,proto3" json:"sandbox,omitempty"`                        // for apns: the app is a development build
+	P256Dh     string                 `protobuf:"bytes,7,opt,name=p256dh,proto3" json:"p256dh,omitempty"`                           // for webpush: the subscription's public key, in base64url
+	Auth       string                 `protobuf:"bytes,8,opt,name=auth,proto3" json:"auth,omitempty"`                               // for webpush: the subscription's authentication secret, in base64url
+	QuietHours string                 `protobuf:"bytes,9,opt,name=quiet_hours,json=quietHours,proto3" json:"quiet_hours,omitempty"` // when the device shows no notifications, such as "22:00-07:00"; empty: never
+	TimeZone   string                 `protobuf:"bytes,10,opt,name=time_zone,json=timeZone,proto3" json:"time_zone,omitempty"`      // the time zone of the quiet hours, such as "Asia/Shanghai"; empty: UTC
+	// For apns: the PushKit token, which gets incoming calls and nothing else. It uses the same credentials, and its
+	// pushes expire after 5 s. If Apple refuses it, the device gets an ordinary notification.
+	VoipToken     string `protobuf:"bytes,75,opt,name=voip_token,json=voipToken,proto3" json:"voip_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6370,22 +6393,30 @@ func (x *RemoveDevice) GetId() string {
 // is transient, the response comes when a quorum of replicas has it on disk.
 type SendMessage struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
-	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                  // the conversation's id
-	Body         []byte                 `protobuf:"bytes,2,opt,name=body,proto3" json:"body,omitempty"`                                  // the raw content, at most 5 KiB
-	ContentType  string                 `protobuf:"bytes,3,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"` // your own type for the body, at most 128 bytes; empty: UTF-8 text
-	Mentions     []string               `protobuf:"bytes,4,rep,name=mentions,proto3" json:"mentions,omitempty"`                          // the ids of up to 100 mentioned users
-	MentionAll   bool                   `protobuf:"varint,5,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`   // mentions all members
-	Targets      []string               `protobuf:"bytes,6,rep,name=targets,proto3" json:"targets,omitempty"`                            // deliver it only to these members, at most 100
-	Transient    bool                   `protobuf:"varint,7,opt,name=transient,proto3" json:"transient,omitempty"`                       // deliver it only to those who are online, as for a typing indicator. It is not stored, and may be dropped
-	Push         string                 `protobuf:"bytes,8,opt,name=push,proto3" json:"push,omitempty"`                                  // the push notification, as a text or as push data in JSON, at most 5 KiB; empty: the app setting "push.notice"
-	Elements     []*Element             `protobuf:"bytes,9,rep,name=elements,proto3" json:"elements,omitempty"`                          // the text and attachments, instead of body and content_type; at most 5 KiB when encoded
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	Body         []byte                 `protobuf:"bytes,2,opt,name=body,proto3" json:"body,omitempty"`                 // the raw content, at most 5 KiB
+	// Your own type for the body, at most 128 bytes; empty: UTF-8 text. Types that begin with application/vnd.quorate.
+	// are refused, because hooks recognise calls by them.
+	ContentType string     `protobuf:"bytes,3,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`
+	Mentions    []string   `protobuf:"bytes,4,rep,name=mentions,proto3" json:"mentions,omitempty"`                        // the ids of up to 100 mentioned users
+	MentionAll  bool       `protobuf:"varint,5,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"` // mentions all members
+	Targets     []string   `protobuf:"bytes,6,rep,name=targets,proto3" json:"targets,omitempty"`                          // deliver it only to these members, at most 100
+	Transient   bool       `protobuf:"varint,7,opt,name=transient,proto3" json:"transient,omitempty"`                     // deliver it only to those who are online, as for a typing indicator. It is not stored, and may be dropped
+	Push        string     `protobuf:"bytes,8,opt,name=push,proto3" json:"push,omitempty"`                                // the push notification, as a text or as push data in JSON, at most 5 KiB; empty: the app setting "push.notice"
+	Elements    []*Element `protobuf:"bytes,9,rep,name=elements,proto3" json:"elements,omitempty"`                        // the text and attachments, instead of body and content_type; at most 5 KiB when encoded
 	// The sender's own id for it, at most 64 bytes. For a day, their sends with this id to this conversation are
 	// deduplicated, from any client.
-	ClientId    string   `protobuf:"bytes,10,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
-	Custom      []byte   `protobuf:"bytes,11,opt,name=custom,proto3" json:"custom,omitempty"`                               // your own data, at most 2 KiB
-	ReplyTo     string   `protobuf:"bytes,12,opt,name=reply_to,json=replyTo,proto3" json:"reply_to,omitempty"`              // the id of the message that it answers, which the sender must be able to read
-	Quote       string   `protobuf:"bytes,13,opt,name=quote,proto3" json:"quote,omitempty"`                                 // with reply_to: a part of its text, at most 512 bytes
-	Thread      string   `protobuf:"bytes,65,opt,name=thread,proto3" json:"thread,omitempty"`                               // it is a reply in the thread of the message with this id
+	ClientId string `protobuf:"bytes,10,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
+	// Your own data, at most 2 KiB. Hooks and word lists do not see it.
+	Custom  []byte `protobuf:"bytes,11,opt,name=custom,proto3" json:"custom,omitempty"`
+	ReplyTo string `protobuf:"bytes,12,opt,name=reply_to,json=replyTo,proto3" json:"reply_to,omitempty"` // the id of the message that it answers, which the sender must be able to read
+	// With reply_to: a part of its text, at most 512 bytes. All readers of the reply see it, so only its sender can quote
+	// a targeted message.
+	Quote string `protobuf:"bytes,13,opt,name=quote,proto3" json:"quote,omitempty"`
+	// It is a reply in the thread of the message with this id. That root can be neither a reply nor a targeted message. A
+	// reply moves its chat up unless it is "unlisted", and marks the thread as read for its sender unless it was
+	// scheduled.
+	Thread      string   `protobuf:"bytes,65,opt,name=thread,proto3" json:"thread,omitempty"`
 	AskReceipts bool     `protobuf:"varint,14,opt,name=ask_receipts,json=askReceipts,proto3" json:"ask_receipts,omitempty"` // request read receipts, see SendReceipts
 	Uncounted   bool     `protobuf:"varint,15,opt,name=uncounted,proto3" json:"uncounted,omitempty"`                        // leave it out of unread counts, and of mentions in chat lists
 	Unlisted    bool     `protobuf:"varint,16,opt,name=unlisted,proto3" json:"unlisted,omitempty"`                          // it does not become the chat's last message, and does not move the chat up
@@ -6393,13 +6424,16 @@ type SendMessage struct {
 	Forwarded   bool     `protobuf:"varint,18,opt,name=forwarded,proto3" json:"forwarded,omitempty"`                        // marks it as forwarded, see PrepareForward
 	Priority    Priority `protobuf:"varint,80,opt,name=priority,proto3,enum=quorate.v1.Priority" json:"priority,omitempty"` // which messages a room drops first when it is over its budget
 	Poll        *Poll    `protobuf:"bytes,88,opt,name=poll,proto3" json:"poll,omitempty"`                                   // a poll, instead of body, content_type and elements
-	// It is deleted this long after it is sent, or earlier if the conversation says so; at most 366 days.
+	// It is deleted this long after it is sent, or earlier if the conversation says so; at most 366 days. If it
+	// disappears before its "message.sent" event is delivered, that event is dropped.
 	DisappearSeconds uint32       `protobuf:"varint,89,opt,name=disappear_seconds,json=disappearSeconds,proto3" json:"disappear_seconds,omitempty"`
 	Platform         string       `protobuf:"bytes,19,opt,name=platform,proto3" json:"platform,omitempty"`                          // the sender's platform, at most 64 bytes
 	PushOptions      *PushOptions `protobuf:"bytes,20,opt,name=push_options,json=pushOptions,proto3" json:"push_options,omitempty"` // changes or disables its push notification
-	Streaming        bool         `protobuf:"varint,60,opt,name=streaming,proto3" json:"streaming,omitempty"`                       // the text, which may be empty, is continued with AppendMessage
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// The text, which may be empty, is continued with AppendMessage. Give a body or one text element; either is stored as
+	// a plain body. Only this request is checked against the storage quota.
+	Streaming     bool `protobuf:"varint,60,opt,name=streaming,proto3" json:"streaming,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SendMessage) Reset() {
@@ -6609,13 +6643,19 @@ func (x *SendMessage) GetStreaming() bool {
 
 // PushOptions are changes to the push notification of one message. Title, description and data apply on top of the
 // app's template, and cannot be combined with "push". Together they have at most 2 KiB.
+//
+// An edit of the message removes all three. Title and description are ignored if a word list matches one of them, or if
+// a hook or word list has changed the message.
 type PushOptions struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Disabled      bool                   `protobuf:"varint,1,opt,name=disabled,proto3" json:"disabled,omitempty"`                    // no notification; the message is stored and counted as usual
-	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`                           // replaces the title
-	Description   string                 `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`               // replaces the message's text
-	Data          string                 `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"`                             // reaches the app unchanged, under the key "data"; at most 1 KiB
-	KeepBadge     bool                   `protobuf:"varint,5,opt,name=keep_badge,json=keepBadge,proto3" json:"keep_badge,omitempty"` // the notification leaves the badge as it is
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// No notification; the message is stored and counted as usual. The hook _receiversOffline is not called.
+	Disabled bool   `protobuf:"varint,1,opt,name=disabled,proto3" json:"disabled,omitempty"`
+	Title    string `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"` // replaces the title
+	// Replaces the template's variable "text", also within "preview", or the whole alert if the template has neither.
+	Description string `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
+	Data        string `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"` // reaches the app unchanged, under the key "data"; at most 1 KiB
+	// The notification leaves the badge as it is. The message still counts in later totals.
+	KeepBadge     bool `protobuf:"varint,5,opt,name=keep_badge,json=keepBadge,proto3" json:"keep_badge,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6865,7 +6905,8 @@ func (x *EditMessage) GetElements() []*Element {
 }
 
 // RecallMessage removes a message's content for everyone. Its sender may within the policy's recall_seconds, and
-// whoever has the permission "recall" at any time.
+// whoever has the permission "recall" at any time. The latter can also recall messages from before they joined. For a
+// streamed message, the sender's time begins at its end.
 type RecallMessage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -7115,47 +7156,50 @@ func (x *MessagePage) GetNextSeq() uint64 {
 // Message is a message in its current form, with edits and reactions applied.
 type Message struct {
 	state            protoimpl.MessageState `protogen:"open.v1"`
-	Id               string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                                            // the message's id
-	Seq              uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`                                                         // its position among the conversation's messages: 1, 2, 3 and so on
-	Offset           uint64                 `protobuf:"varint,3,opt,name=offset,proto3" json:"offset,omitempty"`                                                   // the offset of its entry in the conversation's log
-	Conversation     string                 `protobuf:"bytes,4,opt,name=conversation,proto3" json:"conversation,omitempty"`                                        // the conversation's id, where the context does not give it, as in search results
-	From             string                 `protobuf:"bytes,5,opt,name=from,proto3" json:"from,omitempty"`                                                        // the sender's id; empty: the app
-	TimestampMillis  int64                  `protobuf:"varint,6,opt,name=timestamp_millis,json=timestampMillis,proto3" json:"timestamp_millis,omitempty"`          // when it was sent
-	Body             []byte                 `protobuf:"bytes,7,opt,name=body,proto3" json:"body,omitempty"`                                                        // the raw content
-	ContentType      string                 `protobuf:"bytes,8,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`                       // the sender's type for the body; empty: text or elements
-	Mentions         []string               `protobuf:"bytes,9,rep,name=mentions,proto3" json:"mentions,omitempty"`                                                // the ids of the mentioned users
-	MentionAll       bool                   `protobuf:"varint,10,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`                        // it mentions all members
-	Targets          []string               `protobuf:"bytes,11,rep,name=targets,proto3" json:"targets,omitempty"`                                                 // the members to whom it was restricted; empty: all
-	EditedMillis     int64                  `protobuf:"varint,12,opt,name=edited_millis,json=editedMillis,proto3" json:"edited_millis,omitempty"`                  // when it was last edited; 0: never. It grows with each edit, so it is the message's version
-	Recalled         bool                   `protobuf:"varint,13,opt,name=recalled,proto3" json:"recalled,omitempty"`                                              // it was recalled, and its body is empty
-	Transient        bool                   `protobuf:"varint,14,opt,name=transient,proto3" json:"transient,omitempty"`                                            // it was not stored, and has no id, seq or offset
-	Elements         []*Element             `protobuf:"bytes,15,rep,name=elements,proto3" json:"elements,omitempty"`                                               // the decoded body, if it was sent as elements or by a LeanMessage SDK
-	ClientId         string                 `protobuf:"bytes,16,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`                               // the sender's own id for it
-	Custom           []byte                 `protobuf:"bytes,17,opt,name=custom,proto3" json:"custom,omitempty"`                                                   // the app's own data
-	Reply            *Reply                 `protobuf:"bytes,18,opt,name=reply,proto3" json:"reply,omitempty"`                                                     // the message that it answers
-	Thread           string                 `protobuf:"bytes,65,opt,name=thread,proto3" json:"thread,omitempty"`                                                   // for a reply in a thread: the id of the thread's root
-	ThreadSummary    *ThreadSummary         `protobuf:"bytes,66,opt,name=thread_summary,json=threadSummary,proto3" json:"thread_summary,omitempty"`                // for the root of a thread: a summary of its replies
-	AsksReceipts     bool                   `protobuf:"varint,19,opt,name=asks_receipts,json=asksReceipts,proto3" json:"asks_receipts,omitempty"`                  // the sender has requested read receipts
-	Uncounted        bool                   `protobuf:"varint,20,opt,name=uncounted,proto3" json:"uncounted,omitempty"`                                            // it is left out of unread counts
-	Unlisted         bool                   `protobuf:"varint,21,opt,name=unlisted,proto3" json:"unlisted,omitempty"`                                              // it is never a chat's last message
-	Extensible       bool                   `protobuf:"varint,22,opt,name=extensible,proto3" json:"extensible,omitempty"`                                          // members may attach extensions
-	Forwarded        bool                   `protobuf:"varint,23,opt,name=forwarded,proto3" json:"forwarded,omitempty"`                                            // the sender has marked it as forwarded
-	Priority         Priority               `protobuf:"varint,80,opt,name=priority,proto3,enum=quorate.v1.Priority" json:"priority,omitempty"`                     // its priority in a room with a message budget
-	Poll             *Poll                  `protobuf:"bytes,88,opt,name=poll,proto3" json:"poll,omitempty"`                                                       // the poll, if it is one. The body has the same as text
-	PollResults      *PollResults           `protobuf:"bytes,89,opt,name=poll_results,json=pollResults,proto3" json:"poll_results,omitempty"`                      // the poll's current votes
-	DisappearsMillis int64                  `protobuf:"varint,90,opt,name=disappears_millis,json=disappearsMillis,proto3" json:"disappears_millis,omitempty"`      // when it is deleted; 0: never
-	Disappeared      bool                   `protobuf:"varint,91,opt,name=disappeared,proto3" json:"disappeared,omitempty"`                                        // in the entry "recalled": its time is over, so drop it. History does not have it
-	Platform         string                 `protobuf:"bytes,24,opt,name=platform,proto3" json:"platform,omitempty"`                                               // the platform that the sender named
-	Sender           *Sender                `protobuf:"bytes,25,opt,name=sender,proto3" json:"sender,omitempty"`                                                   // the sender's name, avatar and rank when it was sent
-	Call             *Call                  `protobuf:"bytes,75,opt,name=call,proto3" json:"call,omitempty"`                                                       // the message is the record of this call, without the data of the answers
-	Editor           string                 `protobuf:"bytes,26,opt,name=editor,proto3" json:"editor,omitempty"`                                                   // who has edited it last, if not its sender
-	Reactions        []*Reaction            `protobuf:"bytes,27,rep,name=reactions,proto3" json:"reactions,omitempty"`                                             // the count for each emoji
-	Pinned           bool                   `protobuf:"varint,28,opt,name=pinned,proto3" json:"pinned,omitempty"`                                                  // it is pinned in the conversation
-	Streaming        bool                   `protobuf:"varint,60,opt,name=streaming,proto3" json:"streaming,omitempty"`                                            // the text is still growing, see AppendMessage
-	StreamEnd        StreamEnd              `protobuf:"varint,61,opt,name=stream_end,json=streamEnd,proto3,enum=quorate.v1.StreamEnd" json:"stream_end,omitempty"` // why a streamed message has ended
-	Truncated        bool                   `protobuf:"varint,62,opt,name=truncated,proto3" json:"truncated,omitempty"`                                            // a list shows only the first 5 KiB of a streamed text; GetMessages returns all
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	Id               string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                                       // the message's id
+	Seq              uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`                                                    // its position among the conversation's messages: 1, 2, 3 and so on
+	Offset           uint64                 `protobuf:"varint,3,opt,name=offset,proto3" json:"offset,omitempty"`                                              // the offset of its entry in the conversation's log
+	Conversation     string                 `protobuf:"bytes,4,opt,name=conversation,proto3" json:"conversation,omitempty"`                                   // the conversation's id, where the context does not give it, as in search results
+	From             string                 `protobuf:"bytes,5,opt,name=from,proto3" json:"from,omitempty"`                                                   // the sender's id; empty: the app
+	TimestampMillis  int64                  `protobuf:"varint,6,opt,name=timestamp_millis,json=timestampMillis,proto3" json:"timestamp_millis,omitempty"`     // when it was sent
+	Body             []byte                 `protobuf:"bytes,7,opt,name=body,proto3" json:"body,omitempty"`                                                   // the raw content
+	ContentType      string                 `protobuf:"bytes,8,opt,name=content_type,json=contentType,proto3" json:"content_type,omitempty"`                  // the sender's type for the body; empty: text or elements
+	Mentions         []string               `protobuf:"bytes,9,rep,name=mentions,proto3" json:"mentions,omitempty"`                                           // the ids of the mentioned users
+	MentionAll       bool                   `protobuf:"varint,10,opt,name=mention_all,json=mentionAll,proto3" json:"mention_all,omitempty"`                   // it mentions all members
+	Targets          []string               `protobuf:"bytes,11,rep,name=targets,proto3" json:"targets,omitempty"`                                            // the members to whom it was restricted; empty: all
+	EditedMillis     int64                  `protobuf:"varint,12,opt,name=edited_millis,json=editedMillis,proto3" json:"edited_millis,omitempty"`             // when it was last edited; 0: never. It grows with each edit, so it is the message's version
+	Recalled         bool                   `protobuf:"varint,13,opt,name=recalled,proto3" json:"recalled,omitempty"`                                         // it was recalled, and its body is empty
+	Transient        bool                   `protobuf:"varint,14,opt,name=transient,proto3" json:"transient,omitempty"`                                       // it was not stored, and has no id, seq or offset
+	Elements         []*Element             `protobuf:"bytes,15,rep,name=elements,proto3" json:"elements,omitempty"`                                          // the decoded body, if it was sent as elements or by a LeanMessage SDK
+	ClientId         string                 `protobuf:"bytes,16,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`                          // the sender's own id for it
+	Custom           []byte                 `protobuf:"bytes,17,opt,name=custom,proto3" json:"custom,omitempty"`                                              // the app's own data
+	Reply            *Reply                 `protobuf:"bytes,18,opt,name=reply,proto3" json:"reply,omitempty"`                                                // the message that it answers
+	Thread           string                 `protobuf:"bytes,65,opt,name=thread,proto3" json:"thread,omitempty"`                                              // for a reply in a thread: the id of the thread's root
+	ThreadSummary    *ThreadSummary         `protobuf:"bytes,66,opt,name=thread_summary,json=threadSummary,proto3" json:"thread_summary,omitempty"`           // for the root of a thread: a summary of its replies
+	AsksReceipts     bool                   `protobuf:"varint,19,opt,name=asks_receipts,json=asksReceipts,proto3" json:"asks_receipts,omitempty"`             // the sender has requested read receipts
+	Uncounted        bool                   `protobuf:"varint,20,opt,name=uncounted,proto3" json:"uncounted,omitempty"`                                       // it is left out of unread counts
+	Unlisted         bool                   `protobuf:"varint,21,opt,name=unlisted,proto3" json:"unlisted,omitempty"`                                         // it is never a chat's last message
+	Extensible       bool                   `protobuf:"varint,22,opt,name=extensible,proto3" json:"extensible,omitempty"`                                     // members may attach extensions
+	Forwarded        bool                   `protobuf:"varint,23,opt,name=forwarded,proto3" json:"forwarded,omitempty"`                                       // the sender has marked it as forwarded
+	Priority         Priority               `protobuf:"varint,80,opt,name=priority,proto3,enum=quorate.v1.Priority" json:"priority,omitempty"`                // its priority in a room with a message budget
+	Poll             *Poll                  `protobuf:"bytes,88,opt,name=poll,proto3" json:"poll,omitempty"`                                                  // the poll, if it is one. The body has the same as text
+	PollResults      *PollResults           `protobuf:"bytes,89,opt,name=poll_results,json=pollResults,proto3" json:"poll_results,omitempty"`                 // the poll's current votes
+	DisappearsMillis int64                  `protobuf:"varint,90,opt,name=disappears_millis,json=disappearsMillis,proto3" json:"disappears_millis,omitempty"` // when it is deleted; 0: never
+	Disappeared      bool                   `protobuf:"varint,91,opt,name=disappeared,proto3" json:"disappeared,omitempty"`                                   // in the entry "recalled": its time is over, so drop it. History does not have it
+	Platform         string                 `protobuf:"bytes,24,opt,name=platform,proto3" json:"platform,omitempty"`                                          // the platform that the sender named
+	Sender           *Sender                `protobuf:"bytes,25,opt,name=sender,proto3" json:"sender,omitempty"`                                              // the sender's name, avatar and rank when it was sent
+	// The message is the record of this call, without the data of the answers. Its text is `[call]`, or `[missed call]`
+	// if nobody accepted or rejected, and users cannot edit it. It lacks the call's data if someone who cannot read
+	// earlier messages joined during the call.
+	Call          *Call       `protobuf:"bytes,75,opt,name=call,proto3" json:"call,omitempty"`
+	Editor        string      `protobuf:"bytes,26,opt,name=editor,proto3" json:"editor,omitempty"`                                                   // who has edited it last, if not its sender
+	Reactions     []*Reaction `protobuf:"bytes,27,rep,name=reactions,proto3" json:"reactions,omitempty"`                                             // the count for each emoji
+	Pinned        bool        `protobuf:"varint,28,opt,name=pinned,proto3" json:"pinned,omitempty"`                                                  // it is pinned in the conversation
+	Streaming     bool        `protobuf:"varint,60,opt,name=streaming,proto3" json:"streaming,omitempty"`                                            // the text is still growing, see AppendMessage
+	StreamEnd     StreamEnd   `protobuf:"varint,61,opt,name=stream_end,json=streamEnd,proto3,enum=quorate.v1.StreamEnd" json:"stream_end,omitempty"` // why a streamed message has ended
+	Truncated     bool        `protobuf:"varint,62,opt,name=truncated,proto3" json:"truncated,omitempty"`                                            // a list shows only the first 5 KiB of a streamed text; GetMessages returns all
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Message) Reset() {
@@ -10034,10 +10078,13 @@ func (x *LeaveRoom) GetConversation() string {
 // ConfigureRoom sets a room's message budget, and who may write its attributes and counters. It needs the permission
 // "configure". Absent fields stay as they are.
 type ConfigureRoom struct {
-	state             protoimpl.MessageState `protogen:"open.v1"`
-	Conversation      string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                             // the conversation's id
-	MessagesPerSecond *uint32                `protobuf:"varint,2,opt,name=messages_per_second,json=messagesPerSecond,proto3,oneof" json:"messages_per_second,omitempty"` // the budget of all viewers together, at most 10,000; 0: no limit
-	Writers           Who                    `protobuf:"varint,3,opt,name=writers,proto3,enum=quorate.v1.Who" json:"writers,omitempty"`                                  // who may write attributes and counters; initially those with the permission "change"
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	// The budget of all viewers together, at most 10,000; 0: no limit. Transient messages have a second budget of this
+	// size. An append counts as a message, and a change of attributes as one of high priority. A dropped message still
+	// costs a write to the Raft log, and counts in the metric of slow mode.
+	MessagesPerSecond *uint32 `protobuf:"varint,2,opt,name=messages_per_second,json=messagesPerSecond,proto3,oneof" json:"messages_per_second,omitempty"`
+	Writers           Who     `protobuf:"varint,3,opt,name=writers,proto3,enum=quorate.v1.Who" json:"writers,omitempty"` // who may write attributes and counters; initially those with the permission "change"
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -10146,7 +10193,8 @@ func (x *GetRoom) GetKeys() []string {
 	return nil
 }
 
-// RoomState is the shared state of a room or a group.
+// RoomState is the shared state of a room or a group. Topics and direct chats have none. Muted users cannot change it,
+// and word lists do not filter it.
 type RoomState struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Offset            uint64                 `protobuf:"varint,1,opt,name=offset,proto3" json:"offset,omitempty"`                                                                               // the current log offset: subscribe after it to keep attributes and counters current
@@ -10223,7 +10271,8 @@ func (x *RoomState) GetWriters() Who {
 	return Who_WHO_UNSPECIFIED
 }
 
-// Attribute is a value of a room or a group, or a change of one. There are at most 16, of 16 KiB together.
+// Attribute is a value of a room or a group, or a change of one. There are at most 16, of 16 KiB together. It stays
+// when the user who wrote it last leaves, and is removed when they are erased.
 type Attribute struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`                // its name, at most 32 bytes
@@ -10882,36 +10931,44 @@ func (x *Permissions) GetPermissions() []Permission {
 }
 
 // Policy says how a conversation behaves. In a request, what is left out stays as it is.
+//
+// A conversation that LeanMessage created may follow one of two other sets of rules. Without roles, each member can
+// add, remove and ban any other, and only the app mutes and assigns ranks. With roles, the owner and managers do all
+// that to lower ranks, and once anyone has been given a rank, the owner can neither leave nor be removed. Under both,
+// members can change the name and properties, only the app recalls others' messages, and a creator who returns becomes
+// the owner again.
 type Policy struct {
-	state             protoimpl.MessageState `protogen:"open.v1"`
-	Preset            Preset                 `protobuf:"varint,1,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                                  // the preset that it started from; only in responses
-	Join              Join                   `protobuf:"varint,2,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`                                        // how users can join by themselves
-	Invite            Who                    `protobuf:"varint,3,opt,name=invite,proto3,enum=quorate.v1.Who" json:"invite,omitempty"`                                     // who may add members
-	Remove            Who                    `protobuf:"varint,4,opt,name=remove,proto3,enum=quorate.v1.Who" json:"remove,omitempty"`                                     // who may remove members of a lower rank
-	Speak             Who                    `protobuf:"varint,5,opt,name=speak,proto3,enum=quorate.v1.Who" json:"speak,omitempty"`                                       // who may send messages
-	Change            Who                    `protobuf:"varint,6,opt,name=change,proto3,enum=quorate.v1.Who" json:"change,omitempty"`                                     // who may change the name and properties
-	Mute              Who                    `protobuf:"varint,7,opt,name=mute,proto3,enum=quorate.v1.Who" json:"mute,omitempty"`                                         // who may mute members, and change other members' nicknames and properties
-	Ban               Who                    `protobuf:"varint,8,opt,name=ban,proto3,enum=quorate.v1.Who" json:"ban,omitempty"`                                           // who may ban users
-	Recall            Who                    `protobuf:"varint,9,opt,name=recall,proto3,enum=quorate.v1.Who" json:"recall,omitempty"`                                     // who may recall others' messages, and any message after recall_seconds
-	Edit              Who                    `protobuf:"varint,10,opt,name=edit,proto3,enum=quorate.v1.Who" json:"edit,omitempty"`                                        // who may edit others' messages
-	Pin               Who                    `protobuf:"varint,11,opt,name=pin,proto3,enum=quorate.v1.Who" json:"pin,omitempty"`                                          // who may pin messages
-	Approve           Who                    `protobuf:"varint,12,opt,name=approve,proto3,enum=quorate.v1.Who" json:"approve,omitempty"`                                  // who may decide on requests to join, and change "join"
-	MentionAll        Who                    `protobuf:"varint,13,opt,name=mention_all,json=mentionAll,proto3,enum=quorate.v1.Who" json:"mention_all,omitempty"`          // who may mention all members
-	Destroy           Who                    `protobuf:"varint,14,opt,name=destroy,proto3,enum=quorate.v1.Who" json:"destroy,omitempty"`                                  // who may destroy the conversation
-	Configure         Who                    `protobuf:"varint,15,opt,name=configure,proto3,enum=quorate.v1.Who" json:"configure,omitempty"`                              // who may change this policy
-	Appoint           Who                    `protobuf:"varint,16,opt,name=appoint,proto3,enum=quorate.v1.Who" json:"appoint,omitempty"`                                  // who may assign ranks and roles
-	Past              *bool                  `protobuf:"varint,17,opt,name=past,proto3,oneof" json:"past,omitempty"`                                                      // new members can read earlier messages
-	Unread            *bool                  `protobuf:"varint,18,opt,name=unread,proto3,oneof" json:"unread,omitempty"`                                                  // unread messages are counted
-	Findable          *bool                  `protobuf:"varint,19,opt,name=findable,proto3,oneof" json:"findable,omitempty"`                                              // non-members can read the name, properties and policy
-	Receipts          *bool                  `protobuf:"varint,20,opt,name=receipts,proto3,oneof" json:"receipts,omitempty"`                                              // messages may request read receipts
-	Extensions        *bool                  `protobuf:"varint,21,opt,name=extensions,proto3,oneof" json:"extensions,omitempty"`                                          // messages may have extensions
-	Targets           *bool                  `protobuf:"varint,22,opt,name=targets,proto3,oneof" json:"targets,omitempty"`                                                // messages may be restricted to some members
-	Managers          *bool                  `protobuf:"varint,23,opt,name=managers,proto3,oneof" json:"managers,omitempty"`                                              // members can be made managers
-	OwnerLeaves       *bool                  `protobuf:"varint,24,opt,name=owner_leaves,json=ownerLeaves,proto3,oneof" json:"owner_leaves,omitempty"`                     // the owner may leave
-	HideMemberChanges *bool                  `protobuf:"varint,96,opt,name=hide_member_changes,json=hideMemberChanges,proto3,oneof" json:"hide_member_changes,omitempty"` // entries about joins, removals and bans reach only the users involved
-	MemberLimit       *uint32                `protobuf:"varint,25,opt,name=member_limit,json=memberLimit,proto3,oneof" json:"member_limit,omitempty"`                     // the maximum number of members
-	RecallSeconds     *uint32                `protobuf:"varint,26,opt,name=recall_seconds,json=recallSeconds,proto3,oneof" json:"recall_seconds,omitempty"`               // how long senders can recall; 0: always
-	RetentionSeconds  *uint32                `protobuf:"varint,27,opt,name=retention_seconds,json=retentionSeconds,proto3,oneof" json:"retention_seconds,omitempty"`      // how long messages are kept; 0: for ever; only the app changes it
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Preset      Preset                 `protobuf:"varint,1,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                         // the preset that it started from; only in responses
+	Join        Join                   `protobuf:"varint,2,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`                               // how users can join by themselves
+	Invite      Who                    `protobuf:"varint,3,opt,name=invite,proto3,enum=quorate.v1.Who" json:"invite,omitempty"`                            // who may add members
+	Remove      Who                    `protobuf:"varint,4,opt,name=remove,proto3,enum=quorate.v1.Who" json:"remove,omitempty"`                            // who may remove members of a lower rank
+	Speak       Who                    `protobuf:"varint,5,opt,name=speak,proto3,enum=quorate.v1.Who" json:"speak,omitempty"`                              // who may send messages
+	Change      Who                    `protobuf:"varint,6,opt,name=change,proto3,enum=quorate.v1.Who" json:"change,omitempty"`                            // who may change the name and properties
+	Mute        Who                    `protobuf:"varint,7,opt,name=mute,proto3,enum=quorate.v1.Who" json:"mute,omitempty"`                                // who may mute members, and change other members' nicknames and properties
+	Ban         Who                    `protobuf:"varint,8,opt,name=ban,proto3,enum=quorate.v1.Who" json:"ban,omitempty"`                                  // who may ban users
+	Recall      Who                    `protobuf:"varint,9,opt,name=recall,proto3,enum=quorate.v1.Who" json:"recall,omitempty"`                            // who may recall others' messages, and any message after recall_seconds
+	Edit        Who                    `protobuf:"varint,10,opt,name=edit,proto3,enum=quorate.v1.Who" json:"edit,omitempty"`                               // who may edit others' messages
+	Pin         Who                    `protobuf:"varint,11,opt,name=pin,proto3,enum=quorate.v1.Who" json:"pin,omitempty"`                                 // who may pin messages
+	Approve     Who                    `protobuf:"varint,12,opt,name=approve,proto3,enum=quorate.v1.Who" json:"approve,omitempty"`                         // who may decide on requests to join, and change "join"
+	MentionAll  Who                    `protobuf:"varint,13,opt,name=mention_all,json=mentionAll,proto3,enum=quorate.v1.Who" json:"mention_all,omitempty"` // who may mention all members
+	Destroy     Who                    `protobuf:"varint,14,opt,name=destroy,proto3,enum=quorate.v1.Who" json:"destroy,omitempty"`                         // who may destroy the conversation
+	Configure   Who                    `protobuf:"varint,15,opt,name=configure,proto3,enum=quorate.v1.Who" json:"configure,omitempty"`                     // who may change this policy
+	Appoint     Who                    `protobuf:"varint,16,opt,name=appoint,proto3,enum=quorate.v1.Who" json:"appoint,omitempty"`                         // who may assign ranks and roles
+	Past        *bool                  `protobuf:"varint,17,opt,name=past,proto3,oneof" json:"past,omitempty"`                                             // new members can read earlier messages
+	Unread      *bool                  `protobuf:"varint,18,opt,name=unread,proto3,oneof" json:"unread,omitempty"`                                         // unread messages are counted
+	Findable    *bool                  `protobuf:"varint,19,opt,name=findable,proto3,oneof" json:"findable,omitempty"`                                     // non-members can read the name, properties and policy
+	Receipts    *bool                  `protobuf:"varint,20,opt,name=receipts,proto3,oneof" json:"receipts,omitempty"`                                     // messages may request read receipts
+	Extensions  *bool                  `protobuf:"varint,21,opt,name=extensions,proto3,oneof" json:"extensions,omitempty"`                                 // messages may have extensions
+	Targets     *bool                  `protobuf:"varint,22,opt,name=targets,proto3,oneof" json:"targets,omitempty"`                                       // messages may be restricted to some members
+	Managers    *bool                  `protobuf:"varint,23,opt,name=managers,proto3,oneof" json:"managers,omitempty"`                                     // members can be made managers
+	OwnerLeaves *bool                  `protobuf:"varint,24,opt,name=owner_leaves,json=ownerLeaves,proto3,oneof" json:"owner_leaves,omitempty"`            // the owner may leave
+	// Entries about joins, removals and bans reach only the users involved. The app sees them too. The member list stays
+	// readable, and turning this off reveals earlier entries.
+	HideMemberChanges *bool   `protobuf:"varint,96,opt,name=hide_member_changes,json=hideMemberChanges,proto3,oneof" json:"hide_member_changes,omitempty"`
+	MemberLimit       *uint32 `protobuf:"varint,25,opt,name=member_limit,json=memberLimit,proto3,oneof" json:"member_limit,omitempty"`                // the maximum number of members
+	RecallSeconds     *uint32 `protobuf:"varint,26,opt,name=recall_seconds,json=recallSeconds,proto3,oneof" json:"recall_seconds,omitempty"`          // how long senders can recall; 0: always
+	RetentionSeconds  *uint32 `protobuf:"varint,27,opt,name=retention_seconds,json=retentionSeconds,proto3,oneof" json:"retention_seconds,omitempty"` // how long messages are kept; 0: for ever; only the app changes it
 	// Named sets of additional permissions, assigned with the "title" of SetMember. In a change, a role without
 	// permissions is removed.
 	Roles         map[string]*Permissions `protobuf:"bytes,28,rep,name=roles,proto3" json:"roles,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -11311,7 +11368,8 @@ func (x *SetPolicy) GetPolicy() *Policy {
 	return nil
 }
 
-// RequestJoin joins an open conversation, or files a request if it needs approval.
+// RequestJoin joins an open conversation, or files a request if it needs approval. A conversation holds up to 1,000
+// pending requests. At most 200 approvers are notified in their own logs; the others can list its requests by its id.
 type RequestJoin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -12230,8 +12288,9 @@ func (x *GetMembers) GetUsers() []string {
 	return nil
 }
 
-// Element is one part of a message. With several texts, elements keep their order. Otherwise they are read in this order: the
-// first image, audio, video, file or location, the text, the others. SDKs of LeanMessage get that attachment and all texts.
+// Element is one part of a message. With several texts, elements keep their order. Otherwise they are read in this
+// order: the first image, audio, video, file or location, the text, the others. SDKs of LeanMessage get that attachment
+// and all texts. Hooks and search see several texts as the lines of one.
 type Element struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to What:
@@ -12410,17 +12469,20 @@ func (*Element_Custom) isElement_What() {}
 
 func (*Element_Merged) isElement_What() {}
 
-// Media is an attachment: an uploaded file, or a link to one that is stored elsewhere.
+// Media is an attachment: an uploaded file, or a link to one that is stored elsewhere. The cluster corrects values that
+// contradict an uploaded file, but does not add those that the sender left out.
 type Media struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`                     // its address, if it is stored elsewhere or has a permanent link
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                   // the file's name
-	Format        string                 `protobuf:"bytes,3,opt,name=format,proto3" json:"format,omitempty"`               // the file's format, such as "png"
-	Size          uint64                 `protobuf:"varint,4,opt,name=size,proto3" json:"size,omitempty"`                  // the size in bytes
-	Width         uint32                 `protobuf:"varint,5,opt,name=width,proto3" json:"width,omitempty"`                // the width in pixels
-	Height        uint32                 `protobuf:"varint,6,opt,name=height,proto3" json:"height,omitempty"`              // the height in pixels
-	Seconds       float64                `protobuf:"fixed64,7,opt,name=seconds,proto3" json:"seconds,omitempty"`           // the duration of audio or video
-	FileId        string                 `protobuf:"bytes,8,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"` // the id of an uploaded file; GetFileLinks returns its URLs
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Url     string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`           // its address, if it is stored elsewhere or has a permanent link
+	Name    string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`         // the file's name
+	Format  string                 `protobuf:"bytes,3,opt,name=format,proto3" json:"format,omitempty"`     // the file's format, such as "png"
+	Size    uint64                 `protobuf:"varint,4,opt,name=size,proto3" json:"size,omitempty"`        // the size in bytes
+	Width   uint32                 `protobuf:"varint,5,opt,name=width,proto3" json:"width,omitempty"`      // the width in pixels
+	Height  uint32                 `protobuf:"varint,6,opt,name=height,proto3" json:"height,omitempty"`    // the height in pixels
+	Seconds float64                `protobuf:"fixed64,7,opt,name=seconds,proto3" json:"seconds,omitempty"` // the duration of audio or video
+	// The id of an uploaded file; GetFileLinks returns its URLs. Only its uploader can attach it, to one message:
+	// otherwise the send or edit fails with "not_found" or "conflict".
+	FileId        string `protobuf:"bytes,8,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12512,7 +12574,8 @@ func (x *Media) GetFileId() string {
 }
 
 // BeginUpload starts or resumes the upload of a file for one message. PUT the content to the returned URL, and then
-// call FinishUpload. Repeating it with the same key is harmless.
+// call FinishUpload. Repeating it with the same key is harmless. The caller must be allowed to send, and word lists
+// apply to the name.
 type BeginUpload struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                  // the conversation's id
@@ -12667,6 +12730,10 @@ func (x *Upload) GetExpiresMillis() int64 {
 }
 
 // FinishUpload measures a complete file and makes its thumbnails. It returns the element to send.
+//
+// Types that phones and browsers cannot show, such as CAD drawings and playlists, give a "file". JPEG, PNG, GIF, WebP,
+// HEIC and AVIF images get their upright width and height, even without a thumbnail. A recording's duration is right to
+// about 0.1 s, or absent: the node gives up after reading 64 MiB, or after 3 s.
 type FinishUpload struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`   // the conversation's id
@@ -12826,7 +12893,8 @@ func (x *FileLinks) GetSkipped() []*Skipped {
 }
 
 // FileLink is the download links of one file. They work until they expire, or the user who requested them can no longer
-// read the message.
+// read the message. Those requested with an operator key last at most 5 minutes. Documents are served as downloads, and
+// files that a browser could run, such as HTML, as application/octet-stream.
 type FileLink struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	FileId        string                 `protobuf:"bytes,1,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`                       // the file's id
@@ -12912,6 +12980,12 @@ func (x *FileLink) GetLarge() *FileVariant {
 }
 
 // FileVariant is a file, or a smaller copy of an image.
+//
+// A copy is upright, shows the first frame of an animation, and keeps an RGB or gray ICC profile of up to 65,519 bytes.
+// It is a JPEG if the original is lossy and opaque, and otherwise a PNG. It never has more pixels or bytes than the
+// original: it becomes a JPEG of lower quality if it has no transparency, and is absent if that is not enough. Copies
+// are made of up to 200 megapixels of an ordinary JPEG, about 5 of a lossless WebP, and about 15 to 40 of other images,
+// including CMYK and RGB JPEGs.
 type FileVariant struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`                                    // a path on any node's HTTP port
@@ -13042,7 +13116,8 @@ func (x *Merged) GetCount() uint32 {
 }
 
 // PrepareForward copies messages that the caller can read, with their files, for one message of a conversation. Send
-// the result within a day. Repeating the request is harmless.
+// the result within a day. Repeating the request is harmless. While it runs, it counts as one of the user's 4 uploads.
+// If an author is erased meanwhile, it can still store what it has read; erasing them again removes that.
 type PrepareForward struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the id of the destination
@@ -13241,7 +13316,9 @@ func (x *PreparedForward) GetCustom() []byte {
 	return nil
 }
 
-// GetMerged pages through the copies in a merged message. They have no id, and their seq is their position, from 1.
+// GetMerged pages through the copies in a merged message. They have no id, and their seq is their position, from 1. A
+// copy has the content, custom data, sender, time, "forwarded" and "editor" of its original, but no conversation,
+// mentions, reply or reactions.
 type GetMerged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`       // the conversation's id
@@ -13418,10 +13495,12 @@ func (x *Custom) GetData() string {
 
 // Reply refers to the message that another one answers.
 type Reply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`       // the message's id
-	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`    // the message's sequence number
-	Quote         string                 `protobuf:"bytes,3,opt,name=quote,proto3" json:"quote,omitempty"` // the quoted part of its text; emptied when that message is recalled, expires or is erased
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`    // the message's id
+	Seq   uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"` // the message's sequence number
+	// The quoted part of its text; emptied when that message is recalled, expires or is erased. An edit leaves it
+	// unchanged, unless that replaces the words of another editor.
+	Quote         string `protobuf:"bytes,3,opt,name=quote,proto3" json:"quote,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13600,7 +13679,8 @@ func (x *GetMessages) GetIds() []string {
 	return nil
 }
 
-// React adds the user's reaction to a message, or takes it back. A message has up to 50 different ones.
+// React adds the user's reaction to a message, or takes it back. A message has up to 50 different ones. Emoji that
+// differ only in variation selectors are one reaction, spelled as it was first sent.
 type React struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -14007,7 +14087,7 @@ func (x *SetExtensions) GetClear() bool {
 	return false
 }
 
-// Extension is a key-value pair that is attached to a message, or a change of one.
+// Extension is a key-value pair that is attached to a message, or a change of one. Hooks and word lists do not see it.
 type Extension struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`                // its name, at most 100 bytes
@@ -14504,7 +14584,8 @@ func (x *ListReaders) GetLimit() uint32 {
 	return 0
 }
 
-// PinMessage pins a message for all members. A conversation has up to 50.
+// PinMessage pins a message for all members. A conversation has up to 50. When all are in use, a new pin replaces the
+// oldest one that the caller cannot see. The caller can also unpin messages from before they joined.
 type PinMessage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -14671,7 +14752,8 @@ func (x *ListPinned) GetConversation() string {
 	return ""
 }
 
-// ThreadSummary describes the replies to a root, without those that have targets.
+// ThreadSummary describes the replies to a root, without those that have targets. In a direct chat it also leaves out
+// replies that a block has dropped, so their sender can infer the block.
 type ThreadSummary struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Replies       uint64                 `protobuf:"varint,1,opt,name=replies,proto3" json:"replies,omitempty"`                         // the number of replies, without recalled and deleted ones
@@ -15259,7 +15341,8 @@ func (x *MentionPage) GetNext() string {
 	return ""
 }
 
-// FollowThread gives the user an unread count and push notifications for a thread's replies from now on.
+// FollowThread gives the user an unread count and push notifications for a thread's replies from now on. Both users of
+// a direct chat follow its threads until they unfollow. Rooms store no members, so their threads have no followers.
 type FollowThread struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -15452,6 +15535,10 @@ func (x *ListThreadFollowers) GetLimit() uint32 {
 
 // CreateTopic adds a topic to a community: a conversation with the community's members, ranks and bans. Other
 // requests take the returned id as their conversation. A community has up to 200 topics.
+//
+// Changing members, ranks, nicknames or bans in a topic fails with "invalid". Its members do not see each other's
+// cursors, and their unread counts start when they join the community. Hooks see its creation as that of a conversation
+// with the attribute "community" and no id yet.
 type CreateTopic struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                                                       // the community's id
@@ -15713,15 +15800,17 @@ func (x *TopicPage) GetSkipped() []*Skipped {
 
 // Topic is a topic as one member sees it.
 type Topic struct {
-	state            protoimpl.MessageState `protogen:"open.v1"`
-	Conversation     *Conversation          `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                  // the topic's id, name and policy
-	Last             *Message               `protobuf:"bytes,2,opt,name=last,proto3" json:"last,omitempty"`                                                  // its last message
-	Unread           uint64                 `protobuf:"varint,3,opt,name=unread,proto3" json:"unread,omitempty"`                                             // the user's unread count
-	Mentioned        bool                   `protobuf:"varint,4,opt,name=mentioned,proto3" json:"mentioned,omitempty"`                                       // an unread message mentions the user
-	ReadSeq          uint64                 `protobuf:"varint,5,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                            // the sequence number of the last message that the user has read
-	Notify           Notify                 `protobuf:"varint,6,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                      // the notification setting in effect, which may be the community's
-	UnreadThreads    uint32                 `protobuf:"varint,7,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, up to 100
-	MentionedThreads uint32                 `protobuf:"varint,8,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation *Conversation          `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`       // the topic's id, name and policy
+	Last         *Message               `protobuf:"bytes,2,opt,name=last,proto3" json:"last,omitempty"`                       // its last message
+	Unread       uint64                 `protobuf:"varint,3,opt,name=unread,proto3" json:"unread,omitempty"`                  // the user's unread count
+	Mentioned    bool                   `protobuf:"varint,4,opt,name=mentioned,proto3" json:"mentioned,omitempty"`            // an unread message mentions the user
+	ReadSeq      uint64                 `protobuf:"varint,5,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"` // the sequence number of the last message that the user has read
+	// The notification setting in effect, which may be the community's. The topic's own overrides the community's, unless
+	// that is NOTIFY_NOTHING. When that ends, the topic's messages from that time count as unread.
+	Notify           Notify `protobuf:"varint,6,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`
+	UnreadThreads    uint32 `protobuf:"varint,7,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, up to 100
+	MentionedThreads uint32 `protobuf:"varint,8,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -15866,6 +15955,10 @@ func (x *TopicChanged) GetChange() TopicChange {
 }
 
 // AppendMessage continues a message that was sent with streaming, up to 64 KiB. Its sender and the app may.
+//
+// Hooks see each append as "message.edit" with the whole text so far. They can refuse it or change the new part;
+// changing earlier text refuses it. Word lists find words across appends, and their replacements do not change "at". An
+// append that a room's budget refuses with "limit" can be sent again.
 type AppendMessage struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
 	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -15997,7 +16090,9 @@ func (x *Appended) GetOffset() uint64 {
 	return 0
 }
 
-// StopMessage ends a stream with the text that it has. It does nothing to one that has ended.
+// StopMessage ends a stream with the text that it has. It does nothing to one that has ended. Its sender may, as may
+// members who can speak, the user whom it replies to, and whoever may recall others' messages. Other viewers of a room
+// may not.
 type StopMessage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -16105,10 +16200,12 @@ func (x *GetStream) GetId() string {
 
 // StreamState says how much of a streamed message is written.
 type StreamState struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Length        *uint32                `protobuf:"varint,1,opt,name=length,proto3,oneof" json:"length,omitempty"` // the bytes written so far, which is the "at" of the next append; always set
-	Message       *Message               `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`      // the message with its text so far
-	Withheld      string                 `protobuf:"bytes,3,opt,name=withheld,proto3" json:"withheld,omitempty"`    // the end of the text, which word lists cannot judge until more follows
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Length  *uint32                `protobuf:"varint,1,opt,name=length,proto3,oneof" json:"length,omitempty"` // the bytes written so far, which is the "at" of the next append; always set
+	Message *Message               `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`      // the message with its text so far
+	// The end of the text, which word lists cannot judge until more follows. Readers and hooks do not see it yet, and a
+	// stop or a timeout discards it.
+	Withheld      string `protobuf:"bytes,3,opt,name=withheld,proto3" json:"withheld,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -16242,7 +16339,9 @@ func (x *Piece) GetText() string {
 	return ""
 }
 
-// Poll is a question on which members vote. It cannot be edited.
+// Poll is a question on which members vote. It cannot be edited. Its body is the question with a numbered line for each
+// option. Search, push notifications and forwards have only that text. A hook or word list may change its words, but
+// the poll is refused if the numbered lines are gone.
 type Poll struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Question      string                 `protobuf:"bytes,1,opt,name=question,proto3" json:"question,omitempty"`                              // the question, at most 1 KiB
@@ -16459,6 +16558,10 @@ func (x *PollChanged) GetOptions() []uint32 {
 }
 
 // Vote casts or replaces the user's vote in a poll. It fails with "conflict" if the poll is closed.
+//
+// Whoever can read the poll may vote, unless muted or blocked. A vote stays when the user leaves, and is deleted when
+// the poll is recalled or the user is erased. An erased user's anonymous vote stays in the counts, because the
+// difference would reveal it.
 type Vote struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -16653,11 +16756,17 @@ func (x *ListVoters) GetLimit() uint32 {
 // "send_millis". A sender has up to 100 in a conversation. Messages with the same client_id that are due within a day
 // of each other are sent once.
 type ScheduleMessage struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                   // the conversation's id
-	Message       *SendMessage           `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`                             // the message, neither transient nor streaming; it need not name the conversation
-	SendMillis    int64                  `protobuf:"varint,3,opt,name=send_millis,json=sendMillis,proto3" json:"send_millis,omitempty"`    // when to send it, at most 366 days ahead; a time within the last day means now
-	ScheduledId   uint64                 `protobuf:"varint,4,opt,name=scheduled_id,json=scheduledId,proto3" json:"scheduled_id,omitempty"` // changes this scheduled message, and retries it if it has failed. An absent message or time stays
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	// The message, neither transient nor streaming; it need not name the conversation. It gets the sender's name and
+	// avatar when it is due. A reply then loses its quote if the original was edited or recalled, and becomes an ordinary
+	// message if that is gone. It is dropped if the sender has sent its client_id within the last day.
+	Message *SendMessage `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`
+	// When to send it, at most 366 days ahead; a time within the last day means now. An earlier one is refused, since it
+	// is probably in seconds. It is never sent early by the leader's clock, and a failover can add the election and 5 s.
+	// Slow mode or a room's budget postpones it, and the sender's later ones stay behind it.
+	SendMillis    int64  `protobuf:"varint,3,opt,name=send_millis,json=sendMillis,proto3" json:"send_millis,omitempty"`
+	ScheduledId   uint64 `protobuf:"varint,4,opt,name=scheduled_id,json=scheduledId,proto3" json:"scheduled_id,omitempty"` // changes this scheduled message, and retries it if it has failed. An absent message or time stays
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -16720,7 +16829,8 @@ func (x *ScheduleMessage) GetScheduledId() uint64 {
 	return 0
 }
 
-// Scheduled is a message that waits to be sent, or that could not be sent.
+// Scheduled is a message that waits to be sent, or that could not be sent. It stays, with its files, if the sender
+// leaves. Destroying the conversation or erasing the sender deletes it.
 type Scheduled struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	ScheduledId   uint64                 `protobuf:"varint,1,opt,name=scheduled_id,json=scheduledId,proto3" json:"scheduled_id,omitempty"` // identifies it for a change or a cancellation
@@ -17003,6 +17113,9 @@ func (x *ScheduleChanged) GetFailed() bool {
 
 // SetDisappearing sets the lifetime of all later messages, up to 366 days; 0 turns it off. Both users of a direct chat
 // may, and elsewhere whoever may change the name.
+//
+// In a community it also replaces the setting of each topic. When a thread's root disappears, its replies stay until
+// their own time, and no more can be added. A chat keeps its position in the list.
 type SetDisappearing struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -17103,32 +17216,34 @@ func (x *DisappearingSet) GetSeconds() uint32 {
 // Chat is a conversation as one member sees it. Pinned chats come first, then the later active_millis, then the
 // higher id.
 type Chat struct {
-	state            protoimpl.MessageState `protogen:"open.v1"`
-	Conversation     string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                                   // the conversation's id
-	Kind             Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                             // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
-	Preset           Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                       // the conversation's preset; PRESET_PAIR for a direct chat
-	Title            string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                                                 // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
-	Avatar           string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                                               // the conversation's property "avatar", or the other user's avatar in a direct chat
-	Peer             string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`                                                   // the other user of a direct chat
-	MemberCount      uint32                 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"`                 // the number of members
-	Last             *Message               `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`                                                   // the last message, for a preview
-	Unread           uint64                 `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`                                              // the user's unread count
-	Mentions         []*Mention             `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"`                                          // the first 20 unread mentions of the user
-	ReadSeq          uint64                 `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                            // the sequence number of the last message that the user has read
-	LastOffset       uint64                 `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`                   // the log offset up to which this is current
-	ActiveMillis     int64                  `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"`             // the time of the last message or draft; hiding and clearing do not change it
-	Notify           Notify                 `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                      // the user's notification setting
-	Pinned           bool                   `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`                                             // the user has pinned it to the top
-	Marks            uint64                 `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"`                                               // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
-	Draft            string                 `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`                                                // the user's unsent text
-	DraftMillis      int64                  `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`                // when the draft was saved
-	Folders          []string               `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                            // the user's folders that contain it
-	Deleted          bool                   `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                                           // the user has deleted it, or it is a direct chat without messages; only with with_deleted
-	PeerVersion      uint32                 `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`                // identifies the title and avatar of a direct chat, for resuming a watch
-	UnreadThreads    uint32                 `protobuf:"varint,22,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, here and in its topics; up to 100
-	MentionedThreads uint32                 `protobuf:"varint,23,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
-	UnreadTopics     uint32                 `protobuf:"varint,24,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`             // how many of its topics have unread messages, not counting replies
-	MentionedTopics  uint32                 `protobuf:"varint,25,opt,name=mentioned_topics,json=mentionedTopics,proto3" json:"mentioned_topics,omitempty"`    // how many of those have an unread message that mentions the user
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                   // the conversation's id
+	Kind         Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`             // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
+	Preset       Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`       // the conversation's preset; PRESET_PAIR for a direct chat
+	Title        string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                                 // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
+	Avatar       string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                               // the conversation's property "avatar", or the other user's avatar in a direct chat
+	Peer         string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`                                   // the other user of a direct chat
+	MemberCount  uint32                 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"` // the number of members
+	// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat up only if it is among
+	// the newest 256. That matters only if nearly all messages are "unlisted" or targeted at others.
+	Last             *Message   `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`
+	Unread           uint64     `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`                                              // the user's unread count
+	Mentions         []*Mention `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"`                                          // the first 20 unread mentions of the user
+	ReadSeq          uint64     `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                            // the sequence number of the last message that the user has read
+	LastOffset       uint64     `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`                   // the log offset up to which this is current
+	ActiveMillis     int64      `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"`             // the time of the last message or draft; hiding and clearing do not change it
+	Notify           Notify     `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                      // the user's notification setting
+	Pinned           bool       `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`                                             // the user has pinned it to the top
+	Marks            uint64     `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"`                                               // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
+	Draft            string     `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`                                                // the user's unsent text
+	DraftMillis      int64      `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`                // when the draft was saved
+	Folders          []string   `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                            // the user's folders that contain it
+	Deleted          bool       `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                                           // the user has deleted it, or it is a direct chat without messages; only with with_deleted
+	PeerVersion      uint32     `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`                // identifies the title and avatar of a direct chat, for resuming a watch
+	UnreadThreads    uint32     `protobuf:"varint,22,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, here and in its topics; up to 100
+	MentionedThreads uint32     `protobuf:"varint,23,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
+	UnreadTopics     uint32     `protobuf:"varint,24,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`             // how many of its topics have unread messages, not counting replies
+	MentionedTopics  uint32     `protobuf:"varint,25,opt,name=mentioned_topics,json=mentionedTopics,proto3" json:"mentioned_topics,omitempty"`    // how many of those have an unread message that mentions the user
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -17623,12 +17738,18 @@ func (x *ChatPage) GetTotals() *Totals {
 }
 
 // WatchChats sends the session each change of the user's chats. It begins with a reset, unless it resumes.
+//
+// After a burst of five, events are throttled to five a second. In a large group, the member count and the last
+// message's reactions follow within 10 ms per member, and at most about a minute. Above 32 members, the counts of
+// threads and topics take that long plus a second, except for a reply outside a topic that names the user. A community
+// whose chat the user has deleted has no counts until it returns.
 type WatchChats struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Limit uint32                 `protobuf:"varint,1,opt,name=limit,proto3" json:"limit,omitempty"` // of the page in a reset
 	Stop  bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
-	// The cursor of the last ChatsChanged that the client has applied. The first event then has only the chats that
-	// have changed since. It is a reset if the cursor is no longer valid, or if too many have changed.
+	// The cursor of the last ChatsChanged that the client has applied. The first event then has only the chats that have
+	// changed since. It is a reset after more than 100 changed chats, a renamed or deleted folder or a restore, and after
+	// any change in a list of over 20,000 chats.
 	Resume        string            `protobuf:"bytes,3,opt,name=resume,proto3" json:"resume,omitempty"`
 	Peers         map[string]uint32 `protobuf:"bytes,4,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // with resume: the peer and peer_version of each direct chat that the client holds, up to 1,000
 	unknownFields protoimpl.UnknownFields
@@ -17695,6 +17816,11 @@ func (x *WatchChats) GetPeers() map[string]uint32 {
 
 // WatchMessages sends the session the new messages of all the user's chats, including the user's own. It replaces the
 // session's previous stream. The first event is sent even if it has no messages.
+//
+// It includes thread replies, muted chats and newly joined ones, and each message as it is on delivery: one that was
+// recalled by then is empty. It leaves out edits, recalls, appends, transient and imported messages, topics and rooms.
+// A user who leaves a chat loses what was not yet delivered of it, and after a rejoin gets the messages since that
+// join. A new stream may begin with messages that were still on their way.
 type WatchMessages struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Resume        string                 `protobuf:"bytes,1,opt,name=resume,proto3" json:"resume,omitempty"` // the cursor of the last NewMessages that the client has processed; empty: begin now
@@ -17757,11 +17883,13 @@ func (x *WatchMessages) GetStream() uint32 {
 
 // NewMessages continues a user's message stream. Each conversation's messages arrive in order, and once.
 type NewMessages struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Messages      []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"` // each names its conversation
-	Cursor        string                 `protobuf:"bytes,2,opt,name=cursor,proto3" json:"cursor,omitempty"`     // the position after these messages, valid on any node and device of the user
-	Gap           bool                   `protobuf:"varint,3,opt,name=gap,proto3" json:"gap,omitempty"`          // the resumed cursor has expired: messages were skipped, and the stream begins now
-	Stream        uint32                 `protobuf:"varint,4,opt,name=stream,proto3" json:"stream,omitempty"`    // from the request
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Messages []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"` // each names its conversation
+	// The position after these messages, valid on any node and device of the user. It has up to 16 KiB, and lasts until a
+	// restore or for 100,000 changes of the user's chats. A busy chat counts about once in 2 s.
+	Cursor        string `protobuf:"bytes,2,opt,name=cursor,proto3" json:"cursor,omitempty"`
+	Gap           bool   `protobuf:"varint,3,opt,name=gap,proto3" json:"gap,omitempty"`       // the resumed cursor has expired: messages were skipped, and the stream begins now
+	Stream        uint32 `protobuf:"varint,4,opt,name=stream,proto3" json:"stream,omitempty"` // from the request
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -18040,7 +18168,8 @@ func (x *SetNotify) GetNotify() Notify {
 	return Notify_NOTIFY_UNSPECIFIED
 }
 
-// HideMessages deletes up to 100 messages for the user alone, while they stay a member.
+// HideMessages deletes up to 100 messages for the user alone, while they stay a member. A member can hide 1,000 in a
+// conversation. Subscriptions still get changes to them.
 type HideMessages struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -18237,7 +18366,8 @@ func (x *Cleared) GetUptoSeq() uint64 {
 }
 
 // MarkAllRead moves the user's read cursors to their ends. "chats", "threads" and "topics" say which; none of them
-// means "chats". All three together also mark every mention as read.
+// means "chats". All three together also mark every mention as read. It withdraws the push notifications of uncounted
+// messages only in the first 100 chats.
 type MarkAllRead struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Scope         Scope                  `protobuf:"varint,1,opt,name=scope,proto3,enum=quorate.v1.Scope" json:"scope,omitempty"` // only direct chats, or only groups
@@ -18745,7 +18875,8 @@ func (x *Profile) GetUpdatedMillis() int64 {
 	return 0
 }
 
-// Presence says whether a user is online.
+// Presence says whether a user is online. They count as offline 3 s after their last session ends, and a very short
+// session may not be recorded.
 type Presence struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Online        Online                 `protobuf:"varint,1,opt,name=online,proto3,enum=quorate.v1.Online" json:"online,omitempty"`    // the connection state
@@ -19544,7 +19675,9 @@ func (x *RemoveFriends) GetOneWay() bool {
 }
 
 // BlockUsers blocks users. That ends friendships, hides the caller's presence from them, and stops their friend
-// requests and direct messages. It has no effect in groups.
+// requests, calls and direct messages. It hides no messages in groups. By default their new direct messages appear to
+// be sent, but their changes to older ones are refused. The caller's read cursor stops before the dropped messages
+// until they read a later one.
 type BlockUsers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Users         []string               `protobuf:"bytes,1,rep,name=users,proto3" json:"users,omitempty"`      // the ids of 1 to 100 users
@@ -19737,10 +19870,14 @@ func (x *ListContacts) GetLimit() uint32 {
 
 // SearchMessages finds messages that the caller may read now, newest first. It needs a query, senders or types.
 // A page of any search may be short or empty although more follows: only an empty "next" is the end.
+//
+// Cursors do not expire, and work on every node. Custom elements and bodies whose content type is not text are not
+// searched. Rooms have no members, so name a room to search it.
 type SearchMessages struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Up to 10 words or "quoted phrases", in at most 256 bytes. Each matches anywhere in a text, a caption or a file
-	// name, whatever its case or width.
+	// name, whatever its case or width. Typographic and CJK quotation marks also make a phrase, as do single quotes
+	// around whole words.
 	Query        string        `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`
 	Conversation string        `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"`                       // the conversation to search, which the app must give; empty: all of which the user is a member
 	MatchAny     bool          `protobuf:"varint,3,opt,name=match_any,json=matchAny,proto3" json:"match_any,omitempty"`              // one of the words is enough; otherwise all must occur
@@ -20516,7 +20653,8 @@ func (x *Report) GetReason() string {
 	return ""
 }
 
-// Call is an invitation to a call. Audio and video do not pass through the cluster.
+// Call is an invitation to a call. Audio and video do not pass through the cluster. All members can read its data,
+// which word lists filter. Erasing a user cancels the invitations from and to them, and removes their data.
 type Call struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Id             string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                                // the call's id, a UUID
@@ -20686,18 +20824,24 @@ func (x *Invitee) GetData() string {
 	return ""
 }
 
-// StartCall invites members of a direct chat or a group to a call.
+// StartCall invites members of a direct chat or a group to a call. It counts as a message for rate limits, quotas and
+// slow mode. Hooks see a message of the type application/vnd.quorate.call, with the data as its body and the invitees
+// as its targets. They can refuse it or remove targets, but cannot replace the body, and do not see answers.
 type StartCall struct {
-	state          protoimpl.MessageState `protogen:"open.v1"`
-	Conversation   string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                            // the conversation's id
-	Users          []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`                                          // the members to invite, at most 50; empty: all other members
-	Data           string                 `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`                                            // your own data, at most 1 KiB
-	Video          bool                   `protobuf:"varint,4,opt,name=video,proto3" json:"video,omitempty"`                                         // it is a video call
-	TimeoutSeconds uint32                 `protobuf:"varint,5,opt,name=timeout_seconds,json=timeoutSeconds,proto3" json:"timeout_seconds,omitempty"` // how long it rings, at most a day; 0: 60
-	OnlineOnly     bool                   `protobuf:"varint,6,opt,name=online_only,json=onlineOnly,proto3" json:"online_only,omitempty"`             // it is not pushed, not listed, and leaves no message
-	PushOptions    *PushOptions           `protobuf:"bytes,7,opt,name=push_options,json=pushOptions,proto3" json:"push_options,omitempty"`           // changes or disables its push notification, which never changes the badge
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	// The members to invite, at most 50; empty: all other members. One who has blocked the caller by default only seems
+	// to ring. They see neither the call nor its record, only others' answers in the log, and are left out of its events.
+	Users          []string `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`
+	Data           string   `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`                                            // your own data, at most 1 KiB
+	Video          bool     `protobuf:"varint,4,opt,name=video,proto3" json:"video,omitempty"`                                         // it is a video call
+	TimeoutSeconds uint32   `protobuf:"varint,5,opt,name=timeout_seconds,json=timeoutSeconds,proto3" json:"timeout_seconds,omitempty"` // how long it rings, at most a day; 0: 60
+	OnlineOnly     bool     `protobuf:"varint,6,opt,name=online_only,json=onlineOnly,proto3" json:"online_only,omitempty"`             // it is not pushed, not listed, and leaves no message
+	// Changes or disables its push notification, which never changes the badge. By default it has the caller's name and
+	// "Incoming call", and needs no "push.notice". The hook _receiversOffline is not called.
+	PushOptions   *PushOptions `protobuf:"bytes,7,opt,name=push_options,json=pushOptions,proto3" json:"push_options,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StartCall) Reset() {
@@ -20832,7 +20976,8 @@ func (x *CallStarted) GetDeadlineMillis() int64 {
 	return 0
 }
 
-// AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the call no longer rings for the user.
+// AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the call no longer rings for
+// the user. A muted member can answer, but without data, and their media token cannot publish.
 type AcceptCall struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`   // the conversation's id
@@ -20954,7 +21099,9 @@ func (x *RejectCall) GetData() string {
 	return ""
 }
 
-// CancelCall withdraws the invitations that are not answered yet. The caller and the app may.
+// CancelCall withdraws the invitations that are not answered yet. The caller and the app may. A call is also cancelled,
+// without a record, when its caller leaves, is removed or is banned. If the caller is muted, it rings on but leaves no
+// record.
 type CancelCall struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`   // the conversation's id
@@ -21015,7 +21162,9 @@ func (x *CancelCall) GetData() string {
 	return ""
 }
 
-// GetCall returns a call, until a day after it has stopped ringing.
+// GetCall returns a call, until a day after it has stopped ringing. It is deleted earlier by a shorter retention, or
+// when its record is recalled or disappears. Deleting the conversation stops the ringing, and this request then fails
+// with "gone".
 type GetCall struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`   // the conversation's id
@@ -21396,7 +21545,9 @@ func (x *CallChanged) GetCallId() string {
 	return ""
 }
 
-// ListDevices lists the devices on which a user is signed in, newest login first.
+// ListDevices lists the devices on which a user is signed in, newest login first. Up to 64 are recorded, signed in or
+// not. A signed-in device that is dropped for a newer one stays signed in. Signed-out ones are dropped once there are
+// about 32. From then on, no unlisted device is notified with a push token from before that sign-out.
 type ListDevices struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"` // the user's id, which the app must give; a user lists only their own devices
@@ -21589,6 +21740,9 @@ func (x *Device) GetCurrent() bool {
 
 // SignOut ends the login of a device: its sessions close, its tokens no longer sign in, and it gets no
 // push notifications. A session that signs its own device out may be closed before it gets the response.
+//
+// The device's access token is refused under any other device name too. The request also succeeds for a name that is
+// not listed. A node that is cut off from the user's shard closes the session when it reaches the shard again.
 type SignOut struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`      // the user's id, which the app must give; a user signs out only their own devices

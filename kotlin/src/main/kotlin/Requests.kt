@@ -72,7 +72,11 @@ public object Requests {
 
     /**
      * AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who
-     * cannot be added are listed in "skipped".
+     * cannot be added are listed in "skipped". With the app setting "conversation.adders" at
+     * "unblocked", a user who has blocked the caller is skipped with "forbidden", here and in a
+     * creation, which reveals the block. Adding only that user fails, and so does creating a unique
+     * conversation with them, even one that exists. Others can still add them, and they can join by
+     * themselves.
      */
     public val addMembers: ConversationRequest<quorate.v1.AddMembers.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.ADD_MEMBERS, Order.CONVERSATION, quorate.v1.AddMembers.newBuilder()) {
@@ -97,7 +101,8 @@ public object Requests {
         }
 
     /**
-     * SetRole changes a member's rank. Making a member the owner demotes the former owner.
+     * SetRole changes a member's rank. Making a member the owner demotes the former owner. It also
+     * lifts the new owner's mute, unless only the app may mute.
      */
     public val setRole: ConversationRequest<quorate.v1.SetRole.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.SET_ROLE, Order.CONVERSATION, quorate.v1.SetRole.newBuilder()) {
@@ -125,7 +130,9 @@ public object Requests {
 
     /**
      * RecallMessage removes a message's content for everyone. Its sender may within the policy's
-     * recall_seconds, and whoever has the permission "recall" at any time.
+     * recall_seconds, and whoever has the permission "recall" at any time. The latter can also
+     * recall messages from before they joined. For a streamed message, the sender's time begins at
+     * its end.
      */
     public val recallMessage: ConversationRequest<quorate.v1.RecallMessage.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.RECALL_MESSAGE, Order.CONVERSATION, quorate.v1.RecallMessage.newBuilder()) {
@@ -213,8 +220,9 @@ public object Requests {
         }
 
     /**
-     * Mute stops users from sending, editing, reacting and pinning in a conversation. The mute
-     * continues if they leave and return.
+     * Mute stops users from sending, editing, reacting, voting, pinning and changing names in a
+     * conversation. The mute continues if they leave and return. A mute in a community applies in
+     * all its topics.
      */
     public val mute: ConversationRequest<quorate.v1.Mute.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.MUTE, Order.CONVERSATION, quorate.v1.Mute.newBuilder()) {
@@ -273,7 +281,9 @@ public object Requests {
         }
 
     /**
-     * RequestJoin joins an open conversation, or files a request if it needs approval.
+     * RequestJoin joins an open conversation, or files a request if it needs approval. A
+     * conversation holds up to 1,000 pending requests. At most 200 approvers are notified in their
+     * own logs; the others can list its requests by its id.
      */
     public val requestJoin: ConversationRequest<quorate.v1.RequestJoin.Builder, quorate.v1.Asked>
         get() = ConversationRequest(OpCase.REQUEST_JOIN, Order.CONVERSATION, quorate.v1.RequestJoin.newBuilder()) {
@@ -350,7 +360,8 @@ public object Requests {
 
     /**
      * React adds the user's reaction to a message, or takes it back. A message has up to 50
-     * different ones.
+     * different ones. Emoji that differ only in variation selectors are one reaction, spelled as it
+     * was first sent.
      */
     public val react: ConversationRequest<quorate.v1.React.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.REACT, Order.CONVERSATION, quorate.v1.React.newBuilder()) {
@@ -409,7 +420,9 @@ public object Requests {
         }
 
     /**
-     * PinMessage pins a message for all members. A conversation has up to 50.
+     * PinMessage pins a message for all members. A conversation has up to 50. When all are in use,
+     * a new pin replaces the oldest one that the caller cannot see. The caller can also unpin
+     * messages from before they joined.
      */
     public val pinMessage: ConversationRequest<quorate.v1.PinMessage.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.PIN_MESSAGE, Order.CONVERSATION, quorate.v1.PinMessage.newBuilder()) {
@@ -426,7 +439,9 @@ public object Requests {
 
     /**
      * Vote casts or replaces the user's vote in a poll. It fails with "conflict" if the poll is
-     * closed.
+     * closed. Whoever can read the poll may vote, unless muted or blocked. A vote stays when the
+     * user leaves, and is deleted when the poll is recalled or the user is erased. An erased user's
+     * anonymous vote stays in the counts, because the difference would reveal it.
      */
     public val vote: ConversationRequest<quorate.v1.Vote.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.VOTE, Order.CONVERSATION, quorate.v1.Vote.newBuilder()) {
@@ -479,7 +494,9 @@ public object Requests {
 
     /**
      * SetDisappearing sets the lifetime of all later messages, up to 366 days; 0 turns it off. Both
-     * users of a direct chat may, and elsewhere whoever may change the name.
+     * users of a direct chat may, and elsewhere whoever may change the name. In a community it also
+     * replaces the setting of each topic. When a thread's root disappears, its replies stay until
+     * their own time, and no more can be added. A chat keeps its position in the list.
      */
     public val setDisappearing: ConversationRequest<quorate.v1.SetDisappearing.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.SET_DISAPPEARING, Order.CONVERSATION, quorate.v1.SetDisappearing.newBuilder()) {
@@ -496,7 +513,11 @@ public object Requests {
 
     /**
      * WatchChats sends the session each change of the user's chats. It begins with a reset, unless
-     * it resumes.
+     * it resumes. After a burst of five, events are throttled to five a second. In a large group,
+     * the member count and the last message's reactions follow within 10 ms per member, and at most
+     * about a minute. Above 32 members, the counts of threads and topics take that long plus a
+     * second, except for a reply outside a topic that names the user. A community whose chat the
+     * user has deleted has no counts until it returns.
      */
     public val watchChats: RequestType<quorate.v1.WatchChats.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.WATCH_CHATS, Order.CHATS, quorate.v1.WatchChats.newBuilder()) {
@@ -506,7 +527,11 @@ public object Requests {
     /**
      * WatchMessages sends the session the new messages of all the user's chats, including the
      * user's own. It replaces the session's previous stream. The first event is sent even if it has
-     * no messages.
+     * no messages. It includes thread replies, muted chats and newly joined ones, and each message
+     * as it is on delivery: one that was recalled by then is empty. It leaves out edits, recalls,
+     * appends, transient and imported messages, topics and rooms. A user who leaves a chat loses
+     * what was not yet delivered of it, and after a rejoin gets the messages since that join. A new
+     * stream may begin with messages that were still on their way.
      */
     internal val watchMessages: RequestType<quorate.v1.WatchMessages.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.WATCH_MESSAGES, Order.FREE, quorate.v1.WatchMessages.newBuilder()) {
@@ -530,7 +555,8 @@ public object Requests {
         }
 
     /**
-     * HideMessages deletes up to 100 messages for the user alone, while they stay a member.
+     * HideMessages deletes up to 100 messages for the user alone, while they stay a member. A
+     * member can hide 1,000 in a conversation. Subscriptions still get changes to them.
      */
     public val hideMessages: ConversationRequest<quorate.v1.HideMessages.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.HIDE_MESSAGES, Order.CONVERSATION, quorate.v1.HideMessages.newBuilder()) {
@@ -547,7 +573,8 @@ public object Requests {
 
     /**
      * MarkAllRead moves the user's read cursors to their ends. "chats", "threads" and "topics" say
-     * which; none of them means "chats". All three together also mark every mention as read.
+     * which; none of them means "chats". All three together also mark every mention as read. It
+     * withdraws the push notifications of uncounted messages only in the first 100 chats.
      */
     public val markAllRead: RequestType<quorate.v1.MarkAllRead.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.MARK_ALL_READ, Order.USER, quorate.v1.MarkAllRead.newBuilder()) {
@@ -643,7 +670,10 @@ public object Requests {
 
     /**
      * BlockUsers blocks users. That ends friendships, hides the caller's presence from them, and
-     * stops their friend requests and direct messages. It has no effect in groups.
+     * stops their friend requests, calls and direct messages. It hides no messages in groups. By
+     * default their new direct messages appear to be sent, but their changes to older ones are
+     * refused. The caller's read cursor stops before the dropped messages until they read a later
+     * one.
      */
     public val blockUsers: RequestType<quorate.v1.BlockUsers.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.BLOCK_USERS, Order.USER, quorate.v1.BlockUsers.newBuilder()) {
@@ -686,7 +716,10 @@ public object Requests {
         }
 
     /**
-     * StartCall invites members of a direct chat or a group to a call.
+     * StartCall invites members of a direct chat or a group to a call. It counts as a message for
+     * rate limits, quotas and slow mode. Hooks see a message of the type
+     * application/vnd.quorate.call, with the data as its body and the invitees as its targets. They
+     * can refuse it or remove targets, but cannot replace the body, and do not see answers.
      */
     public val startCall: ConversationRequest<quorate.v1.StartCall.Builder, quorate.v1.CallStarted>
         get() = ConversationRequest(OpCase.START_CALL, Order.CONVERSATION, quorate.v1.StartCall.newBuilder()) {
@@ -695,7 +728,8 @@ public object Requests {
 
     /**
      * AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the
-     * call no longer rings for the user.
+     * call no longer rings for the user. A muted member can answer, but without data, and their
+     * media token cannot publish.
      */
     public val acceptCall: ConversationRequest<quorate.v1.AcceptCall.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.ACCEPT_CALL, Order.CONVERSATION, quorate.v1.AcceptCall.newBuilder()) {
@@ -711,7 +745,9 @@ public object Requests {
         }
 
     /**
-     * CancelCall withdraws the invitations that are not answered yet. The caller and the app may.
+     * CancelCall withdraws the invitations that are not answered yet. The caller and the app may. A
+     * call is also cancelled, without a record, when its caller leaves, is removed or is banned. If
+     * the caller is muted, it rings on but leaves no record.
      */
     public val cancelCall: ConversationRequest<quorate.v1.CancelCall.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.CANCEL_CALL, Order.CONVERSATION, quorate.v1.CancelCall.newBuilder()) {
@@ -719,7 +755,9 @@ public object Requests {
         }
 
     /**
-     * GetCall returns a call, until a day after it has stopped ringing.
+     * GetCall returns a call, until a day after it has stopped ringing. It is deleted earlier by a
+     * shorter retention, or when its record is recalled or disappears. Deleting the conversation
+     * stops the ringing, and this request then fails with "gone".
      */
     public val getCall: ConversationRequest<quorate.v1.GetCall.Builder, quorate.v1.Call>
         get() = ConversationRequest(OpCase.GET_CALL, Order.FREE, quorate.v1.GetCall.newBuilder()) {
@@ -755,7 +793,8 @@ public object Requests {
 
     /**
      * FollowThread gives the user an unread count and push notifications for a thread's replies
-     * from now on.
+     * from now on. Both users of a direct chat follow its threads until they unfollow. Rooms store
+     * no members, so their threads have no followers.
      */
     public val followThread: ConversationRequest<quorate.v1.FollowThread.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.FOLLOW_THREAD, Order.CONVERSATION, quorate.v1.FollowThread.newBuilder()) {
@@ -782,7 +821,10 @@ public object Requests {
     /**
      * CreateTopic adds a topic to a community: a conversation with the community's members, ranks
      * and bans. Other requests take the returned id as their conversation. A community has up to
-     * 200 topics.
+     * 200 topics. Changing members, ranks, nicknames or bans in a topic fails with "invalid". Its
+     * members do not see each other's cursors, and their unread counts start when they join the
+     * community. Hooks see its creation as that of a conversation with the attribute "community"
+     * and no id yet.
      */
     public val createTopic: ConversationRequest<quorate.v1.CreateTopic.Builder, quorate.v1.Conversation>
         get() = ConversationRequest(OpCase.CREATE_TOPIC, Order.CONVERSATION, quorate.v1.CreateTopic.newBuilder()) {
@@ -883,7 +925,9 @@ public object Requests {
 
     /**
      * PrepareForward copies messages that the caller can read, with their files, for one message of
-     * a conversation. Send the result within a day. Repeating the request is harmless.
+     * a conversation. Send the result within a day. Repeating the request is harmless. While it
+     * runs, it counts as one of the user's 4 uploads. If an author is erased meanwhile, it can
+     * still store what it has read; erasing them again removes that.
      */
     public val prepareForward: ConversationRequest<quorate.v1.PrepareForward.Builder, quorate.v1.PreparedForward>
         get() = ConversationRequest(OpCase.PREPARE_FORWARD, Order.FREE, quorate.v1.PrepareForward.newBuilder()) {
@@ -892,7 +936,8 @@ public object Requests {
 
     /**
      * GetMerged pages through the copies in a merged message. They have no id, and their seq is
-     * their position, from 1.
+     * their position, from 1. A copy has the content, custom data, sender, time, "forwarded" and
+     * "editor" of its original, but no conversation, mentions, reply or reactions.
      */
     public val getMerged: ConversationRequest<quorate.v1.GetMerged.Builder, quorate.v1.MessagePage>
         get() = ConversationRequest(OpCase.GET_MERGED, Order.FREE, quorate.v1.GetMerged.newBuilder()) {
@@ -902,7 +947,9 @@ public object Requests {
     /**
      * SearchMessages finds messages that the caller may read now, newest first. It needs a query,
      * senders or types. A page of any search may be short or empty although more follows: only an
-     * empty "next" is the end.
+     * empty "next" is the end. Cursors do not expire, and work on every node. Custom elements and
+     * bodies whose content type is not text are not searched. Rooms have no members, so name a room
+     * to search it.
      */
     public val searchMessages: RequestType<quorate.v1.SearchMessages.Builder, quorate.v1.FoundMessages>
         get() = RequestType(OpCase.SEARCH_MESSAGES, Order.FREE, quorate.v1.SearchMessages.newBuilder()) {
@@ -936,7 +983,10 @@ public object Requests {
         }
 
     /**
-     * ListDevices lists the devices on which a user is signed in, newest login first.
+     * ListDevices lists the devices on which a user is signed in, newest login first. Up to 64 are
+     * recorded, signed in or not. A signed-in device that is dropped for a newer one stays signed
+     * in. Signed-out ones are dropped once there are about 32. From then on, no unlisted device is
+     * notified with a push token from before that sign-out.
      */
     public val listDevices: RequestType<quorate.v1.ListDevices.Builder, quorate.v1.DeviceList>
         get() = RequestType(OpCase.LIST_DEVICES, Order.FREE, quorate.v1.ListDevices.newBuilder()) {
@@ -946,7 +996,9 @@ public object Requests {
     /**
      * SignOut ends the login of a device: its sessions close, its tokens no longer sign in, and it
      * gets no push notifications. A session that signs its own device out may be closed before it
-     * gets the response.
+     * gets the response. The device's access token is refused under any other device name too. The
+     * request also succeeds for a name that is not listed. A node that is cut off from the user's
+     * shard closes the session when it reaches the shard again.
      */
     public val signOut: RequestType<quorate.v1.SignOut.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.SIGN_OUT, Order.USER, quorate.v1.SignOut.newBuilder()) {
@@ -972,7 +1024,8 @@ public object Requests {
 
     /**
      * BeginUpload starts or resumes the upload of a file for one message. PUT the content to the
-     * returned URL, and then call FinishUpload. Repeating it with the same key is harmless.
+     * returned URL, and then call FinishUpload. Repeating it with the same key is harmless. The
+     * caller must be allowed to send, and word lists apply to the name.
      */
     public val beginUpload: ConversationRequest<quorate.v1.BeginUpload.Builder, quorate.v1.Upload>
         get() = ConversationRequest(OpCase.BEGIN_UPLOAD, Order.FREE, quorate.v1.BeginUpload.newBuilder()) {
@@ -981,7 +1034,10 @@ public object Requests {
 
     /**
      * FinishUpload measures a complete file and makes its thumbnails. It returns the element to
-     * send.
+     * send. Types that phones and browsers cannot show, such as CAD drawings and playlists, give a
+     * "file". JPEG, PNG, GIF, WebP, HEIC and AVIF images get their upright width and height, even
+     * without a thumbnail. A recording's duration is right to about 0.1 s, or absent: the node
+     * gives up after reading 64 MiB, or after 3 s.
      */
     public val finishUpload: ConversationRequest<quorate.v1.FinishUpload.Builder, quorate.v1.Element>
         get() = ConversationRequest(OpCase.FINISH_UPLOAD, Order.FREE, quorate.v1.FinishUpload.newBuilder()) {
@@ -998,7 +1054,10 @@ public object Requests {
 
     /**
      * AppendMessage continues a message that was sent with streaming, up to 64 KiB. Its sender and
-     * the app may.
+     * the app may. Hooks see each append as "message.edit" with the whole text so far. They can
+     * refuse it or change the new part; changing earlier text refuses it. Word lists find words
+     * across appends, and their replacements do not change "at". An append that a room's budget
+     * refuses with "limit" can be sent again.
      */
     public val appendMessage: ConversationRequest<quorate.v1.AppendMessage.Builder, quorate.v1.Appended>
         get() = ConversationRequest(OpCase.APPEND_MESSAGE, Order.CONVERSATION, quorate.v1.AppendMessage.newBuilder()) {
@@ -1007,6 +1066,8 @@ public object Requests {
 
     /**
      * StopMessage ends a stream with the text that it has. It does nothing to one that has ended.
+     * Its sender may, as may members who can speak, the user whom it replies to, and whoever may
+     * recall others' messages. Other viewers of a room may not.
      */
     public val stopMessage: ConversationRequest<quorate.v1.StopMessage.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.STOP_MESSAGE, Order.CONVERSATION, quorate.v1.StopMessage.newBuilder()) {

@@ -305,7 +305,7 @@ export type Hello = Message$1<"quorate.v1.Hello"> & {
   device: string;
 
   /**
-   * 16 random bytes, chosen when the client starts and kept while it retries: the space of its tokens
+   * 16 random bytes, chosen when the client starts and kept across reconnects. They scope its command numbers.
    *
    * @generated from field: bytes instance = 5;
    */
@@ -319,14 +319,16 @@ export type Hello = Message$1<"quorate.v1.Hello"> & {
   agent: string;
 
   /**
-   * one session a user and tag: a login with it closes the others
+   * Signing in with a tag closes the user's other session with that tag: with "conflict", or with "unavailable" if that
+   * session has the same instance and device.
    *
    * @generated from field: string tag = 7;
    */
   tag: string;
 
   /**
-   * with tag: do not take the tag from another device, be refused with "conflict"
+   * With a tag: fail with "conflict" instead of taking it from another device. Without a device, the client's own lost
+   * session counts as another device.
    *
    * @generated from field: bool reconnect = 8;
    */
@@ -369,8 +371,8 @@ export const HelloSchema: GenMessage<Hello> = /*@__PURE__*/
   messageDesc(file_quorate, 7);
 
 /**
- * Will is a message that the cluster sends when a user's last session is lost
- * without a close.
+ * Will is a message that the cluster sends when a user's last session is lost without a close. It reaches a direct chat
+ * only if the two users are friends.
  *
  * @generated from message quorate.v1.Will
  */
@@ -424,14 +426,16 @@ export type Welcome = Message$1<"quorate.v1.Welcome"> & {
   user: string;
 
   /**
-   * signs in again, on any node, until it expires
+   * Signs in again on any node, until 24 hours after the original access token was issued; renewing does not extend
+   * that. It expires earlier if the app revokes the key that signed the access token, or a master key with which nodes
+   * have signed session tokens since.
    *
    * @generated from field: string session_token = 4;
    */
   sessionToken: string;
 
   /**
-   * where else to connect to
+   * The nodes to fail over to. With three or more zones, those that would fail together with this node are left out.
    *
    * @generated from field: repeated quorate.v1.NodeInfo nodes = 5;
    */
@@ -1670,7 +1674,8 @@ export type CreateConversation = Message$1<"quorate.v1.CreateConversation"> & {
   members: string[];
 
   /**
-   * return the conversation of exactly these members if there is one, and create it otherwise
+   * Return the conversation of exactly these members if there is one, and create it otherwise. Nobody can join it on
+   * their own. Its members can add others, which makes it the unique conversation of the new set.
    *
    * @generated from field: bool unique = 4;
    */
@@ -2066,7 +2071,7 @@ export type UpdateConversation = Message$1<"quorate.v1.UpdateConversation"> & {
   unset: string[];
 
   /**
-   * whether only owners and managers may speak
+   * Whether only owners and managers may speak. In a community, it does not affect the topics.
    *
    * @generated from field: optional bool muted = 5;
    */
@@ -2104,6 +2109,10 @@ export const DestroyConversationSchema: GenMessage<DestroyConversation> = /*@__P
 /**
  * AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are
  * listed in "skipped".
+ *
+ * With the app setting "conversation.adders" at "unblocked", a user who has blocked the caller is skipped with
+ * "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and so does creating a
+ * unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.
  *
  * @generated from message quorate.v1.AddMembers
  */
@@ -2306,7 +2315,8 @@ export const MemberSchema: GenMessage<Member> = /*@__PURE__*/
   messageDesc(file_quorate, 27);
 
 /**
- * SetRole changes a member's rank. Making a member the owner demotes the former owner.
+ * SetRole changes a member's rank. Making a member the owner demotes the former owner. It also lifts the new owner's
+ * mute, unless only the app may mute.
  *
  * @generated from message quorate.v1.SetRole
  */
@@ -2341,8 +2351,8 @@ export const SetRoleSchema: GenMessage<SetRole> = /*@__PURE__*/
   messageDesc(file_quorate, 28);
 
 /**
- * Mute stops users from sending, editing, reacting and pinning in a conversation. The mute continues if they leave and
- * return.
+ * Mute stops users from sending, editing, reacting, voting, pinning and changing names in a conversation. The mute
+ * continues if they leave and return. A mute in a community applies in all its topics.
  *
  * @generated from message quorate.v1.Mute
  */
@@ -2517,7 +2527,8 @@ export type SetDevice = Message$1<"quorate.v1.SetDevice"> & {
   timeZone: string;
 
   /**
-   * for apns: the PushKit token, which gets incoming calls and nothing else
+   * For apns: the PushKit token, which gets incoming calls and nothing else. It uses the same credentials, and its
+   * pushes expire after 5 s. If Apple refuses it, the device gets an ordinary notification.
    *
    * @generated from field: string voip_token = 75;
    */
@@ -2574,7 +2585,8 @@ export type SendMessage = Message$1<"quorate.v1.SendMessage"> & {
   body: Uint8Array;
 
   /**
-   * your own type for the body, at most 128 bytes; empty: UTF-8 text
+   * Your own type for the body, at most 128 bytes; empty: UTF-8 text. Types that begin with application/vnd.quorate.
+   * are refused, because hooks recognise calls by them.
    *
    * @generated from field: string content_type = 3;
    */
@@ -2631,7 +2643,7 @@ export type SendMessage = Message$1<"quorate.v1.SendMessage"> & {
   clientId: string;
 
   /**
-   * your own data, at most 2 KiB
+   * Your own data, at most 2 KiB. Hooks and word lists do not see it.
    *
    * @generated from field: bytes custom = 11;
    */
@@ -2645,14 +2657,17 @@ export type SendMessage = Message$1<"quorate.v1.SendMessage"> & {
   replyTo: string;
 
   /**
-   * with reply_to: a part of its text, at most 512 bytes
+   * With reply_to: a part of its text, at most 512 bytes. All readers of the reply see it, so only its sender can quote
+   * a targeted message.
    *
    * @generated from field: string quote = 13;
    */
   quote: string;
 
   /**
-   * it is a reply in the thread of the message with this id
+   * It is a reply in the thread of the message with this id. That root can be neither a reply nor a targeted message. A
+   * reply moves its chat up unless it is "unlisted", and marks the thread as read for its sender unless it was
+   * scheduled.
    *
    * @generated from field: string thread = 65;
    */
@@ -2708,7 +2723,8 @@ export type SendMessage = Message$1<"quorate.v1.SendMessage"> & {
   poll?: Poll | undefined;
 
   /**
-   * It is deleted this long after it is sent, or earlier if the conversation says so; at most 366 days.
+   * It is deleted this long after it is sent, or earlier if the conversation says so; at most 366 days. If it
+   * disappears before its "message.sent" event is delivered, that event is dropped.
    *
    * @generated from field: uint32 disappear_seconds = 89;
    */
@@ -2729,7 +2745,8 @@ export type SendMessage = Message$1<"quorate.v1.SendMessage"> & {
   pushOptions?: PushOptions | undefined;
 
   /**
-   * the text, which may be empty, is continued with AppendMessage
+   * The text, which may be empty, is continued with AppendMessage. Give a body or one text element; either is stored as
+   * a plain body. Only this request is checked against the storage quota.
    *
    * @generated from field: bool streaming = 60;
    */
@@ -2747,11 +2764,14 @@ export const SendMessageSchema: GenMessage<SendMessage> = /*@__PURE__*/
  * PushOptions are changes to the push notification of one message. Title, description and data apply on top of the
  * app's template, and cannot be combined with "push". Together they have at most 2 KiB.
  *
+ * An edit of the message removes all three. Title and description are ignored if a word list matches one of them, or if
+ * a hook or word list has changed the message.
+ *
  * @generated from message quorate.v1.PushOptions
  */
 export type PushOptions = Message$1<"quorate.v1.PushOptions"> & {
   /**
-   * no notification; the message is stored and counted as usual
+   * No notification; the message is stored and counted as usual. The hook _receiversOffline is not called.
    *
    * @generated from field: bool disabled = 1;
    */
@@ -2765,7 +2785,7 @@ export type PushOptions = Message$1<"quorate.v1.PushOptions"> & {
   title: string;
 
   /**
-   * replaces the message's text
+   * Replaces the template's variable "text", also within "preview", or the whole alert if the template has neither.
    *
    * @generated from field: string description = 3;
    */
@@ -2779,7 +2799,7 @@ export type PushOptions = Message$1<"quorate.v1.PushOptions"> & {
   data: string;
 
   /**
-   * the notification leaves the badge as it is
+   * The notification leaves the badge as it is. The message still counts in later totals.
    *
    * @generated from field: bool keep_badge = 5;
    */
@@ -2914,7 +2934,8 @@ export const EditMessageSchema: GenMessage<EditMessage> = /*@__PURE__*/
 
 /**
  * RecallMessage removes a message's content for everyone. Its sender may within the policy's recall_seconds, and
- * whoever has the permission "recall" at any time.
+ * whoever has the permission "recall" at any time. The latter can also recall messages from before they joined. For a
+ * streamed message, the sender's time begins at its end.
  *
  * @generated from message quorate.v1.RecallMessage
  */
@@ -3305,7 +3326,9 @@ export type Message = Message$1<"quorate.v1.Message"> & {
   sender?: Sender | undefined;
 
   /**
-   * the message is the record of this call, without the data of the answers
+   * The message is the record of this call, without the data of the answers. Its text is `[call]`, or `[missed call]`
+   * if nobody accepted or rejected, and users cannot edit it. It lacks the call's data if someone who cannot read
+   * earlier messages joined during the call.
    *
    * @generated from field: quorate.v1.Call call = 75;
    */
@@ -4749,7 +4772,9 @@ export type ConfigureRoom = Message$1<"quorate.v1.ConfigureRoom"> & {
   conversation: string;
 
   /**
-   * the budget of all viewers together, at most 10,000; 0: no limit
+   * The budget of all viewers together, at most 10,000; 0: no limit. Transient messages have a second budget of this
+   * size. An append counts as a message, and a change of attributes as one of high priority. A dropped message still
+   * costs a write to the Raft log, and counts in the metric of slow mode.
    *
    * @generated from field: optional uint32 messages_per_second = 2;
    */
@@ -4799,7 +4824,8 @@ export const GetRoomSchema: GenMessage<GetRoom> = /*@__PURE__*/
   messageDesc(file_quorate, 74);
 
 /**
- * RoomState is the shared state of a room or a group.
+ * RoomState is the shared state of a room or a group. Topics and direct chats have none. Muted users cannot change it,
+ * and word lists do not filter it.
  *
  * @generated from message quorate.v1.RoomState
  */
@@ -4848,7 +4874,8 @@ export const RoomStateSchema: GenMessage<RoomState> = /*@__PURE__*/
   messageDesc(file_quorate, 75);
 
 /**
- * Attribute is a value of a room or a group, or a change of one. There are at most 16, of 16 KiB together.
+ * Attribute is a value of a room or a group, or a change of one. There are at most 16, of 16 KiB together. It stays
+ * when the user who wrote it last leaves, and is removed when they are erased.
  *
  * @generated from message quorate.v1.Attribute
  */
@@ -5225,6 +5252,12 @@ export const PermissionsSchema: GenMessage<Permissions> = /*@__PURE__*/
 /**
  * Policy says how a conversation behaves. In a request, what is left out stays as it is.
  *
+ * A conversation that LeanMessage created may follow one of two other sets of rules. Without roles, each member can
+ * add, remove and ban any other, and only the app mutes and assigns ranks. With roles, the owner and managers do all
+ * that to lower ranks, and once anyone has been given a rank, the owner can neither leave nor be removed. Under both,
+ * members can change the name and properties, only the app recalls others' messages, and a creator who returns becomes
+ * the owner again.
+ *
  * @generated from message quorate.v1.Policy
  */
 export type Policy = Message$1<"quorate.v1.Policy"> & {
@@ -5397,7 +5430,8 @@ export type Policy = Message$1<"quorate.v1.Policy"> & {
   ownerLeaves?: boolean | undefined;
 
   /**
-   * entries about joins, removals and bans reach only the users involved
+   * Entries about joins, removals and bans reach only the users involved. The app sees them too. The member list stays
+   * readable, and turning this off reveals earlier entries.
    *
    * @generated from field: optional bool hide_member_changes = 96;
    */
@@ -5525,7 +5559,8 @@ export const SetPolicySchema: GenMessage<SetPolicy> = /*@__PURE__*/
   messageDesc(file_quorate, 90);
 
 /**
- * RequestJoin joins an open conversation, or files a request if it needs approval.
+ * RequestJoin joins an open conversation, or files a request if it needs approval. A conversation holds up to 1,000
+ * pending requests. At most 200 approvers are notified in their own logs; the others can list its requests by its id.
  *
  * @generated from message quorate.v1.RequestJoin
  */
@@ -6071,8 +6106,9 @@ export const GetMembersSchema: GenMessage<GetMembers> = /*@__PURE__*/
   messageDesc(file_quorate, 104);
 
 /**
- * Element is one part of a message. With several texts, elements keep their order. Otherwise they are read in this order: the
- * first image, audio, video, file or location, the text, the others. SDKs of LeanMessage get that attachment and all texts.
+ * Element is one part of a message. With several texts, elements keep their order. Otherwise they are read in this
+ * order: the first image, audio, video, file or location, the text, the others. SDKs of LeanMessage get that attachment
+ * and all texts. Hooks and search see several texts as the lines of one.
  *
  * @generated from message quorate.v1.Element
  */
@@ -6155,7 +6191,8 @@ export const ElementSchema: GenMessage<Element> = /*@__PURE__*/
   messageDesc(file_quorate, 105);
 
 /**
- * Media is an attachment: an uploaded file, or a link to one that is stored elsewhere.
+ * Media is an attachment: an uploaded file, or a link to one that is stored elsewhere. The cluster corrects values that
+ * contradict an uploaded file, but does not add those that the sender left out.
  *
  * @generated from message quorate.v1.Media
  */
@@ -6210,7 +6247,8 @@ export type Media = Message$1<"quorate.v1.Media"> & {
   seconds: number;
 
   /**
-   * the id of an uploaded file; GetFileLinks returns its URLs
+   * The id of an uploaded file; GetFileLinks returns its URLs. Only its uploader can attach it, to one message:
+   * otherwise the send or edit fails with "not_found" or "conflict".
    *
    * @generated from field: string file_id = 8;
    */
@@ -6226,7 +6264,8 @@ export const MediaSchema: GenMessage<Media> = /*@__PURE__*/
 
 /**
  * BeginUpload starts or resumes the upload of a file for one message. PUT the content to the returned URL, and then
- * call FinishUpload. Repeating it with the same key is harmless.
+ * call FinishUpload. Repeating it with the same key is harmless. The caller must be allowed to send, and word lists
+ * apply to the name.
  *
  * @generated from message quorate.v1.BeginUpload
  */
@@ -6326,6 +6365,10 @@ export const UploadSchema: GenMessage<Upload> = /*@__PURE__*/
 /**
  * FinishUpload measures a complete file and makes its thumbnails. It returns the element to send.
  *
+ * Types that phones and browsers cannot show, such as CAD drawings and playlists, give a "file". JPEG, PNG, GIF, WebP,
+ * HEIC and AVIF images get their upright width and height, even without a thumbnail. A recording's duration is right to
+ * about 0.1 s, or absent: the node gives up after reading 64 MiB, or after 3 s.
+ *
  * @generated from message quorate.v1.FinishUpload
  */
 export type FinishUpload = Message$1<"quorate.v1.FinishUpload"> & {
@@ -6409,7 +6452,8 @@ export const FileLinksSchema: GenMessage<FileLinks> = /*@__PURE__*/
 
 /**
  * FileLink is the download links of one file. They work until they expire, or the user who requested them can no longer
- * read the message.
+ * read the message. Those requested with an operator key last at most 5 minutes. Documents are served as downloads, and
+ * files that a browser could run, such as HTML, as application/octet-stream.
  *
  * @generated from message quorate.v1.FileLink
  */
@@ -6466,6 +6510,12 @@ export const FileLinkSchema: GenMessage<FileLink> = /*@__PURE__*/
 
 /**
  * FileVariant is a file, or a smaller copy of an image.
+ *
+ * A copy is upright, shows the first frame of an animation, and keeps an RGB or gray ICC profile of up to 65,519 bytes.
+ * It is a JPEG if the original is lossy and opaque, and otherwise a PNG. It never has more pixels or bytes than the
+ * original: it becomes a JPEG of lower quality if it has no transparency, and is absent if that is not enough. Copies
+ * are made of up to 200 megapixels of an ordinary JPEG, about 5 of a lossless WebP, and about 15 to 40 of other images,
+ * including CMYK and RGB JPEGs.
  *
  * @generated from message quorate.v1.FileVariant
  */
@@ -6543,7 +6593,8 @@ export const MergedSchema: GenMessage<Merged> = /*@__PURE__*/
 
 /**
  * PrepareForward copies messages that the caller can read, with their files, for one message of a conversation. Send
- * the result within a day. Repeating the request is harmless.
+ * the result within a day. Repeating the request is harmless. While it runs, it counts as one of the user's 4 uploads.
+ * If an author is erased meanwhile, it can still store what it has read; erasing them again removes that.
  *
  * @generated from message quorate.v1.PrepareForward
  */
@@ -6662,7 +6713,9 @@ export const PreparedForwardSchema: GenMessage<PreparedForward> = /*@__PURE__*/
   messageDesc(file_quorate, 117);
 
 /**
- * GetMerged pages through the copies in a merged message. They have no id, and their seq is their position, from 1.
+ * GetMerged pages through the copies in a merged message. They have no id, and their seq is their position, from 1. A
+ * copy has the content, custom data, sender, time, "forwarded" and "editor" of its original, but no conversation,
+ * mentions, reply or reactions.
  *
  * @generated from message quorate.v1.GetMerged
  */
@@ -6780,7 +6833,8 @@ export type Reply = Message$1<"quorate.v1.Reply"> & {
   seq: bigint;
 
   /**
-   * the quoted part of its text; emptied when that message is recalled, expires or is erased
+   * The quoted part of its text; emptied when that message is recalled, expires or is erased. An edit leaves it
+   * unchanged, unless that replaces the words of another editor.
    *
    * @generated from field: string quote = 3;
    */
@@ -6866,7 +6920,8 @@ export const GetMessagesSchema: GenMessage<GetMessages> = /*@__PURE__*/
   messageDesc(file_quorate, 123);
 
 /**
- * React adds the user's reaction to a message, or takes it back. A message has up to 50 different ones.
+ * React adds the user's reaction to a message, or takes it back. A message has up to 50 different ones. Emoji that
+ * differ only in variation selectors are one reaction, spelled as it was first sent.
  *
  * @generated from message quorate.v1.React
  */
@@ -7112,7 +7167,7 @@ export const SetExtensionsSchema: GenMessage<SetExtensions> = /*@__PURE__*/
   messageDesc(file_quorate, 129);
 
 /**
- * Extension is a key-value pair that is attached to a message, or a change of one.
+ * Extension is a key-value pair that is attached to a message, or a change of one. Hooks and word lists do not see it.
  *
  * @generated from message quorate.v1.Extension
  */
@@ -7400,7 +7455,8 @@ export const ListReadersSchema: GenMessage<ListReaders> = /*@__PURE__*/
   messageDesc(file_quorate, 137);
 
 /**
- * PinMessage pins a message for all members. A conversation has up to 50.
+ * PinMessage pins a message for all members. A conversation has up to 50. When all are in use, a new pin replaces the
+ * oldest one that the caller cannot see. The caller can also unpin messages from before they joined.
  *
  * @generated from message quorate.v1.PinMessage
  */
@@ -7491,7 +7547,8 @@ export const ListPinnedSchema: GenMessage<ListPinned> = /*@__PURE__*/
   messageDesc(file_quorate, 140);
 
 /**
- * ThreadSummary describes the replies to a root, without those that have targets.
+ * ThreadSummary describes the replies to a root, without those that have targets. In a direct chat it also leaves out
+ * replies that a block has dropped, so their sender can infer the block.
  *
  * @generated from message quorate.v1.ThreadSummary
  */
@@ -7840,7 +7897,8 @@ export const MentionPageSchema: GenMessage<MentionPage> = /*@__PURE__*/
   messageDesc(file_quorate, 149);
 
 /**
- * FollowThread gives the user an unread count and push notifications for a thread's replies from now on.
+ * FollowThread gives the user an unread count and push notifications for a thread's replies from now on. Both users of
+ * a direct chat follow its threads until they unfollow. Rooms store no members, so their threads have no followers.
  *
  * @generated from message quorate.v1.FollowThread
  */
@@ -7954,6 +8012,10 @@ export const ListThreadFollowersSchema: GenMessage<ListThreadFollowers> = /*@__P
 /**
  * CreateTopic adds a topic to a community: a conversation with the community's members, ranks and bans. Other
  * requests take the returned id as their conversation. A community has up to 200 topics.
+ *
+ * Changing members, ranks, nicknames or bans in a topic fails with "invalid". Its members do not see each other's
+ * cursors, and their unread counts start when they join the community. Hooks see its creation as that of a conversation
+ * with the attribute "community" and no id yet.
  *
  * @generated from message quorate.v1.CreateTopic
  */
@@ -8148,7 +8210,8 @@ export type Topic = Message$1<"quorate.v1.Topic"> & {
   readSeq: bigint;
 
   /**
-   * the notification setting in effect, which may be the community's
+   * The notification setting in effect, which may be the community's. The topic's own overrides the community's, unless
+   * that is NOTIFY_NOTHING. When that ends, the topic's messages from that time count as unread.
    *
    * @generated from field: quorate.v1.Notify notify = 6;
    */
@@ -8206,6 +8269,10 @@ export const TopicChangedSchema: GenMessage<TopicChanged> = /*@__PURE__*/
 
 /**
  * AppendMessage continues a message that was sent with streaming, up to 64 KiB. Its sender and the app may.
+ *
+ * Hooks see each append as "message.edit" with the whole text so far. They can refuse it or change the new part;
+ * changing earlier text refuses it. Word lists find words across appends, and their replacements do not change "at". An
+ * append that a room's budget refuses with "limit" can be sent again.
  *
  * @generated from message quorate.v1.AppendMessage
  */
@@ -8283,7 +8350,9 @@ export const AppendedSchema: GenMessage<Appended> = /*@__PURE__*/
   messageDesc(file_quorate, 160);
 
 /**
- * StopMessage ends a stream with the text that it has. It does nothing to one that has ended.
+ * StopMessage ends a stream with the text that it has. It does nothing to one that has ended. Its sender may, as may
+ * members who can speak, the user whom it replies to, and whoever may recall others' messages. Other viewers of a room
+ * may not.
  *
  * @generated from message quorate.v1.StopMessage
  */
@@ -8359,7 +8428,8 @@ export type StreamState = Message$1<"quorate.v1.StreamState"> & {
   message?: Message | undefined;
 
   /**
-   * the end of the text, which word lists cannot judge until more follows
+   * The end of the text, which word lists cannot judge until more follows. Readers and hooks do not see it yet, and a
+   * stop or a timeout discards it.
    *
    * @generated from field: string withheld = 3;
    */
@@ -8416,7 +8486,9 @@ export const PieceSchema: GenMessage<Piece> = /*@__PURE__*/
   messageDesc(file_quorate, 164);
 
 /**
- * Poll is a question on which members vote. It cannot be edited.
+ * Poll is a question on which members vote. It cannot be edited. Its body is the question with a numbered line for each
+ * option. Search, push notifications and forwards have only that text. A hook or word list may change its words, but
+ * the poll is refused if the numbered lines are gone.
  *
  * @generated from message quorate.v1.Poll
  */
@@ -8552,6 +8624,10 @@ export const PollChangedSchema: GenMessage<PollChanged> = /*@__PURE__*/
 /**
  * Vote casts or replaces the user's vote in a poll. It fails with "conflict" if the poll is closed.
  *
+ * Whoever can read the poll may vote, unless muted or blocked. A vote stays when the user leaves, and is deleted when
+ * the poll is recalled or the user is erased. An erased user's anonymous vote stays in the counts, because the
+ * difference would reveal it.
+ *
  * @generated from message quorate.v1.Vote
  */
 export type Vote = Message$1<"quorate.v1.Vote"> & {
@@ -8677,14 +8753,18 @@ export type ScheduleMessage = Message$1<"quorate.v1.ScheduleMessage"> & {
   conversation: string;
 
   /**
-   * the message, neither transient nor streaming; it need not name the conversation
+   * The message, neither transient nor streaming; it need not name the conversation. It gets the sender's name and
+   * avatar when it is due. A reply then loses its quote if the original was edited or recalled, and becomes an ordinary
+   * message if that is gone. It is dropped if the sender has sent its client_id within the last day.
    *
    * @generated from field: quorate.v1.SendMessage message = 2;
    */
   message?: SendMessage | undefined;
 
   /**
-   * when to send it, at most 366 days ahead; a time within the last day means now
+   * When to send it, at most 366 days ahead; a time within the last day means now. An earlier one is refused, since it
+   * is probably in seconds. It is never sent early by the leader's clock, and a failover can add the election and 5 s.
+   * Slow mode or a room's budget postpones it, and the sender's later ones stay behind it.
    *
    * @generated from field: int64 send_millis = 3;
    */
@@ -8706,7 +8786,8 @@ export const ScheduleMessageSchema: GenMessage<ScheduleMessage> = /*@__PURE__*/
   messageDesc(file_quorate, 171);
 
 /**
- * Scheduled is a message that waits to be sent, or that could not be sent.
+ * Scheduled is a message that waits to be sent, or that could not be sent. It stays, with its files, if the sender
+ * leaves. Destroying the conversation or erasing the sender deletes it.
  *
  * @generated from message quorate.v1.Scheduled
  */
@@ -8863,6 +8944,9 @@ export const ScheduleChangedSchema: GenMessage<ScheduleChanged> = /*@__PURE__*/
  * SetDisappearing sets the lifetime of all later messages, up to 366 days; 0 turns it off. Both users of a direct chat
  * may, and elsewhere whoever may change the name.
  *
+ * In a community it also replaces the setting of each topic. When a thread's root disappears, its replies stay until
+ * their own time, and no more can be added. A chat keeps its position in the list.
+ *
  * @generated from message quorate.v1.SetDisappearing
  */
 export type SetDisappearing = Message$1<"quorate.v1.SetDisappearing"> & {
@@ -8966,7 +9050,8 @@ export type Chat = Message$1<"quorate.v1.Chat"> & {
   memberCount: number;
 
   /**
-   * the last message, for a preview
+   * The last message, for a preview. It is looked for among the newest 2,000, and moves the chat up only if it is among
+   * the newest 256. That matters only if nearly all messages are "unlisted" or targeted at others.
    *
    * @generated from field: quorate.v1.Message last = 8;
    */
@@ -9277,6 +9362,11 @@ export const ChatPageSchema: GenMessage<ChatPage> = /*@__PURE__*/
 /**
  * WatchChats sends the session each change of the user's chats. It begins with a reset, unless it resumes.
  *
+ * After a burst of five, events are throttled to five a second. In a large group, the member count and the last
+ * message's reactions follow within 10 ms per member, and at most about a minute. Above 32 members, the counts of
+ * threads and topics take that long plus a second, except for a reply outside a topic that names the user. A community
+ * whose chat the user has deleted has no counts until it returns.
+ *
  * @generated from message quorate.v1.WatchChats
  */
 export type WatchChats = Message$1<"quorate.v1.WatchChats"> & {
@@ -9293,8 +9383,9 @@ export type WatchChats = Message$1<"quorate.v1.WatchChats"> & {
   stop: boolean;
 
   /**
-   * The cursor of the last ChatsChanged that the client has applied. The first event then has only the chats that
-   * have changed since. It is a reset if the cursor is no longer valid, or if too many have changed.
+   * The cursor of the last ChatsChanged that the client has applied. The first event then has only the chats that have
+   * changed since. It is a reset after more than 100 changed chats, a renamed or deleted folder or a restore, and after
+   * any change in a list of over 20,000 chats.
    *
    * @generated from field: string resume = 3;
    */
@@ -9318,6 +9409,11 @@ export const WatchChatsSchema: GenMessage<WatchChats> = /*@__PURE__*/
 /**
  * WatchMessages sends the session the new messages of all the user's chats, including the user's own. It replaces the
  * session's previous stream. The first event is sent even if it has no messages.
+ *
+ * It includes thread replies, muted chats and newly joined ones, and each message as it is on delivery: one that was
+ * recalled by then is empty. It leaves out edits, recalls, appends, transient and imported messages, topics and rooms.
+ * A user who leaves a chat loses what was not yet delivered of it, and after a rejoin gets the messages since that
+ * join. A new stream may begin with messages that were still on their way.
  *
  * @generated from message quorate.v1.WatchMessages
  */
@@ -9363,7 +9459,8 @@ export type NewMessages = Message$1<"quorate.v1.NewMessages"> & {
   messages: Message[];
 
   /**
-   * the position after these messages, valid on any node and device of the user
+   * The position after these messages, valid on any node and device of the user. It has up to 16 KiB, and lasts until a
+   * restore or for 100,000 changes of the user's chats. A busy chat counts about once in 2 s.
    *
    * @generated from field: string cursor = 2;
    */
@@ -9522,7 +9619,8 @@ export const SetNotifySchema: GenMessage<SetNotify> = /*@__PURE__*/
   messageDesc(file_quorate, 189);
 
 /**
- * HideMessages deletes up to 100 messages for the user alone, while they stay a member.
+ * HideMessages deletes up to 100 messages for the user alone, while they stay a member. A member can hide 1,000 in a
+ * conversation. Subscriptions still get changes to them.
  *
  * @generated from message quorate.v1.HideMessages
  */
@@ -9621,7 +9719,8 @@ export const ClearedSchema: GenMessage<Cleared> = /*@__PURE__*/
 
 /**
  * MarkAllRead moves the user's read cursors to their ends. "chats", "threads" and "topics" say which; none of them
- * means "chats". All three together also mark every mention as read.
+ * means "chats". All three together also mark every mention as read. It withdraws the push notifications of uncounted
+ * messages only in the first 100 chats.
  *
  * @generated from message quorate.v1.MarkAllRead
  */
@@ -9938,7 +10037,8 @@ export const ProfileSchema: GenMessage<Profile> = /*@__PURE__*/
   messageDesc(file_quorate, 200);
 
 /**
- * Presence says whether a user is online.
+ * Presence says whether a user is online. They count as offline 3 s after their last session ends, and a very short
+ * session may not be recorded.
  *
  * @generated from message quorate.v1.Presence
  */
@@ -10411,7 +10511,9 @@ export const RemoveFriendsSchema: GenMessage<RemoveFriends> = /*@__PURE__*/
 
 /**
  * BlockUsers blocks users. That ends friendships, hides the caller's presence from them, and stops their friend
- * requests and direct messages. It has no effect in groups.
+ * requests, calls and direct messages. It hides no messages in groups. By default their new direct messages appear to
+ * be sent, but their changes to older ones are refused. The caller's read cursor stops before the dropped messages
+ * until they read a later one.
  *
  * @generated from message quorate.v1.BlockUsers
  */
@@ -10526,12 +10628,16 @@ export const ListContactsSchema: GenMessage<ListContacts> = /*@__PURE__*/
  * SearchMessages finds messages that the caller may read now, newest first. It needs a query, senders or types.
  * A page of any search may be short or empty although more follows: only an empty "next" is the end.
  *
+ * Cursors do not expire, and work on every node. Custom elements and bodies whose content type is not text are not
+ * searched. Rooms have no members, so name a room to search it.
+ *
  * @generated from message quorate.v1.SearchMessages
  */
 export type SearchMessages = Message$1<"quorate.v1.SearchMessages"> & {
   /**
    * Up to 10 words or "quoted phrases", in at most 256 bytes. Each matches anywhere in a text, a caption or a file
-   * name, whatever its case or width.
+   * name, whatever its case or width. Typographic and CJK quotation marks also make a phrase, as do single quotes
+   * around whole words.
    *
    * @generated from field: string query = 1;
    */
@@ -11003,7 +11109,8 @@ export const ReportSchema: GenMessage<Report> = /*@__PURE__*/
   messageDesc(file_quorate, 226);
 
 /**
- * Call is an invitation to a call. Audio and video do not pass through the cluster.
+ * Call is an invitation to a call. Audio and video do not pass through the cluster. All members can read its data,
+ * which word lists filter. Erasing a user cancels the invitations from and to them, and removes their data.
  *
  * @generated from message quorate.v1.Call
  */
@@ -11115,7 +11222,9 @@ export const InviteeSchema: GenMessage<Invitee> = /*@__PURE__*/
   messageDesc(file_quorate, 228);
 
 /**
- * StartCall invites members of a direct chat or a group to a call.
+ * StartCall invites members of a direct chat or a group to a call. It counts as a message for rate limits, quotas and
+ * slow mode. Hooks see a message of the type application/vnd.quorate.call, with the data as its body and the invitees
+ * as its targets. They can refuse it or remove targets, but cannot replace the body, and do not see answers.
  *
  * @generated from message quorate.v1.StartCall
  */
@@ -11128,7 +11237,8 @@ export type StartCall = Message$1<"quorate.v1.StartCall"> & {
   conversation: string;
 
   /**
-   * the members to invite, at most 50; empty: all other members
+   * The members to invite, at most 50; empty: all other members. One who has blocked the caller by default only seems
+   * to ring. They see neither the call nor its record, only others' answers in the log, and are left out of its events.
    *
    * @generated from field: repeated string users = 2;
    */
@@ -11163,7 +11273,8 @@ export type StartCall = Message$1<"quorate.v1.StartCall"> & {
   onlineOnly: boolean;
 
   /**
-   * changes or disables its push notification, which never changes the badge
+   * Changes or disables its push notification, which never changes the badge. By default it has the caller's name and
+   * "Incoming call", and needs no "push.notice". The hook _receiversOffline is not called.
    *
    * @generated from field: quorate.v1.PushOptions push_options = 7;
    */
@@ -11206,7 +11317,8 @@ export const CallStartedSchema: GenMessage<CallStarted> = /*@__PURE__*/
   messageDesc(file_quorate, 230);
 
 /**
- * AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the call no longer rings for the user.
+ * AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the call no longer rings for
+ * the user. A muted member can answer, but without data, and their media token cannot publish.
  *
  * @generated from message quorate.v1.AcceptCall
  */
@@ -11276,7 +11388,9 @@ export const RejectCallSchema: GenMessage<RejectCall> = /*@__PURE__*/
   messageDesc(file_quorate, 232);
 
 /**
- * CancelCall withdraws the invitations that are not answered yet. The caller and the app may.
+ * CancelCall withdraws the invitations that are not answered yet. The caller and the app may. A call is also cancelled,
+ * without a record, when its caller leaves, is removed or is banned. If the caller is muted, it rings on but leaves no
+ * record.
  *
  * @generated from message quorate.v1.CancelCall
  */
@@ -11311,7 +11425,9 @@ export const CancelCallSchema: GenMessage<CancelCall> = /*@__PURE__*/
   messageDesc(file_quorate, 233);
 
 /**
- * GetCall returns a call, until a day after it has stopped ringing.
+ * GetCall returns a call, until a day after it has stopped ringing. It is deleted earlier by a shorter retention, or
+ * when its record is recalled or disappears. Deleting the conversation stops the ringing, and this request then fails
+ * with "gone".
  *
  * @generated from message quorate.v1.GetCall
  */
@@ -11515,7 +11631,9 @@ export const CallChangedSchema: GenMessage<CallChanged> = /*@__PURE__*/
   messageDesc(file_quorate, 240);
 
 /**
- * ListDevices lists the devices on which a user is signed in, newest login first.
+ * ListDevices lists the devices on which a user is signed in, newest login first. Up to 64 are recorded, signed in or
+ * not. A signed-in device that is dropped for a newer one stays signed in. Signed-out ones are dropped once there are
+ * about 32. From then on, no unlisted device is notified with a push token from before that sign-out.
  *
  * @generated from message quorate.v1.ListDevices
  */
@@ -11629,6 +11747,9 @@ export const DeviceSchema: GenMessage<Device> = /*@__PURE__*/
 /**
  * SignOut ends the login of a device: its sessions close, its tokens no longer sign in, and it gets no
  * push notifications. A session that signs its own device out may be closed before it gets the response.
+ *
+ * The device's access token is refused under any other device name too. The request also succeeds for a name that is
+ * not listed. A node that is cut off from the user's shard closes the session when it reaches the shard again.
  *
  * @generated from message quorate.v1.SignOut
  */
@@ -11816,7 +11937,8 @@ export enum Join {
   APPROVAL = 3,
 
   /**
-   * only the app adds users; only in a policy
+   * Only the app adds users; only in a policy. Setting it also restricts "invite" to the app. To undo that, change
+   * "invite", or set JOIN_INVITED.
    *
    * @generated from enum value: JOIN_NOBODY = 4;
    */
@@ -11869,7 +11991,8 @@ export const RoleSchema: GenEnum<Role> = /*@__PURE__*/
   enumDesc(file_quorate, 2);
 
 /**
- * Priority says which messages a room drops first when it is over its budget.
+ * Priority says which messages a room drops first when it is over its budget. A message is dropped once the room is
+ * ahead of its budget by 2 s (high), 1 s (normal), 0.5 s (low) or 0.25 s (lowest).
  *
  * @generated from enum quorate.v1.Priority
  */
@@ -12126,7 +12249,8 @@ export const TopicChangeSchema: GenEnum<TopicChange> = /*@__PURE__*/
   enumDesc(file_quorate, 7);
 
 /**
- * StreamEnd says why a streamed message has ended.
+ * StreamEnd says why a streamed message has ended. The end is logged as an edit, and sets edited_millis. Until then,
+ * edits fail with "conflict".
  *
  * @generated from enum quorate.v1.StreamEnd
  */

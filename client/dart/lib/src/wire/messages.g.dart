@@ -75,7 +75,8 @@ extension type const Join(int number) implements Object {
   static const invited = Join(2);
   /// Strangers ask with request_join; only in a policy.
   static const approval = Join(3);
-  /// Only the app adds users; only in a policy.
+  /// Only the app adds users; only in a policy. Setting it also restricts "invite" to the app. To
+  /// undo that, change "invite", or set JOIN_INVITED.
   static const nobody = Join(4);
 
   /// The name in the schema without its prefix, or the number if this version does not know it.
@@ -109,7 +110,9 @@ extension type const Role(int number) implements Object {
   };
 }
 
-/// Priority says which messages a room drops first when it is over its budget.
+/// Priority says which messages a room drops first when it is over its budget. A message is dropped
+/// once the room is ahead of its budget by 2 s (high), 1 s (normal), 0.5 s (low) or 0.25 s
+/// (lowest).
 extension type const MessagePriority(int number) implements Object {
   /// The default.
   static const normal = MessagePriority(0);
@@ -234,7 +237,8 @@ extension type const TopicChange(int number) implements Object {
   };
 }
 
-/// StreamEnd says why a streamed message has ended.
+/// StreamEnd says why a streamed message has ended. The end is logged as an edit, and sets
+/// edited_millis. Until then, edits fail with "conflict".
 extension type const StreamEnd(int number) implements Object {
   /// It is open, or the message was not streamed.
   static const unspecified = StreamEnd(0);
@@ -994,17 +998,19 @@ final class Hello extends WireMessage {
   /// Names the device among the user's; empty: none.
   final String device;
 
-  /// 16 random bytes, chosen when the client starts and kept while it retries: the space of its
-  /// tokens.
+  /// 16 random bytes, chosen when the client starts and kept across reconnects. They scope its
+  /// command numbers.
   final List<int> instance;
 
   /// The client's name and version, for people.
   final String agent;
 
-  /// One session a user and tag: a login with it closes the others.
+  /// Signing in with a tag closes the user's other session with that tag: with "conflict", or with
+  /// "unavailable" if that session has the same instance and device.
   final String tag;
 
-  /// With tag: do not take the tag from another device, be refused with "conflict".
+  /// With a tag: fail with "conflict" instead of taking it from another device. Without a device,
+  /// the client's own lost session counts as another device.
   final bool reconnect;
 
   /// Sent by the cluster when the user's last session is lost.
@@ -1082,7 +1088,8 @@ final class Hello extends WireMessage {
   });
 }
 
-/// Will is a message that the cluster sends when a user's last session is lost without a close.
+/// Will is a message that the cluster sends when a user's last session is lost without a close. It
+/// reaches a direct chat only if the two users are friends.
 final class Will extends WireMessage {
   const Will({
     this.conversation = '',
@@ -1231,10 +1238,13 @@ final class Welcome extends WireMessage {
   /// Who the token says the client is.
   final String user;
 
-  /// Signs in again, on any node, until it expires.
+  /// Signs in again on any node, until 24 hours after the original access token was issued;
+  /// renewing does not extend that. It expires earlier if the app revokes the key that signed the
+  /// access token, or a master key with which nodes have signed session tokens since.
   final String sessionToken;
 
-  /// Where else to connect to.
+  /// The nodes to fail over to. With three or more zones, those that would fail together with this
+  /// node are left out.
   final List<NodeInfo> nodes;
 
   /// Requests without a response, at most.
@@ -2820,6 +2830,8 @@ final class CreateConversation extends Operation<ConversationInfo> {
   final List<String> members;
 
   /// Return the conversation of exactly these members if there is one, and create it otherwise.
+  /// Nobody can join it on their own. Its members can add others, which makes it the unique
+  /// conversation of the new set.
   final bool unique;
 
   /// An id of your choice, at most 64 bytes without a tilde. The server API and the client
@@ -3512,7 +3524,7 @@ final class UpdateConversation extends ConversationOperation<Done> {
   /// The names of properties to remove.
   final List<String> unset;
 
-  /// Whether only owners and managers may speak.
+  /// Whether only owners and managers may speak. In a community, it does not affect the topics.
   final bool? muted;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -3622,7 +3634,11 @@ final class DestroyConversation extends ConversationOperation<Done> {
 }
 
 /// AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who
-/// cannot be added are listed in "skipped".
+/// cannot be added are listed in "skipped". With the app setting "conversation.adders" at
+/// "unblocked", a user who has blocked the caller is skipped with "forbidden", here and in a
+/// creation, which reveals the block. Adding only that user fails, and so does creating a unique
+/// conversation with them, even one that exists. Others can still add them, and they can join by
+/// themselves.
 final class AddMembers extends ConversationOperation<Done> {
   const AddMembers({
     this.conversation = '',
@@ -4043,7 +4059,8 @@ final class Member extends WireMessage {
   });
 }
 
-/// SetRole changes a member's rank. Making a member the owner demotes the former owner.
+/// SetRole changes a member's rank. Making a member the owner demotes the former owner. It also
+/// lifts the new owner's mute, unless only the app may mute.
 final class SetRole extends ConversationOperation<Done> {
   const SetRole({
     this.conversation = '',
@@ -4123,8 +4140,9 @@ final class SetRole extends ConversationOperation<Done> {
   SetRole _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// Mute stops users from sending, editing, reacting and pinning in a conversation. The mute
-/// continues if they leave and return.
+/// Mute stops users from sending, editing, reacting, voting, pinning and changing names in a
+/// conversation. The mute continues if they leave and return. A mute in a community applies in all
+/// its topics.
 final class Mute extends ConversationOperation<Done> {
   const Mute({
     this.conversation = '',
@@ -4450,7 +4468,9 @@ final class SetDevice extends Operation<Done> {
   /// The time zone of the quiet hours, such as "Asia/Shanghai"; empty: UTC.
   final String timeZone;
 
-  /// For apns: the PushKit token, which gets incoming calls and nothing else.
+  /// For apns: the PushKit token, which gets incoming calls and nothing else. It uses the same
+  /// credentials, and its pushes expire after 5 s. If Apple refuses it, the device gets an ordinary
+  /// notification.
   final String voipToken;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -4697,7 +4717,8 @@ final class SendMessage extends ConversationOperation<Sent> {
   /// The raw content, at most 5 KiB.
   final List<int> body;
 
-  /// Your own type for the body, at most 128 bytes; empty: UTF-8 text.
+  /// Your own type for the body, at most 128 bytes; empty: UTF-8 text. Types that begin with
+  /// application/vnd.quorate. are refused, because hooks recognise calls by them.
   final String contentType;
 
   /// The ids of up to 100 mentioned users.
@@ -4724,16 +4745,19 @@ final class SendMessage extends ConversationOperation<Sent> {
   /// conversation are deduplicated, from any client.
   final String clientId;
 
-  /// Your own data, at most 2 KiB.
+  /// Your own data, at most 2 KiB. Hooks and word lists do not see it.
   final List<int> custom;
 
   /// The id of the message that it answers, which the sender must be able to read.
   final String replyTo;
 
-  /// With reply_to: a part of its text, at most 512 bytes.
+  /// With reply_to: a part of its text, at most 512 bytes. All readers of the reply see it, so only
+  /// its sender can quote a targeted message.
   final String quote;
 
-  /// It is a reply in the thread of the message with this id.
+  /// It is a reply in the thread of the message with this id. That root can be neither a reply nor
+  /// a targeted message. A reply moves its chat up unless it is "unlisted", and marks the thread as
+  /// read for its sender unless it was scheduled.
   final String thread;
 
   /// Request read receipts, see SendReceipts.
@@ -4758,7 +4782,7 @@ final class SendMessage extends ConversationOperation<Sent> {
   final Poll? poll;
 
   /// It is deleted this long after it is sent, or earlier if the conversation says so; at most 366
-  /// days.
+  /// days. If it disappears before its "message.sent" event is delivered, that event is dropped.
   final int disappearSeconds;
 
   /// The sender's platform, at most 64 bytes.
@@ -4767,7 +4791,9 @@ final class SendMessage extends ConversationOperation<Sent> {
   /// Changes or disables its push notification.
   final PushOptions? pushOptions;
 
-  /// The text, which may be empty, is continued with AppendMessage.
+  /// The text, which may be empty, is continued with AppendMessage. Give a body or one text
+  /// element; either is stored as a plain body. Only this request is checked against the storage
+  /// quota.
   final bool streaming;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -4899,7 +4925,8 @@ final class SendMessage extends ConversationOperation<Sent> {
 
 /// PushOptions are changes to the push notification of one message. Title, description and data
 /// apply on top of the app's template, and cannot be combined with "push". Together they have at
-/// most 2 KiB.
+/// most 2 KiB. An edit of the message removes all three. Title and description are ignored if a
+/// word list matches one of them, or if a hook or word list has changed the message.
 final class PushOptions extends WireMessage {
   const PushOptions({
     this.disabled = false,
@@ -4939,19 +4966,21 @@ final class PushOptions extends WireMessage {
     );
   }
 
-  /// No notification; the message is stored and counted as usual.
+  /// No notification; the message is stored and counted as usual. The hook _receiversOffline is not
+  /// called.
   final bool disabled;
 
   /// Replaces the title.
   final String title;
 
-  /// Replaces the message's text.
+  /// Replaces the template's variable "text", also within "preview", or the whole alert if the
+  /// template has neither.
   final String description;
 
   /// Reaches the app unchanged, under the key "data"; at most 1 KiB.
   final String data;
 
-  /// The notification leaves the badge as it is.
+  /// The notification leaves the badge as it is. The message still counts in later totals.
   final bool keepBadge;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -5216,7 +5245,8 @@ final class EditMessage extends ConversationOperation<Done> {
 }
 
 /// RecallMessage removes a message's content for everyone. Its sender may within the policy's
-/// recall_seconds, and whoever has the permission "recall" at any time.
+/// recall_seconds, and whoever has the permission "recall" at any time. The latter can also recall
+/// messages from before they joined. For a streamed message, the sender's time begins at its end.
 final class RecallMessage extends ConversationOperation<Done> {
   const RecallMessage({
     this.conversation = '',
@@ -5805,7 +5835,9 @@ final class Message extends WireMessage {
   /// The sender's name, avatar and rank when it was sent.
   final Sender? sender;
 
-  /// The message is the record of this call, without the data of the answers.
+  /// The message is the record of this call, without the data of the answers. Its text is `[call]`,
+  /// or `[missed call]` if nobody accepted or rejected, and users cannot edit it. It lacks the
+  /// call's data if someone who cannot read earlier messages joined during the call.
   final Call? call;
 
   /// Who has edited it last, if not its sender.
@@ -8490,7 +8522,10 @@ final class ConfigureRoom extends ConversationOperation<Done> {
   /// The conversation's id.
   final String conversation;
 
-  /// The budget of all viewers together, at most 10,000; 0: no limit.
+  /// The budget of all viewers together, at most 10,000; 0: no limit. Transient messages have a
+  /// second budget of this size. An append counts as a message, and a change of attributes as one
+  /// of high priority. A dropped message still costs a write to the Raft log, and counts in the
+  /// metric of slow mode.
   final int? messagesPerSecond;
 
   /// Who may write attributes and counters; initially those with the permission "change".
@@ -8604,7 +8639,8 @@ final class GetRoom extends ConversationOperation<RoomState> {
   GetRoom _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// RoomState is the shared state of a room or a group.
+/// RoomState is the shared state of a room or a group. Topics and direct chats have none. Muted
+/// users cannot change it, and word lists do not filter it.
 final class RoomState extends WireMessage {
   const RoomState({
     this.offset = 0,
@@ -8695,7 +8731,7 @@ final class RoomState extends WireMessage {
 }
 
 /// Attribute is a value of a room or a group, or a change of one. There are at most 16, of 16 KiB
-/// together.
+/// together. It stays when the user who wrote it last leaves, and is removed when they are erased.
 final class Attribute extends WireMessage {
   const Attribute({
     this.key = '',
@@ -9476,7 +9512,13 @@ final class Permissions extends WireMessage {
   });
 }
 
-/// Policy says how a conversation behaves. In a request, what is left out stays as it is.
+/// Policy says how a conversation behaves. In a request, what is left out stays as it is. A
+/// conversation that LeanMessage created may follow one of two other sets of rules. Without roles,
+/// each member can add, remove and ban any other, and only the app mutes and assigns ranks. With
+/// roles, the owner and managers do all that to lower ranks, and once anyone has been given a rank,
+/// the owner can neither leave nor be removed. Under both, members can change the name and
+/// properties, only the app recalls others' messages, and a creator who returns becomes the owner
+/// again.
 final class Policy extends WireMessage {
   const Policy({
     this.preset = const Preset(0),
@@ -9688,7 +9730,8 @@ final class Policy extends WireMessage {
   /// The owner may leave.
   final bool? ownerLeaves;
 
-  /// Entries about joins, removals and bans reach only the users involved.
+  /// Entries about joins, removals and bans reach only the users involved. The app sees them too.
+  /// The member list stays readable, and turning this off reveals earlier entries.
   final bool? hideMemberChanges;
 
   /// The maximum number of members.
@@ -10020,7 +10063,9 @@ final class SetPolicy extends ConversationOperation<Done> {
   SetPolicy _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// RequestJoin joins an open conversation, or files a request if it needs approval.
+/// RequestJoin joins an open conversation, or files a request if it needs approval. A conversation
+/// holds up to 1,000 pending requests. At most 200 approvers are notified in their own logs; the
+/// others can list its requests by its id.
 final class RequestJoin extends ConversationOperation<Asked> {
   const RequestJoin({
     this.conversation = '',
@@ -11156,7 +11201,8 @@ final class GetMembers extends ConversationOperation<MemberPage> {
 
 /// Element is one part of a message. With several texts, elements keep their order. Otherwise they
 /// are read in this order: the first image, audio, video, file or location, the text, the others.
-/// SDKs of LeanMessage get that attachment and all texts.
+/// SDKs of LeanMessage get that attachment and all texts. Hooks and search see several texts as the
+/// lines of one.
 final class MessageElement extends WireMessage {
   const MessageElement({
     this.text,
@@ -11251,7 +11297,9 @@ final class MessageElement extends WireMessage {
   });
 }
 
-/// Media is an attachment: an uploaded file, or a link to one that is stored elsewhere.
+/// Media is an attachment: an uploaded file, or a link to one that is stored elsewhere. The cluster
+/// corrects values that contradict an uploaded file, but does not add those that the sender left
+/// out.
 final class Media extends WireMessage {
   const Media({
     this.url = '',
@@ -11324,7 +11372,8 @@ final class Media extends WireMessage {
   /// The duration of audio or video.
   final double seconds;
 
-  /// The id of an uploaded file; GetFileLinks returns its URLs.
+  /// The id of an uploaded file; GetFileLinks returns its URLs. Only its uploader can attach it, to
+  /// one message: otherwise the send or edit fails with "not_found" or "conflict".
   final String fileId;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -11375,7 +11424,8 @@ final class Media extends WireMessage {
 }
 
 /// BeginUpload starts or resumes the upload of a file for one message. PUT the content to the
-/// returned URL, and then call FinishUpload. Repeating it with the same key is harmless.
+/// returned URL, and then call FinishUpload. Repeating it with the same key is harmless. The caller
+/// must be allowed to send, and word lists apply to the name.
 final class BeginUpload extends ConversationOperation<Upload> {
   const BeginUpload({
     this.conversation = '',
@@ -11568,6 +11618,10 @@ final class Upload extends WireMessage {
 }
 
 /// FinishUpload measures a complete file and makes its thumbnails. It returns the element to send.
+/// Types that phones and browsers cannot show, such as CAD drawings and playlists, give a "file".
+/// JPEG, PNG, GIF, WebP, HEIC and AVIF images get their upright width and height, even without a
+/// thumbnail. A recording's duration is right to about 0.1 s, or absent: the node gives up after
+/// reading 64 MiB, or after 3 s.
 final class FinishUpload extends ConversationOperation<MessageElement> {
   const FinishUpload({
     this.conversation = '',
@@ -11763,7 +11817,9 @@ final class FileLinks extends WireMessage {
 }
 
 /// FileLink is the download links of one file. They work until they expire, or the user who
-/// requested them can no longer read the message.
+/// requested them can no longer read the message. Those requested with an operator key last at most
+/// 5 minutes. Documents are served as downloads, and files that a browser could run, such as HTML,
+/// as application/octet-stream.
 final class FileLink extends WireMessage {
   const FileLink({
     this.fileId = '',
@@ -11864,7 +11920,12 @@ final class FileLink extends WireMessage {
   });
 }
 
-/// FileVariant is a file, or a smaller copy of an image.
+/// FileVariant is a file, or a smaller copy of an image. A copy is upright, shows the first frame
+/// of an animation, and keeps an RGB or gray ICC profile of up to 65,519 bytes. It is a JPEG if the
+/// original is lossy and opaque, and otherwise a PNG. It never has more pixels or bytes than the
+/// original: it becomes a JPEG of lower quality if it has no transparency, and is absent if that is
+/// not enough. Copies are made of up to 200 megapixels of an ordinary JPEG, about 5 of a lossless
+/// WebP, and about 15 to 40 of other images, including CMYK and RGB JPEGs.
 final class FileVariant extends WireMessage {
   const FileVariant({
     this.url = '',
@@ -12013,7 +12074,9 @@ final class Merged extends WireMessage {
 }
 
 /// PrepareForward copies messages that the caller can read, with their files, for one message of a
-/// conversation. Send the result within a day. Repeating the request is harmless.
+/// conversation. Send the result within a day. Repeating the request is harmless. While it runs, it
+/// counts as one of the user's 4 uploads. If an author is erased meanwhile, it can still store what
+/// it has read; erasing them again removes that.
 final class PrepareForward extends ConversationOperation<PreparedForward> {
   const PrepareForward({
     this.conversation = '',
@@ -12252,7 +12315,8 @@ final class PreparedForward extends WireMessage {
 }
 
 /// GetMerged pages through the copies in a merged message. They have no id, and their seq is their
-/// position, from 1.
+/// position, from 1. A copy has the content, custom data, sender, time, "forwarded" and "editor" of
+/// its original, but no conversation, mentions, reply or reactions.
 final class GetMerged extends ConversationOperation<MessagePage> {
   const GetMerged({
     this.conversation = '',
@@ -12495,7 +12559,8 @@ final class Reply extends WireMessage {
   /// The message's sequence number.
   final int seq;
 
-  /// The quoted part of its text; emptied when that message is recalled, expires or is erased.
+  /// The quoted part of its text; emptied when that message is recalled, expires or is erased. An
+  /// edit leaves it unchanged, unless that replaces the words of another editor.
   final String quote;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -12675,7 +12740,8 @@ final class GetMessages extends ConversationOperation<MessagePage> {
 }
 
 /// React adds the user's reaction to a message, or takes it back. A message has up to 50 different
-/// ones.
+/// ones. Emoji that differ only in variation selectors are one reaction, spelled as it was first
+/// sent.
 final class React extends ConversationOperation<Done> {
   const React({
     this.conversation = '',
@@ -13176,7 +13242,8 @@ final class SetExtensions extends ConversationOperation<Extensions> {
   SetExtensions _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// Extension is a key-value pair that is attached to a message, or a change of one.
+/// Extension is a key-value pair that is attached to a message, or a change of one. Hooks and word
+/// lists do not see it.
 final class Extension extends WireMessage {
   const Extension({
     this.key = '',
@@ -13780,7 +13847,9 @@ final class ListReaders extends ConversationOperation<UserPage> {
   ListReaders _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// PinMessage pins a message for all members. A conversation has up to 50.
+/// PinMessage pins a message for all members. A conversation has up to 50. When all are in use, a
+/// new pin replaces the oldest one that the caller cannot see. The caller can also unpin messages
+/// from before they joined.
 final class PinMessage extends ConversationOperation<Done> {
   const PinMessage({
     this.conversation = '',
@@ -13986,7 +14055,8 @@ final class ListPinned extends ConversationOperation<MessagePage> {
   ListPinned _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// ThreadSummary describes the replies to a root, without those that have targets.
+/// ThreadSummary describes the replies to a root, without those that have targets. In a direct chat
+/// it also leaves out replies that a block has dropped, so their sender can infer the block.
 final class ThreadSummary extends WireMessage {
   const ThreadSummary({
     this.replies = 0,
@@ -14677,7 +14747,8 @@ final class MentionPage extends WireMessage {
 }
 
 /// FollowThread gives the user an unread count and push notifications for a thread's replies from
-/// now on.
+/// now on. Both users of a direct chat follow its threads until they unfollow. Rooms store no
+/// members, so their threads have no followers.
 final class FollowThread extends ConversationOperation<Done> {
   const FollowThread({
     this.conversation = '',
@@ -14931,7 +15002,9 @@ final class ListThreadFollowers extends ConversationOperation<UserPage> {
 
 /// CreateTopic adds a topic to a community: a conversation with the community's members, ranks and
 /// bans. Other requests take the returned id as their conversation. A community has up to 200
-/// topics.
+/// topics. Changing members, ranks, nicknames or bans in a topic fails with "invalid". Its members
+/// do not see each other's cursors, and their unread counts start when they join the community.
+/// Hooks see its creation as that of a conversation with the attribute "community" and no id yet.
 final class CreateTopic extends ConversationOperation<ConversationInfo> {
   const CreateTopic({
     this.conversation = '',
@@ -15329,7 +15402,9 @@ final class Topic extends WireMessage {
   /// The sequence number of the last message that the user has read.
   final int readSeq;
 
-  /// The notification setting in effect, which may be the community's.
+  /// The notification setting in effect, which may be the community's. The topic's own overrides
+  /// the community's, unless that is NOTIFY_NOTHING. When that ends, the topic's messages from that
+  /// time count as unread.
   final Notify notify;
 
   /// How many followed threads have unread replies, up to 100.
@@ -15443,7 +15518,10 @@ final class TopicChanged extends WireMessage {
 }
 
 /// AppendMessage continues a message that was sent with streaming, up to 64 KiB. Its sender and the
-/// app may.
+/// app may. Hooks see each append as "message.edit" with the whole text so far. They can refuse it
+/// or change the new part; changing earlier text refuses it. Word lists find words across appends,
+/// and their replacements do not change "at". An append that a room's budget refuses with "limit"
+/// can be sent again.
 final class AppendMessage extends ConversationOperation<Appended> {
   const AppendMessage({
     this.conversation = '',
@@ -15604,7 +15682,9 @@ final class Appended extends WireMessage {
   });
 }
 
-/// StopMessage ends a stream with the text that it has. It does nothing to one that has ended.
+/// StopMessage ends a stream with the text that it has. It does nothing to one that has ended. Its
+/// sender may, as may members who can speak, the user whom it replies to, and whoever may recall
+/// others' messages. Other viewers of a room may not.
 final class StopMessage extends ConversationOperation<Done> {
   const StopMessage({
     this.conversation = '',
@@ -15780,7 +15860,8 @@ final class StreamState extends WireMessage {
   /// The message with its text so far.
   final Message? message;
 
-  /// The end of the text, which word lists cannot judge until more follows.
+  /// The end of the text, which word lists cannot judge until more follows. Readers and hooks do
+  /// not see it yet, and a stop or a timeout discards it.
   final String withheld;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -15898,7 +15979,9 @@ final class Piece extends WireMessage {
   });
 }
 
-/// Poll is a question on which members vote. It cannot be edited.
+/// Poll is a question on which members vote. It cannot be edited. Its body is the question with a
+/// numbered line for each option. Search, push notifications and forwards have only that text. A
+/// hook or word list may change its words, but the poll is refused if the numbered lines are gone.
 final class Poll extends WireMessage {
   const Poll({
     this.question = '',
@@ -16151,7 +16234,9 @@ final class PollChanged extends WireMessage {
 }
 
 /// Vote casts or replaces the user's vote in a poll. It fails with "conflict" if the poll is
-/// closed.
+/// closed. Whoever can read the poll may vote, unless muted or blocked. A vote stays when the user
+/// leaves, and is deleted when the poll is recalled or the user is erased. An erased user's
+/// anonymous vote stays in the counts, because the difference would reveal it.
 final class Vote extends ConversationOperation<Done> {
   const Vote({
     this.conversation = '',
@@ -16444,10 +16529,16 @@ final class ScheduleMessage extends ConversationOperation<Scheduled> {
   /// The conversation's id.
   final String conversation;
 
-  /// The message, neither transient nor streaming; it need not name the conversation.
+  /// The message, neither transient nor streaming; it need not name the conversation. It gets the
+  /// sender's name and avatar when it is due. A reply then loses its quote if the original was
+  /// edited or recalled, and becomes an ordinary message if that is gone. It is dropped if the
+  /// sender has sent its client_id within the last day.
   final SendMessage? message;
 
-  /// When to send it, at most 366 days ahead; a time within the last day means now.
+  /// When to send it, at most 366 days ahead; a time within the last day means now. An earlier one
+  /// is refused, since it is probably in seconds. It is never sent early by the leader's clock, and
+  /// a failover can add the election and 5 s. Slow mode or a room's budget postpones it, and the
+  /// sender's later ones stay behind it.
   final int sendMillis;
 
   /// Changes this scheduled message, and retries it if it has failed. An absent message or time
@@ -16497,7 +16588,8 @@ final class ScheduleMessage extends ConversationOperation<Scheduled> {
   ScheduleMessage _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// Scheduled is a message that waits to be sent, or that could not be sent.
+/// Scheduled is a message that waits to be sent, or that could not be sent. It stays, with its
+/// files, if the sender leaves. Destroying the conversation or erasing the sender deletes it.
 final class Scheduled extends WireMessage {
   const Scheduled({
     this.scheduledId = 0,
@@ -16832,7 +16924,9 @@ final class ScheduleChanged extends WireMessage {
 }
 
 /// SetDisappearing sets the lifetime of all later messages, up to 366 days; 0 turns it off. Both
-/// users of a direct chat may, and elsewhere whoever may change the name.
+/// users of a direct chat may, and elsewhere whoever may change the name. In a community it also
+/// replaces the setting of each topic. When a thread's root disappears, its replies stay until
+/// their own time, and no more can be added. A chat keeps its position in the list.
 final class SetDisappearing extends ConversationOperation<Done> {
   const SetDisappearing({
     this.conversation = '',
@@ -17091,7 +17185,9 @@ final class Chat extends WireMessage {
   /// The number of members.
   final int memberCount;
 
-  /// The last message, for a preview.
+  /// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat
+  /// up only if it is among the newest 256. That matters only if nearly all messages are "unlisted"
+  /// or targeted at others.
   final Message? last;
 
   /// The user's unread count.
@@ -17594,7 +17690,11 @@ final class ChatPage extends WireMessage {
 }
 
 /// WatchChats sends the session each change of the user's chats. It begins with a reset, unless it
-/// resumes.
+/// resumes. After a burst of five, events are throttled to five a second. In a large group, the
+/// member count and the last message's reactions follow within 10 ms per member, and at most about
+/// a minute. Above 32 members, the counts of threads and topics take that long plus a second,
+/// except for a reply outside a topic that names the user. A community whose chat the user has
+/// deleted has no counts until it returns.
 final class WatchChats extends Operation<Done> {
   const WatchChats({
     this.limit = 0,
@@ -17636,8 +17736,8 @@ final class WatchChats extends Operation<Done> {
   final bool stop;
 
   /// The cursor of the last ChatsChanged that the client has applied. The first event then has only
-  /// the chats that have changed since. It is a reset if the cursor is no longer valid, or if too
-  /// many have changed.
+  /// the chats that have changed since. It is a reset after more than 100 changed chats, a renamed
+  /// or deleted folder or a restore, and after any change in a list of over 20,000 chats.
   final String resume;
 
   /// With resume: the peer and peer_version of each direct chat that the client holds, up to 1,000.
@@ -17682,7 +17782,11 @@ final class WatchChats extends Operation<Done> {
 
 /// WatchMessages sends the session the new messages of all the user's chats, including the user's
 /// own. It replaces the session's previous stream. The first event is sent even if it has no
-/// messages.
+/// messages. It includes thread replies, muted chats and newly joined ones, and each message as it
+/// is on delivery: one that was recalled by then is empty. It leaves out edits, recalls, appends,
+/// transient and imported messages, topics and rooms. A user who leaves a chat loses what was not
+/// yet delivered of it, and after a rejoin gets the messages since that join. A new stream may
+/// begin with messages that were still on their way.
 final class WatchMessages extends Operation<Done> {
   const WatchMessages({
     this.resume = '',
@@ -17795,7 +17899,9 @@ final class NewMessages extends WireMessage {
   /// Each names its conversation.
   final List<Message> messages;
 
-  /// The position after these messages, valid on any node and device of the user.
+  /// The position after these messages, valid on any node and device of the user. It has up to 16
+  /// KiB, and lasts until a restore or for 100,000 changes of the user's chats. A busy chat counts
+  /// about once in 2 s.
   final String cursor;
 
   /// The resumed cursor has expired: messages were skipped, and the stream begins now.
@@ -18094,7 +18200,8 @@ final class SetNotify extends Operation<Done> {
   Done? _result(Response response) => response.done;
 }
 
-/// HideMessages deletes up to 100 messages for the user alone, while they stay a member.
+/// HideMessages deletes up to 100 messages for the user alone, while they stay a member. A member
+/// can hide 1,000 in a conversation. Subscriptions still get changes to them.
 final class HideMessages extends ConversationOperation<Done> {
   const HideMessages({
     this.conversation = '',
@@ -18326,7 +18433,8 @@ final class Cleared extends WireMessage {
 }
 
 /// MarkAllRead moves the user's read cursors to their ends. "chats", "threads" and "topics" say
-/// which; none of them means "chats". All three together also mark every mention as read.
+/// which; none of them means "chats". All three together also mark every mention as read. It
+/// withdraws the push notifications of uncounted messages only in the first 100 chats.
 final class MarkAllRead extends Operation<Done> {
   const MarkAllRead({
     this.scope = const Scope(0),
@@ -18933,7 +19041,8 @@ final class Profile extends WireMessage {
   });
 }
 
-/// Presence says whether a user is online.
+/// Presence says whether a user is online. They count as offline 3 s after their last session ends,
+/// and a very short session may not be recorded.
 final class Presence extends WireMessage {
   const Presence({
     this.online = const Online(0),
@@ -19882,7 +19991,9 @@ final class RemoveFriends extends Operation<Done> {
 }
 
 /// BlockUsers blocks users. That ends friendships, hides the caller's presence from them, and stops
-/// their friend requests and direct messages. It has no effect in groups.
+/// their friend requests, calls and direct messages. It hides no messages in groups. By default
+/// their new direct messages appear to be sent, but their changes to older ones are refused. The
+/// caller's read cursor stops before the dropped messages until they read a later one.
 final class BlockUsers extends Operation<Done> {
   const BlockUsers({
     this.users = const [],
@@ -20117,7 +20228,9 @@ final class ListContacts extends Operation<PeoplePage> {
 
 /// SearchMessages finds messages that the caller may read now, newest first. It needs a query,
 /// senders or types. A page of any search may be short or empty although more follows: only an
-/// empty "next" is the end.
+/// empty "next" is the end. Cursors do not expire, and work on every node. Custom elements and
+/// bodies whose content type is not text are not searched. Rooms have no members, so name a room to
+/// search it.
 final class SearchMessages extends Operation<FoundMessages> {
   const SearchMessages({
     this.query = '',
@@ -20179,7 +20292,8 @@ final class SearchMessages extends Operation<FoundMessages> {
   }
 
   /// Up to 10 words or "quoted phrases", in at most 256 bytes. Each matches anywhere in a text, a
-  /// caption or a file name, whatever its case or width.
+  /// caption or a file name, whatever its case or width. Typographic and CJK quotation marks also
+  /// make a phrase, as do single quotes around whole words.
   final String query;
 
   /// The conversation to search, which the app must give; empty: all of which the user is a member.
@@ -21061,7 +21175,9 @@ final class Report extends ConversationOperation<Done> {
   Report _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// Call is an invitation to a call. Audio and video do not pass through the cluster.
+/// Call is an invitation to a call. Audio and video do not pass through the cluster. All members
+/// can read its data, which word lists filter. Erasing a user cancels the invitations from and to
+/// them, and removes their data.
 final class Call extends WireMessage {
   const Call({
     this.id = '',
@@ -21263,7 +21379,10 @@ final class Invitee extends WireMessage {
   });
 }
 
-/// StartCall invites members of a direct chat or a group to a call.
+/// StartCall invites members of a direct chat or a group to a call. It counts as a message for rate
+/// limits, quotas and slow mode. Hooks see a message of the type application/vnd.quorate.call, with
+/// the data as its body and the invitees as its targets. They can refuse it or remove targets, but
+/// cannot replace the body, and do not see answers.
 final class StartCall extends ConversationOperation<CallStarted> {
   const StartCall({
     this.conversation = '',
@@ -21314,7 +21433,9 @@ final class StartCall extends ConversationOperation<CallStarted> {
   /// The conversation's id.
   final String conversation;
 
-  /// The members to invite, at most 50; empty: all other members.
+  /// The members to invite, at most 50; empty: all other members. One who has blocked the caller by
+  /// default only seems to ring. They see neither the call nor its record, only others' answers in
+  /// the log, and are left out of its events.
   final List<String> users;
 
   /// Your own data, at most 1 KiB.
@@ -21329,7 +21450,9 @@ final class StartCall extends ConversationOperation<CallStarted> {
   /// It is not pushed, not listed, and leaves no message.
   final bool onlineOnly;
 
-  /// Changes or disables its push notification, which never changes the badge.
+  /// Changes or disables its push notification, which never changes the badge. By default it has
+  /// the caller's name and "Incoming call", and needs no "push.notice". The hook _receiversOffline
+  /// is not called.
   final PushOptions? pushOptions;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -21445,7 +21568,8 @@ final class CallStarted extends WireMessage {
 }
 
 /// AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the call
-/// no longer rings for the user.
+/// no longer rings for the user. A muted member can answer, but without data, and their media token
+/// cannot publish.
 final class AcceptCall extends ConversationOperation<Done> {
   const AcceptCall({
     this.conversation = '',
@@ -21605,7 +21729,9 @@ final class RejectCall extends ConversationOperation<Done> {
   RejectCall _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// CancelCall withdraws the invitations that are not answered yet. The caller and the app may.
+/// CancelCall withdraws the invitations that are not answered yet. The caller and the app may. A
+/// call is also cancelled, without a record, when its caller leaves, is removed or is banned. If
+/// the caller is muted, it rings on but leaves no record.
 final class CancelCall extends ConversationOperation<Done> {
   const CancelCall({
     this.conversation = '',
@@ -21685,7 +21811,9 @@ final class CancelCall extends ConversationOperation<Done> {
   CancelCall _inConversation(String id) => copyWith(conversation: id);
 }
 
-/// GetCall returns a call, until a day after it has stopped ringing.
+/// GetCall returns a call, until a day after it has stopped ringing. It is deleted earlier by a
+/// shorter retention, or when its record is recalled or disappears. Deleting the conversation stops
+/// the ringing, and this request then fails with "gone".
 final class GetCall extends ConversationOperation<Call> {
   const GetCall({
     this.conversation = '',
@@ -22134,7 +22262,10 @@ final class CallChanged extends WireMessage {
   });
 }
 
-/// ListDevices lists the devices on which a user is signed in, newest login first.
+/// ListDevices lists the devices on which a user is signed in, newest login first. Up to 64 are
+/// recorded, signed in or not. A signed-in device that is dropped for a newer one stays signed in.
+/// Signed-out ones are dropped once there are about 32. From then on, no unlisted device is
+/// notified with a push token from before that sign-out.
 final class ListDevices extends Operation<DeviceList> {
   const ListDevices({
     this.user = '',
@@ -22357,7 +22488,9 @@ final class Device extends WireMessage {
 
 /// SignOut ends the login of a device: its sessions close, its tokens no longer sign in, and it
 /// gets no push notifications. A session that signs its own device out may be closed before it gets
-/// the response.
+/// the response. The device's access token is refused under any other device name too. The request
+/// also succeeds for a name that is not listed. A node that is cut off from the user's shard closes
+/// the session when it reaches the shard again.
 final class SignOut extends Operation<Done> {
   const SignOut({
     this.user = '',

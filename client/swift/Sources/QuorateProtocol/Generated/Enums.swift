@@ -31,7 +31,8 @@ public struct Join: WireEnum {
   public static let invited = Self(rawValue: 2)
   /// Strangers ask with request_join; only in a policy.
   public static let approval = Self(rawValue: 3)
-  /// Only the app adds users; only in a policy.
+  /// Only the app adds users; only in a policy. Setting it also restricts "invite" to the app. To
+  /// undo that, change "invite", or set JOIN_INVITED.
   public static let nobody = Self(rawValue: 4)
 }
 
@@ -48,7 +49,9 @@ public struct Role: WireEnum {
   public static let owner = Self(rawValue: 3)
 }
 
-/// Priority says which messages a room drops first when it is over its budget.
+/// Priority says which messages a room drops first when it is over its budget. A message is dropped
+/// once the room is ahead of its budget by 2 s (high), 1 s (normal), 0.5 s (low) or 0.25 s
+/// (lowest).
 public struct Priority: WireEnum {
   public let rawValue: Int32
   public init(rawValue: Int32) { self.rawValue = rawValue }
@@ -126,7 +129,8 @@ public struct TopicChange: WireEnum {
   public static let deleted = Self(rawValue: 3)
 }
 
-/// StreamEnd says why a streamed message has ended.
+/// StreamEnd says why a streamed message has ended. The end is logged as an edit, and sets
+/// edited_millis. Until then, edits fail with "conflict".
 public struct StreamEnd: WireEnum {
   public let rawValue: Int32
   public init(rawValue: Int32) { self.rawValue = rawValue }

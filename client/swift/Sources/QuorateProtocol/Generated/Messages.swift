@@ -248,14 +248,16 @@ public struct Hello: WireMessage {
   public var token: String
   /// Names the device among the user's; empty: none.
   public var device: String
-  /// 16 random bytes, chosen when the client starts and kept while it retries: the space of its
-  /// tokens.
+  /// 16 random bytes, chosen when the client starts and kept across reconnects. They scope its
+  /// command numbers.
   public var instance: Data
   /// The client's name and version, for people.
   public var agent: String
-  /// One session a user and tag: a login with it closes the others.
+  /// Signing in with a tag closes the user's other session with that tag: with "conflict", or with
+  /// "unavailable" if that session has the same instance and device.
   public var tag: String
-  /// With tag: do not take the tag from another device, be refused with "conflict".
+  /// With a tag: fail with "conflict" instead of taking it from another device. Without a device,
+  /// the client's own lost session counts as another device.
   public var reconnect: Bool
   /// Sent by the cluster when the user's last session is lost.
   public var will: Will?
@@ -316,7 +318,8 @@ public struct Hello: WireMessage {
   }
 }
 
-/// Will is a message that the cluster sends when a user's last session is lost without a close.
+/// Will is a message that the cluster sends when a user's last session is lost without a close. It
+/// reaches a direct chat only if the two users are friends.
 public struct Will: WireMessage {
   public var conversation: String
   public var body: Data
@@ -352,9 +355,12 @@ public struct Welcome: WireMessage {
   public var node: String
   /// Who the token says the client is.
   public var user: String
-  /// Signs in again, on any node, until it expires.
+  /// Signs in again on any node, until 24 hours after the original access token was issued;
+  /// renewing does not extend that. It expires earlier if the app revokes the key that signed the
+  /// access token, or a master key with which nodes have signed session tokens since.
   public var sessionToken: String
-  /// Where else to connect to.
+  /// The nodes to fail over to. With three or more zones, those that would fail together with this
+  /// node are left out.
   public var nodes: [NodeInfo]
   /// Requests without a response, at most.
   public var maxInFlight: UInt32
@@ -1135,6 +1141,8 @@ public struct CreateConversation: WireMessage {
   /// conversations.
   public var members: [String]
   /// Return the conversation of exactly these members if there is one, and create it otherwise.
+  /// Nobody can join it on their own. Its members can add others, which makes it the unique
+  /// conversation of the new set.
   public var unique: Bool
   /// An id of your choice, at most 64 bytes without a tilde. The server API and the client
   /// libraries generate one if it is empty. Leave it empty with "unique".
@@ -1461,7 +1469,7 @@ public struct UpdateConversation: WireMessage {
   public var set: [String: Data]
   /// The names of properties to remove.
   public var unset: [String]
-  /// Whether only owners and managers may speak.
+  /// Whether only owners and managers may speak. In a community, it does not affect the topics.
   public var muted: Bool?
 
   public init() { self.init(conversation: "") }
@@ -1517,7 +1525,11 @@ public struct DestroyConversation: WireMessage {
 }
 
 /// AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who
-/// cannot be added are listed in "skipped".
+/// cannot be added are listed in "skipped". With the app setting "conversation.adders" at
+/// "unblocked", a user who has blocked the caller is skipped with "forbidden", here and in a
+/// creation, which reveals the block. Adding only that user fails, and so does creating a unique
+/// conversation with them, even one that exists. Others can still add them, and they can join by
+/// themselves.
 public struct AddMembers: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -1698,7 +1710,8 @@ public struct Member: WireMessage {
   }
 }
 
-/// SetRole changes a member's rank. Making a member the owner demotes the former owner.
+/// SetRole changes a member's rank. Making a member the owner demotes the former owner. It also
+/// lifts the new owner's mute, unless only the app may mute.
 public struct SetRole: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -1730,8 +1743,9 @@ public struct SetRole: WireMessage {
   }
 }
 
-/// Mute stops users from sending, editing, reacting and pinning in a conversation. The mute
-/// continues if they leave and return.
+/// Mute stops users from sending, editing, reacting, voting, pinning and changing names in a
+/// conversation. The mute continues if they leave and return. A mute in a community applies in all
+/// its topics.
 public struct Mute: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -1847,7 +1861,9 @@ public struct SetDevice: WireMessage {
   public var quietHours: String
   /// The time zone of the quiet hours, such as "Asia/Shanghai"; empty: UTC.
   public var timeZone: String
-  /// For apns: the PushKit token, which gets incoming calls and nothing else.
+  /// For apns: the PushKit token, which gets incoming calls and nothing else. It uses the same
+  /// credentials, and its pushes expire after 5 s. If Apple refuses it, the device gets an ordinary
+  /// notification.
   public var voipToken: String
 
   public init() { self.init(id: "") }
@@ -1926,7 +1942,8 @@ public struct SendMessage: WireMessage {
   public var conversation: String
   /// The raw content, at most 5 KiB.
   public var body: Data
-  /// Your own type for the body, at most 128 bytes; empty: UTF-8 text.
+  /// Your own type for the body, at most 128 bytes; empty: UTF-8 text. Types that begin with
+  /// application/vnd.quorate. are refused, because hooks recognise calls by them.
   public var contentType: String
   /// The ids of up to 100 mentioned users.
   public var mentions: [String]
@@ -1945,13 +1962,16 @@ public struct SendMessage: WireMessage {
   /// The sender's own id for it, at most 64 bytes. For a day, their sends with this id to this
   /// conversation are deduplicated, from any client.
   public var clientID: String
-  /// Your own data, at most 2 KiB.
+  /// Your own data, at most 2 KiB. Hooks and word lists do not see it.
   public var custom: Data
   /// The id of the message that it answers, which the sender must be able to read.
   public var replyTo: String
-  /// With reply_to: a part of its text, at most 512 bytes.
+  /// With reply_to: a part of its text, at most 512 bytes. All readers of the reply see it, so only
+  /// its sender can quote a targeted message.
   public var quote: String
-  /// It is a reply in the thread of the message with this id.
+  /// It is a reply in the thread of the message with this id. That root can be neither a reply nor
+  /// a targeted message. A reply moves its chat up unless it is "unlisted", and marks the thread as
+  /// read for its sender unless it was scheduled.
   public var thread: String
   /// Request read receipts, see SendReceipts.
   public var askReceipts: Bool
@@ -1968,13 +1988,15 @@ public struct SendMessage: WireMessage {
   /// A poll, instead of body, content_type and elements.
   public var poll: Poll?
   /// It is deleted this long after it is sent, or earlier if the conversation says so; at most 366
-  /// days.
+  /// days. If it disappears before its "message.sent" event is delivered, that event is dropped.
   public var disappearSeconds: UInt32
   /// The sender's platform, at most 64 bytes.
   public var platform: String
   /// Changes or disables its push notification.
   public var pushOptions: PushOptions?
-  /// The text, which may be empty, is continued with AppendMessage.
+  /// The text, which may be empty, is continued with AppendMessage. Give a body or one text
+  /// element; either is stored as a plain body. Only this request is checked against the storage
+  /// quota.
   public var streaming: Bool
 
   public init() { self.init(conversation: "") }
@@ -2068,17 +2090,20 @@ public struct SendMessage: WireMessage {
 
 /// PushOptions are changes to the push notification of one message. Title, description and data
 /// apply on top of the app's template, and cannot be combined with "push". Together they have at
-/// most 2 KiB.
+/// most 2 KiB. An edit of the message removes all three. Title and description are ignored if a
+/// word list matches one of them, or if a hook or word list has changed the message.
 public struct PushOptions: WireMessage {
-  /// No notification; the message is stored and counted as usual.
+  /// No notification; the message is stored and counted as usual. The hook _receiversOffline is not
+  /// called.
   public var disabled: Bool
   /// Replaces the title.
   public var title: String
-  /// Replaces the message's text.
+  /// Replaces the template's variable "text", also within "preview", or the whole alert if the
+  /// template has neither.
   public var description: String
   /// Reaches the app unchanged, under the key "data"; at most 1 KiB.
   public var data: String
-  /// The notification leaves the badge as it is.
+  /// The notification leaves the badge as it is. The message still counts in later totals.
   public var keepBadge: Bool
 
   public init() { self.init(disabled: false) }
@@ -2211,7 +2236,8 @@ public struct EditMessage: WireMessage {
 }
 
 /// RecallMessage removes a message's content for everyone. Its sender may within the policy's
-/// recall_seconds, and whoever has the permission "recall" at any time.
+/// recall_seconds, and whoever has the permission "recall" at any time. The latter can also recall
+/// messages from before they joined. For a streamed message, the sender's time begins at its end.
 public struct RecallMessage: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -2414,7 +2440,9 @@ public struct Message: WireMessage {
   public var platform: String
   /// The sender's name, avatar and rank when it was sent.
   public var sender: Sender?
-  /// The message is the record of this call, without the data of the answers.
+  /// The message is the record of this call, without the data of the answers. Its text is `[call]`,
+  /// or `[missed call]` if nobody accepted or rejected, and users cannot edit it. It lacks the
+  /// call's data if someone who cannot read earlier messages joined during the call.
   public var call: Call?
   /// Who has edited it last, if not its sender.
   public var editor: String
@@ -3798,7 +3826,10 @@ public struct LeaveRoom: WireMessage {
 public struct ConfigureRoom: WireMessage {
   /// The conversation's id.
   public var conversation: String
-  /// The budget of all viewers together, at most 10,000; 0: no limit.
+  /// The budget of all viewers together, at most 10,000; 0: no limit. Transient messages have a
+  /// second budget of this size. An append counts as a message, and a change of attributes as one
+  /// of high priority. A dropped message still costs a write to the Raft log, and counts in the
+  /// metric of slow mode.
   public var messagesPerSecond: UInt32?
   /// Who may write attributes and counters; initially those with the permission "change".
   public var writers: Who
@@ -3853,7 +3884,8 @@ public struct GetRoom: WireMessage {
   }
 }
 
-/// RoomState is the shared state of a room or a group.
+/// RoomState is the shared state of a room or a group. Topics and direct chats have none. Muted
+/// users cannot change it, and word lists do not filter it.
 public struct RoomState: WireMessage {
   /// The current log offset: subscribe after it to keep attributes and counters current.
   public var offset: UInt64
@@ -3896,7 +3928,7 @@ public struct RoomState: WireMessage {
 }
 
 /// Attribute is a value of a room or a group, or a change of one. There are at most 16, of 16 KiB
-/// together.
+/// together. It stays when the user who wrote it last leaves, and is removed when they are erased.
 public struct Attribute: WireMessage {
   /// Its name, at most 32 bytes.
   public var key: String
@@ -4241,7 +4273,13 @@ public struct Permissions: WireMessage {
   }
 }
 
-/// Policy says how a conversation behaves. In a request, what is left out stays as it is.
+/// Policy says how a conversation behaves. In a request, what is left out stays as it is. A
+/// conversation that LeanMessage created may follow one of two other sets of rules. Without roles,
+/// each member can add, remove and ban any other, and only the app mutes and assigns ranks. With
+/// roles, the owner and managers do all that to lower ranks, and once anyone has been given a rank,
+/// the owner can neither leave nor be removed. Under both, members can change the name and
+/// properties, only the app recalls others' messages, and a creator who returns becomes the owner
+/// again.
 public struct Policy: WireMessage {
   /// The preset that it started from; only in responses.
   public var preset: Preset
@@ -4291,7 +4329,8 @@ public struct Policy: WireMessage {
   public var managers: Bool?
   /// The owner may leave.
   public var ownerLeaves: Bool?
-  /// Entries about joins, removals and bans reach only the users involved.
+  /// Entries about joins, removals and bans reach only the users involved. The app sees them too.
+  /// The member list stays readable, and turning this off reveals earlier entries.
   public var hideMemberChanges: Bool?
   /// The maximum number of members.
   public var memberLimit: UInt32?
@@ -4485,7 +4524,9 @@ public struct SetPolicy: WireMessage {
   }
 }
 
-/// RequestJoin joins an open conversation, or files a request if it needs approval.
+/// RequestJoin joins an open conversation, or files a request if it needs approval. A conversation
+/// holds up to 1,000 pending requests. At most 200 approvers are notified in their own logs; the
+/// others can list its requests by its id.
 public struct RequestJoin: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -4979,7 +5020,8 @@ public struct GetMembers: WireMessage {
 
 /// Element is one part of a message. With several texts, elements keep their order. Otherwise they
 /// are read in this order: the first image, audio, video, file or location, the text, the others.
-/// SDKs of LeanMessage get that attachment and all texts.
+/// SDKs of LeanMessage get that attachment and all texts. Hooks and search see several texts as the
+/// lines of one.
 public struct MessageElement: WireMessage {
   /// Nil if it is absent, or newer than this client.
   public var what: What?
@@ -5054,7 +5096,9 @@ public struct MessageElement: WireMessage {
   }
 }
 
-/// Media is an attachment: an uploaded file, or a link to one that is stored elsewhere.
+/// Media is an attachment: an uploaded file, or a link to one that is stored elsewhere. The cluster
+/// corrects values that contradict an uploaded file, but does not add those that the sender left
+/// out.
 public struct Media: WireMessage {
   /// Its address, if it is stored elsewhere or has a permanent link.
   public var url: String
@@ -5070,7 +5114,8 @@ public struct Media: WireMessage {
   public var height: UInt32
   /// The duration of audio or video.
   public var seconds: Double
-  /// The id of an uploaded file; GetFileLinks returns its URLs.
+  /// The id of an uploaded file; GetFileLinks returns its URLs. Only its uploader can attach it, to
+  /// one message: otherwise the send or edit fails with "not_found" or "conflict".
   public var fileID: String
 
   public init() { self.init(url: "") }
@@ -5112,7 +5157,8 @@ public struct Media: WireMessage {
 }
 
 /// BeginUpload starts or resumes the upload of a file for one message. PUT the content to the
-/// returned URL, and then call FinishUpload. Repeating it with the same key is harmless.
+/// returned URL, and then call FinishUpload. Repeating it with the same key is harmless. The caller
+/// must be allowed to send, and word lists apply to the name.
 public struct BeginUpload: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -5197,6 +5243,10 @@ public struct Upload: WireMessage {
 }
 
 /// FinishUpload measures a complete file and makes its thumbnails. It returns the element to send.
+/// Types that phones and browsers cannot show, such as CAD drawings and playlists, give a "file".
+/// JPEG, PNG, GIF, WebP, HEIC and AVIF images get their upright width and height, even without a
+/// thumbnail. A recording's duration is right to about 0.1 s, or absent: the node gives up after
+/// reading 64 MiB, or after 3 s.
 public struct FinishUpload: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -5278,7 +5328,9 @@ public struct FileLinks: WireMessage {
 }
 
 /// FileLink is the download links of one file. They work until they expire, or the user who
-/// requested them can no longer read the message.
+/// requested them can no longer read the message. Those requested with an operator key last at most
+/// 5 minutes. Documents are served as downloads, and files that a browser could run, such as HTML,
+/// as application/octet-stream.
 public struct FileLink: WireMessage {
   /// The file's id.
   public var fileID: String
@@ -5325,7 +5377,12 @@ public struct FileLink: WireMessage {
   }
 }
 
-/// FileVariant is a file, or a smaller copy of an image.
+/// FileVariant is a file, or a smaller copy of an image. A copy is upright, shows the first frame
+/// of an animation, and keeps an RGB or gray ICC profile of up to 65,519 bytes. It is a JPEG if the
+/// original is lossy and opaque, and otherwise a PNG. It never has more pixels or bytes than the
+/// original: it becomes a JPEG of lower quality if it has no transparency, and is absent if that is
+/// not enough. Copies are made of up to 200 megapixels of an ordinary JPEG, about 5 of a lossless
+/// WebP, and about 15 to 40 of other images, including CMYK and RGB JPEGs.
 public struct FileVariant: WireMessage {
   /// A path on any node's HTTP port.
   public var url: String
@@ -5396,7 +5453,9 @@ public struct Merged: WireMessage {
 }
 
 /// PrepareForward copies messages that the caller can read, with their files, for one message of a
-/// conversation. Send the result within a day. Repeating the request is harmless.
+/// conversation. Send the result within a day. Repeating the request is harmless. While it runs, it
+/// counts as one of the user's 4 uploads. If an author is erased meanwhile, it can still store what
+/// it has read; erasing them again removes that.
 public struct PrepareForward: WireMessage {
   /// The id of the destination.
   public var conversation: String
@@ -5503,7 +5562,8 @@ public struct PreparedForward: WireMessage {
 }
 
 /// GetMerged pages through the copies in a merged message. They have no id, and their seq is their
-/// position, from 1.
+/// position, from 1. A copy has the content, custom data, sender, time, "forwarded" and "editor" of
+/// its original, but no conversation, mentions, reply or reactions.
 public struct GetMerged: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -5600,7 +5660,8 @@ public struct Reply: WireMessage {
   public var id: String
   /// The message's sequence number.
   public var seq: UInt64
-  /// The quoted part of its text; emptied when that message is recalled, expires or is erased.
+  /// The quoted part of its text; emptied when that message is recalled, expires or is erased. An
+  /// edit leaves it unchanged, unless that replaces the words of another editor.
   public var quote: String
 
   public init() { self.init(id: "") }
@@ -5692,7 +5753,8 @@ public struct GetMessages: WireMessage {
 }
 
 /// React adds the user's reaction to a message, or takes it back. A message has up to 50 different
-/// ones.
+/// ones. Emoji that differ only in variation selectors are one reaction, spelled as it was first
+/// sent.
 public struct React: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -5911,7 +5973,8 @@ public struct SetExtensions: WireMessage {
   }
 }
 
-/// Extension is a key-value pair that is attached to a message, or a change of one.
+/// Extension is a key-value pair that is attached to a message, or a change of one. Hooks and word
+/// lists do not see it.
 public struct Extension: WireMessage {
   /// Its name, at most 100 bytes.
   public var key: String
@@ -6173,7 +6236,9 @@ public struct ListReaders: WireMessage {
   }
 }
 
-/// PinMessage pins a message for all members. A conversation has up to 50.
+/// PinMessage pins a message for all members. A conversation has up to 50. When all are in use, a
+/// new pin replaces the oldest one that the caller cannot see. The caller can also unpin messages
+/// from before they joined.
 public struct PinMessage: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -6259,7 +6324,8 @@ public struct ListPinned: WireMessage {
   }
 }
 
-/// ThreadSummary describes the replies to a root, without those that have targets.
+/// ThreadSummary describes the replies to a root, without those that have targets. In a direct chat
+/// it also leaves out replies that a block has dropped, so their sender can infer the block.
 public struct ThreadSummary: WireMessage {
   /// The number of replies, without recalled and deleted ones.
   public var replies: UInt64
@@ -6578,7 +6644,8 @@ public struct MentionPage: WireMessage {
 }
 
 /// FollowThread gives the user an unread count and push notifications for a thread's replies from
-/// now on.
+/// now on. Both users of a direct chat follow its threads until they unfollow. Rooms store no
+/// members, so their threads have no followers.
 public struct FollowThread: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -6682,7 +6749,9 @@ public struct ListThreadFollowers: WireMessage {
 
 /// CreateTopic adds a topic to a community: a conversation with the community's members, ranks and
 /// bans. Other requests take the returned id as their conversation. A community has up to 200
-/// topics.
+/// topics. Changing members, ranks, nicknames or bans in a topic fails with "invalid". Its members
+/// do not see each other's cursors, and their unread counts start when they join the community.
+/// Hooks see its creation as that of a conversation with the attribute "community" and no id yet.
 public struct CreateTopic: WireMessage {
   /// The community's id.
   public var conversation: String
@@ -6833,7 +6902,9 @@ public struct Topic: WireMessage {
   public var mentioned: Bool
   /// The sequence number of the last message that the user has read.
   public var readSeq: UInt64
-  /// The notification setting in effect, which may be the community's.
+  /// The notification setting in effect, which may be the community's. The topic's own overrides
+  /// the community's, unless that is NOTIFY_NOTHING. When that ends, the topic's messages from that
+  /// time count as unread.
   public var notify: Notify
   /// How many followed threads have unread replies, up to 100.
   public var unreadThreads: UInt32
@@ -6906,7 +6977,10 @@ public struct TopicChanged: WireMessage {
 }
 
 /// AppendMessage continues a message that was sent with streaming, up to 64 KiB. Its sender and the
-/// app may.
+/// app may. Hooks see each append as "message.edit" with the whole text so far. They can refuse it
+/// or change the new part; changing earlier text refuses it. Word lists find words across appends,
+/// and their replacements do not change "at". An append that a room's budget refuses with "limit"
+/// can be sent again.
 public struct AppendMessage: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -6977,7 +7051,9 @@ public struct Appended: WireMessage {
   }
 }
 
-/// StopMessage ends a stream with the text that it has. It does nothing to one that has ended.
+/// StopMessage ends a stream with the text that it has. It does nothing to one that has ended. Its
+/// sender may, as may members who can speak, the user whom it replies to, and whoever may recall
+/// others' messages. Other viewers of a room may not.
 public struct StopMessage: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -7037,7 +7113,8 @@ public struct StreamState: WireMessage {
   public var length: UInt32?
   /// The message with its text so far.
   public var message: Message?
-  /// The end of the text, which word lists cannot judge until more follows.
+  /// The end of the text, which word lists cannot judge until more follows. Readers and hooks do
+  /// not see it yet, and a stop or a timeout discards it.
   public var withheld: String
 
   public init() { self.init(length: nil) }
@@ -7103,7 +7180,9 @@ public struct Piece: WireMessage {
   }
 }
 
-/// Poll is a question on which members vote. It cannot be edited.
+/// Poll is a question on which members vote. It cannot be edited. Its body is the question with a
+/// numbered line for each option. Search, push notifications and forwards have only that text. A
+/// hook or word list may change its words, but the poll is refused if the numbered lines are gone.
 public struct Poll: WireMessage {
   /// The question, at most 1 KiB.
   public var question: String
@@ -7221,7 +7300,9 @@ public struct PollChanged: WireMessage {
 }
 
 /// Vote casts or replaces the user's vote in a poll. It fails with "conflict" if the poll is
-/// closed.
+/// closed. Whoever can read the poll may vote, unless muted or blocked. A vote stays when the user
+/// leaves, and is deleted when the poll is recalled or the user is erased. An erased user's
+/// anonymous vote stays in the counts, because the difference would reveal it.
 public struct Vote: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -7328,9 +7409,15 @@ public struct ListVoters: WireMessage {
 public struct ScheduleMessage: WireMessage {
   /// The conversation's id.
   public var conversation: String
-  /// The message, neither transient nor streaming; it need not name the conversation.
+  /// The message, neither transient nor streaming; it need not name the conversation. It gets the
+  /// sender's name and avatar when it is due. A reply then loses its quote if the original was
+  /// edited or recalled, and becomes an ordinary message if that is gone. It is dropped if the
+  /// sender has sent its client_id within the last day.
   public var message: SendMessage?
-  /// When to send it, at most 366 days ahead; a time within the last day means now.
+  /// When to send it, at most 366 days ahead; a time within the last day means now. An earlier one
+  /// is refused, since it is probably in seconds. It is never sent early by the leader's clock, and
+  /// a failover can add the election and 5 s. Slow mode or a room's budget postpones it, and the
+  /// sender's later ones stay behind it.
   public var sendMillis: Int64
   /// Changes this scheduled message, and retries it if it has failed. An absent message or time
   /// stays.
@@ -7362,7 +7449,8 @@ public struct ScheduleMessage: WireMessage {
   }
 }
 
-/// Scheduled is a message that waits to be sent, or that could not be sent.
+/// Scheduled is a message that waits to be sent, or that could not be sent. It stays, with its
+/// files, if the sender leaves. Destroying the conversation or erasing the sender deletes it.
 public struct Scheduled: WireMessage {
   /// Identifies it for a change or a cancellation.
   public var scheduledID: UInt64
@@ -7511,7 +7599,9 @@ public struct ScheduleChanged: WireMessage {
 }
 
 /// SetDisappearing sets the lifetime of all later messages, up to 366 days; 0 turns it off. Both
-/// users of a direct chat may, and elsewhere whoever may change the name.
+/// users of a direct chat may, and elsewhere whoever may change the name. In a community it also
+/// replaces the setting of each topic. When a thread's root disappears, its replies stay until
+/// their own time, and no more can be added. A chat keeps its position in the list.
 public struct SetDisappearing: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -7579,7 +7669,9 @@ public struct Chat: WireMessage {
   public var peer: String
   /// The number of members.
   public var memberCount: UInt32
-  /// The last message, for a preview.
+  /// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat
+  /// up only if it is among the newest 256. That matters only if nearly all messages are "unlisted"
+  /// or targeted at others.
   public var last: Message?
   /// The user's unread count.
   public var unread: UInt64
@@ -7859,14 +7951,18 @@ public struct ChatPage: WireMessage {
 }
 
 /// WatchChats sends the session each change of the user's chats. It begins with a reset, unless it
-/// resumes.
+/// resumes. After a burst of five, events are throttled to five a second. In a large group, the
+/// member count and the last message's reactions follow within 10 ms per member, and at most about
+/// a minute. Above 32 members, the counts of threads and topics take that long plus a second,
+/// except for a reply outside a topic that names the user. A community whose chat the user has
+/// deleted has no counts until it returns.
 public struct WatchChats: WireMessage {
   /// Of the page in a reset.
   public var limit: UInt32
   public var stop: Bool
   /// The cursor of the last ChatsChanged that the client has applied. The first event then has only
-  /// the chats that have changed since. It is a reset if the cursor is no longer valid, or if too
-  /// many have changed.
+  /// the chats that have changed since. It is a reset after more than 100 changed chats, a renamed
+  /// or deleted folder or a restore, and after any change in a list of over 20,000 chats.
   public var resume: String
   /// With resume: the peer and peer_version of each direct chat that the client holds, up to 1,000.
   public var peers: [String: UInt32]
@@ -7899,7 +7995,11 @@ public struct WatchChats: WireMessage {
 
 /// WatchMessages sends the session the new messages of all the user's chats, including the user's
 /// own. It replaces the session's previous stream. The first event is sent even if it has no
-/// messages.
+/// messages. It includes thread replies, muted chats and newly joined ones, and each message as it
+/// is on delivery: one that was recalled by then is empty. It leaves out edits, recalls, appends,
+/// transient and imported messages, topics and rooms. A user who leaves a chat loses what was not
+/// yet delivered of it, and after a rejoin gets the messages since that join. A new stream may
+/// begin with messages that were still on their way.
 public struct WatchMessages: WireMessage {
   /// The cursor of the last NewMessages that the client has processed; empty: begin now.
   public var resume: String
@@ -7935,7 +8035,9 @@ public struct WatchMessages: WireMessage {
 public struct NewMessages: WireMessage {
   /// Each names its conversation.
   public var messages: [Message]
-  /// The position after these messages, valid on any node and device of the user.
+  /// The position after these messages, valid on any node and device of the user. It has up to 16
+  /// KiB, and lasts until a restore or for 100,000 changes of the user's chats. A busy chat counts
+  /// about once in 2 s.
   public var cursor: String
   /// The resumed cursor has expired: messages were skipped, and the stream begins now.
   public var gap: Bool
@@ -8083,7 +8185,8 @@ public struct SetNotify: WireMessage {
   }
 }
 
-/// HideMessages deletes up to 100 messages for the user alone, while they stay a member.
+/// HideMessages deletes up to 100 messages for the user alone, while they stay a member. A member
+/// can hide 1,000 in a conversation. Subscriptions still get changes to them.
 public struct HideMessages: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -8182,7 +8285,8 @@ public struct Cleared: WireMessage {
 }
 
 /// MarkAllRead moves the user's read cursors to their ends. "chats", "threads" and "topics" say
-/// which; none of them means "chats". All three together also mark every mention as read.
+/// which; none of them means "chats". All three together also mark every mention as read. It
+/// withdraws the push notifications of uncounted messages only in the first 100 chats.
 public struct MarkAllRead: WireMessage {
   /// Only direct chats, or only groups.
   public var scope: Scope
@@ -8457,7 +8561,8 @@ public struct Profile: WireMessage {
   }
 }
 
-/// Presence says whether a user is online.
+/// Presence says whether a user is online. They count as offline 3 s after their last session ends,
+/// and a very short session may not be recorded.
 public struct Presence: WireMessage {
   /// The connection state.
   public var online: Online
@@ -8884,7 +8989,9 @@ public struct RemoveFriends: WireMessage {
 }
 
 /// BlockUsers blocks users. That ends friendships, hides the caller's presence from them, and stops
-/// their friend requests and direct messages. It has no effect in groups.
+/// their friend requests, calls and direct messages. It hides no messages in groups. By default
+/// their new direct messages appear to be sent, but their changes to older ones are refused. The
+/// caller's read cursor stops before the dropped messages until they read a later one.
 public struct BlockUsers: WireMessage {
   /// The ids of 1 to 100 users.
   public var users: [String]
@@ -8987,10 +9094,13 @@ public struct ListContacts: WireMessage {
 
 /// SearchMessages finds messages that the caller may read now, newest first. It needs a query,
 /// senders or types. A page of any search may be short or empty although more follows: only an
-/// empty "next" is the end.
+/// empty "next" is the end. Cursors do not expire, and work on every node. Custom elements and
+/// bodies whose content type is not text are not searched. Rooms have no members, so name a room to
+/// search it.
 public struct SearchMessages: WireMessage {
   /// Up to 10 words or "quoted phrases", in at most 256 bytes. Each matches anywhere in a text, a
-  /// caption or a file name, whatever its case or width.
+  /// caption or a file name, whatever its case or width. Typographic and CJK quotation marks also
+  /// make a phrase, as do single quotes around whole words.
   public var query: String
   /// The conversation to search, which the app must give; empty: all of which the user is a member.
   public var conversation: String
@@ -9411,7 +9521,9 @@ public struct Report: WireMessage {
   }
 }
 
-/// Call is an invitation to a call. Audio and video do not pass through the cluster.
+/// Call is an invitation to a call. Audio and video do not pass through the cluster. All members
+/// can read its data, which word lists filter. Erasing a user cancels the invitations from and to
+/// them, and removes their data.
 public struct Call: WireMessage {
   /// The call's id, a UUID.
   public var id: String
@@ -9505,11 +9617,16 @@ public struct Invitee: WireMessage {
   }
 }
 
-/// StartCall invites members of a direct chat or a group to a call.
+/// StartCall invites members of a direct chat or a group to a call. It counts as a message for rate
+/// limits, quotas and slow mode. Hooks see a message of the type application/vnd.quorate.call, with
+/// the data as its body and the invitees as its targets. They can refuse it or remove targets, but
+/// cannot replace the body, and do not see answers.
 public struct StartCall: WireMessage {
   /// The conversation's id.
   public var conversation: String
-  /// The members to invite, at most 50; empty: all other members.
+  /// The members to invite, at most 50; empty: all other members. One who has blocked the caller by
+  /// default only seems to ring. They see neither the call nor its record, only others' answers in
+  /// the log, and are left out of its events.
   public var users: [String]
   /// Your own data, at most 1 KiB.
   public var data: String
@@ -9519,7 +9636,9 @@ public struct StartCall: WireMessage {
   public var timeoutSeconds: UInt32
   /// It is not pushed, not listed, and leaves no message.
   public var onlineOnly: Bool
-  /// Changes or disables its push notification, which never changes the badge.
+  /// Changes or disables its push notification, which never changes the badge. By default it has
+  /// the caller's name and "Incoming call", and needs no "push.notice". The hook _receiversOffline
+  /// is not called.
   public var pushOptions: PushOptions?
 
   public init() { self.init(conversation: "") }
@@ -9585,7 +9704,8 @@ public struct CallStarted: WireMessage {
 }
 
 /// AcceptCall accepts an invitation, with up to 256 bytes of data. It is a "conflict" if the call
-/// no longer rings for the user.
+/// no longer rings for the user. A muted member can answer, but without data, and their media token
+/// cannot publish.
 public struct AcceptCall: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -9649,7 +9769,9 @@ public struct RejectCall: WireMessage {
   }
 }
 
-/// CancelCall withdraws the invitations that are not answered yet. The caller and the app may.
+/// CancelCall withdraws the invitations that are not answered yet. The caller and the app may. A
+/// call is also cancelled, without a record, when its caller leaves, is removed or is banned. If
+/// the caller is muted, it rings on but leaves no record.
 public struct CancelCall: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -9681,7 +9803,9 @@ public struct CancelCall: WireMessage {
   }
 }
 
-/// GetCall returns a call, until a day after it has stopped ringing.
+/// GetCall returns a call, until a day after it has stopped ringing. It is deleted earlier by a
+/// shorter retention, or when its record is recalled or disappears. Deleting the conversation stops
+/// the ringing, and this request then fails with "gone".
 public struct GetCall: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -9878,7 +10002,10 @@ public struct CallChanged: WireMessage {
   }
 }
 
-/// ListDevices lists the devices on which a user is signed in, newest login first.
+/// ListDevices lists the devices on which a user is signed in, newest login first. Up to 64 are
+/// recorded, signed in or not. A signed-in device that is dropped for a newer one stays signed in.
+/// Signed-out ones are dropped once there are about 32. From then on, no unlisted device is
+/// notified with a push token from before that sign-out.
 public struct ListDevices: WireMessage {
   /// The user's id, which the app must give; a user lists only their own devices.
   public var user: String
@@ -9981,7 +10108,9 @@ public struct Device: WireMessage {
 
 /// SignOut ends the login of a device: its sessions close, its tokens no longer sign in, and it
 /// gets no push notifications. A session that signs its own device out may be closed before it gets
-/// the response.
+/// the response. The device's access token is refused under any other device name too. The request
+/// also succeeds for a name that is not listed. A node that is cut off from the user's shard closes
+/// the session when it reaches the shard again.
 public struct SignOut: WireMessage {
   /// The user's id, which the app must give; a user signs out only their own devices.
   public var user: String
