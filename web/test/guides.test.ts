@@ -59,6 +59,7 @@ describe.runIf(["curl", "jq"].every(installed))("examples", () => {
 
   test.for([
     ["~sh\nfalse\n~", ":1: it failed"],
+    ["~sh\nfalse | cat\n~", ":1: it failed"],
     ["~sh\nsleep 600 &\n~\n~sh\nfalse\n~", ":4: it failed"],
     ["~ts\n~\n~ts\nthrow 1;\n~", ":3: it failed"],
     ["~sh\necho abc\n~\n\n~text\na…b\n~", ":1: it printed\nabc"],

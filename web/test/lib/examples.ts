@@ -18,7 +18,7 @@ const languages = {
     close: `;process.stdout.write("\\0");`,
   },
   sh: {
-    command: "bash --norc -e page.sh 9<&0 </dev/null",
+    command: "bash --norc -e -o pipefail page.sh 9<&0 </dev/null",
     file: "page.sh",
     open: "read -ru 9",
     close: `printf '\\0'`,
