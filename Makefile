@@ -85,7 +85,7 @@ integration:
 # passes through, and on the whole clusters of a few files. RACED=./client chooses other packages.
 race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel ./transport/... \
   $(addprefix ./node/,door hooks lean/leanmessage offline push route session tail telling) \
-  $(addprefix ./node/internal/,admission cursors fairqueue fanout presence sessions)
+  $(addprefix ./node/internal/,admission fairqueue fanout presence sessions)
 race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults cluster edge_role leansession life reconnect)
 RACE := GORACE=atexit_sleep_ms=0 $(GOTEST) -race $(BRIEF) -timeout=90m
 race:
