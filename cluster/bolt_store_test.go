@@ -25,8 +25,8 @@ func openBolt(t *testing.T, dir string) *Bolt {
 	return b
 }
 
-// TestRestartFromBolt stops a node and starts it on the same directory, in
-// real time: once with its snapshot, once with the log alone.
+// TestRestartFromBolt stops a node and starts it on the same directory:
+// once with its snapshot, once with the log alone.
 func TestRestartFromBolt(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "meta")

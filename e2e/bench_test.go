@@ -28,10 +28,10 @@ type figures struct {
 	} `json:"sync_ms"`
 }
 
-// check expects an answer to every request that was due, however late it came.
+// check expects an answer to every request that was due, however late it came. Without a fixed rate, due is 0.
 func (f *figures) check(t *testing.T, scenario string, due int) {
 	t.Helper()
-	if f.Answered != due || f.Errors != 0 || f.ServerCPU <= 0 || f.Latency.P50 <= 0 || f.Latency.Max < f.Latency.P50 {
+	if due != 0 && f.Answered != due || f.Completed <= 0 || f.Errors != 0 || f.ServerCPU <= 0 || f.Latency.P50 <= 0 || f.Latency.Max < f.Latency.P50 {
 		t.Errorf("%s: %+v; want %d answers", scenario, f, due)
 	}
 }
@@ -48,9 +48,9 @@ func bench(t *testing.T, c *Cluster, into any, args ...string) {
 	}
 }
 
-// shortly is a load for a moment.
+// shortly is a load that just outlasts an election.
 func shortly(scenario string, args ...string) []string {
-	return append([]string{scenario, "--warmup", "200ms", "--duration", "1s"}, args...)
+	return append([]string{scenario, "--warmup", "200ms", "--duration", "5s"}, args...)
 }
 
 // TestBench runs each measurement of a running cluster once, for a moment. It is
@@ -62,10 +62,9 @@ func TestBench(t *testing.T) {
 	t.Run("ingest", func(t *testing.T) {
 		for _, transport := range []string{"ws", "quic"} {
 			var f figures
-			// The nodes must write between the two readings of their usage, so this lasts longer than an election.
-			bench(t, c, &f, "ingest", "--warmup", "200ms", "--duration", "5s", "--transport", transport, "--rate", "50", "--body", "128")
+			bench(t, c, &f, shortly("ingest", "--transport", transport, "--rate", "50", "--body", "128")...)
 			// On a busy machine the 10 sends of the warm-up are completed late, and count.
-			if f.check(t, transport, 250); f.DiskBytes < 3 || f.Sync.P50 <= 0 || f.Commit == "" || f.Completed <= 0 || f.Completed > 53 {
+			if f.check(t, transport, 250); f.DiskBytes < 3 || f.Sync.P50 <= 0 || f.Commit == "" || f.Completed > 53 {
 				t.Errorf("%s: %+v; want at least three bytes on three disks for each, and no more than were sent", transport, f)
 			}
 		}
@@ -79,9 +78,9 @@ func TestBench(t *testing.T) {
 			} `json:"steps"`
 		}
 		// The low limit ends the search before it takes the whole machine.
-		out, failed := c.Try(nil, strings.Fields("bench ingest --json --warmup 200ms --duration 1s --search --search-from 100 --search-p99 10s --limit 10")...)
-		if err := json.Unmarshal([]byte(out), &s); err != nil || len(s.Steps) < 2 || s.Steps[0].Offered != 100 {
-			t.Fatalf("%v of %s; the command: %v", err, out, failed)
+		bench(t, c, &s, strings.Fields("ingest --warmup 200ms --duration 1s --search --search-from 100 --search-p99 10s --limit 10")...)
+		if len(s.Steps) < 2 || s.Steps[0].Offered != 100 {
+			t.Fatalf("%+v; want several steps, from 100", s)
 		}
 		best := 0.0
 		for i, step := range s.Steps {
@@ -93,8 +92,8 @@ func TestBench(t *testing.T) {
 				t.Errorf("step %d of %+v; want no errors, and a higher rate exactly after a sustained one", i, s.Steps)
 			}
 		}
-		if math.Abs(s.Saturation-best) > 1 || (failed == nil) != (best > 0) { // a step has whole messages
-			t.Errorf("%+v, %v; want the highest sustained rate, and a failure only if there is none", s, failed)
+		if math.Abs(s.Saturation-best) > 1 || best == 0 { // a step has whole messages
+			t.Errorf("%+v; want the highest sustained rate", s)
 		}
 	})
 	t.Run("fanout", func(t *testing.T) {
@@ -106,9 +105,8 @@ func TestBench(t *testing.T) {
 				Missing    int                   `json:"missing"`
 				Delivery   struct{ P50 float64 } `json:"delivery_ms"`
 			}
-			bench(t, c, &f, shortly("fanout", strings.Fields("--online 0.1 --rate 50 --members "+members)...)...)
-			// Half of what was due in the measured second arrives within the median, so with a short one some arrive in that second.
-			if f.check(t, members, 50); f.Sessions != sessions || f.Missing != 0 || f.Delivery.P50 <= 0 || f.Delivery.P50 < 100 && f.Deliveries < float64(10*sessions) {
+			bench(t, c, &f, shortly("fanout", strings.Fields("--online 0.1 --rate 10 --members "+members)...)...)
+			if f.check(t, members, 50); f.Sessions != sessions || f.Missing != 0 || f.Delivery.P50 <= 0 || f.Deliveries < float64(sessions)*f.Completed/2 {
 				t.Errorf("to %s members: %+v", members, f)
 			}
 		}
@@ -125,7 +123,7 @@ func TestBench(t *testing.T) {
 					StateBytes int `json:"state_disk_bytes"`
 				} `json:"intervals"`
 			}
-			bench(t, c, &f, shortly("chat", "--set", "e2e", "--users", "12", "--conversations", "60", "--rate", "50", "--interval", "500ms",
+			bench(t, c, &f, shortly("chat", "--set", "e2e", "--users", "12", "--conversations", "60", "--rate", "50", "--interval", "2500ms",
 				"--reads", "0.3", "--logins", "0.2")...)
 			if f.Found != found || f.Deliveries == 0 || f.Reads == 0 || f.Logins == 0 || len(f.Intervals) != 2 || f.Intervals[1].StateBytes == 0 {
 				t.Errorf("%+v; want the set to be found: %v", f, found)
@@ -140,9 +138,9 @@ func TestBench(t *testing.T) {
 			} `json:"per_session"`
 			Light figures `json:"light"`
 		}
-		bench(t, c, &f, "connections", "--sessions", "100", "--conversations", "2", "--rate", "2", "--idle", "1s", "--settle", "1s")
+		bench(t, c, &f, "connections", "--sessions", "100", "--conversations", "2", "--rate", "1", "--idle", "4s", "--settle", "1s")
 		// A session has one goroutine, and others of the nodes come and go meanwhile.
-		if f.Light.check(t, "light", 200); f.Sessions != 100 || f.PerSession.Goroutines < 0.5 {
+		if f.Light.check(t, "light", 400); f.Sessions != 100 || f.PerSession.Goroutines < 0.5 {
 			t.Errorf("%+v", f)
 		}
 	})
@@ -157,12 +155,16 @@ func TestBench(t *testing.T) {
 					Messages float64 `json:"messages_per_s"`
 				} `json:"reads"`
 			}
-			bench(t, c, &f, shortly("history", "--set", "e2e", "--conversations", "8", "--messages", "40", "--page", "10", "--rate", "100")...)
+			load, due := "--rate=20", map[string]int{"cold": 16, "warm": 100}
+			if found {
+				load, due["warm"] = "--in-flight=8", 0
+			}
+			bench(t, c, &f, shortly("history", "--set", "e2e", "--conversations", "8", "--messages", "40", "--page", "10", load)...)
 			if f.Found != found || len(f.Reads) != 4 {
 				t.Errorf("%+v; want them to be found: %v", f, found)
 			}
 			for _, r := range f.Reads {
-				if r.check(t, r.By+" "+r.Cache, map[string]int{"cold": 16, "warm": 100}[r.Cache]); r.Messages < 2*r.Completed {
+				if r.check(t, r.By+" "+r.Cache, due[r.Cache]); r.Messages < 2*r.Completed {
 					t.Errorf("%+v: pages are short", r)
 				}
 			}
@@ -221,9 +223,9 @@ func TestBenchOwn(t *testing.T) {
 			}
 		}
 		// A fixed rate would fail on a machine that cannot keep it up.
-		out, failed := c.Try(nil, "bench", "cost", "--connections", "1", "--in-flight", "1", "--rounds", "1", "--warmup", "100ms", "--duration", "1s",
+		out, failed := c.Try(nil, "bench", "cost", "--connections", "1", "--in-flight", "1", "--rounds", "1", "--warmup", "100ms", "--duration", "3s",
 			"--members", "2,600", "--stored", "10,20", "--json", "--port", port, "--dir", t.TempDir()) // so short, the costs may well differ
-		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 {
+		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 || f.Comparisons[0].Ratio <= 0 || f.Comparisons[1].Ratio <= 0 {
 			t.Fatalf("%v of %s; the command: %v", err, out, failed)
 		}
 		for i, sizes := range [][2]int{{2, 600}, {10, 20}, {10, 20}} {

@@ -23,6 +23,7 @@ const server = createServer(async (request, answer) => {
   if (signature === `v1,${createHmac('sha256', key).update(`${id}.${time}.${body}`).digest('base64')}`) posted[request.url].push(JSON.parse(body));
   answer.end();
 });
+server.keepAliveTimeout = 0; // closing an idle connection would race with the next request
 
 before(async () => {
   engine = spawn(process.execPath, [path.join(import.meta.dirname, '../../lib/hooks.cjs')], {
