@@ -262,19 +262,27 @@ func (f *Search) sort(query *where.Query) string {
 }
 
 // first returns the first matches in their order, and their count. Ids spread objects evenly, so each
-// shard is asked for little more than its share, and for all only if that was not enough.
+// shard is asked for little more than its share, and for more only if that was not enough.
 func (s *Shards) first(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects, order where.Order) ([]ask.Object, int, error) {
 	most := q.Limit
 	if cluster, ok := s.log.(interface{ LargestShare() float64 }); ok && !plan.ByID {
 		q.Limit = shareOfPage(most, cluster.LargestShare())
 	}
-	for ; ; q.Limit = most {
+	for repeated := false; ; repeated = true {
+		allowance := budget.Allowance(ctx)
 		answers, err := s.ask(ctx, app, plan, q)
 		if err != nil {
 			return nil, 0, err
 		}
-		if page, count, whole := merge(answers, order, q.Limit, most); whole || q.Limit == most {
+		page, count, uncertain := merge(answers, order, q.Limit, most)
+		switch {
+		case uncertain == 0 || q.Limit == most:
 			return page, count, nil
+		case repeated: // objects have changed meanwhile
+			q.Limit = most
+		default: // whether a page fits the work limit must not depend on how its ids fall
+			budget.Of(ctx).Grant(max(0, allowance-budget.Allowance(ctx)))
+			q.Limit += uncertain
 		}
 	}
 }
@@ -338,8 +346,8 @@ func (s *Shards) askOf(ctx context.Context, app wire.AppID, ids []string, q ask.
 }
 
 // merge returns the most first matches of shards that were asked for so many each, and their count.
-// They are not whole if a shard may have more that belong among them.
-func merge(answers []*ask.Answer, order where.Order, each, most int) (page []ask.Object, count int, whole bool) {
+// The last uncertain places of the page may belong to objects that a shard has left out.
+func merge(answers []*ask.Answer, order where.Order, each, most int) (page []ask.Object, count, uncertain int) {
 	type match struct {
 		object *ask.Object
 		place  where.Place
@@ -357,11 +365,13 @@ func merge(answers []*ask.Answer, order where.Order, each, most int) (page []ask
 		}
 	}
 	slices.SortFunc(all, func(a, b match) int { return order.Compare(a.place, b.place) })
-	whole = true
 	for i, m := range all[:min(most, len(all))] {
-		page, whole = append(page, *m.object), whole && (!m.last || i == most-1)
+		page = append(page, *m.object)
+		if m.last {
+			uncertain = max(uncertain, most-1-i)
+		}
 	}
-	return page, count, whole
+	return page, count, uncertain
 }
 
 // failed gives the errors of searches their own causes.

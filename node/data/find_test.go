@@ -3,6 +3,7 @@ package data
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
@@ -85,6 +87,49 @@ func TestShareOfPage(t *testing.T) {
 	}
 	if got := shareOfPage(100, 1); got != 100 {
 		t.Errorf("%d of 100 from the only shard", got)
+	}
+}
+
+// unevenShards is two equal shards, and the ids of their objects. Each object in an answer costs work.
+type unevenShards struct {
+	door.Log
+
+	ids    [2][]string
+	cost   int64
+	limits []int // of each request
+}
+
+func (*unevenShards) LargestShare() float64 { return 0.5 }
+
+func (s *unevenShards) AskAll(ctx context.Context, _ wire.AppID, _ wire.UserID, r *ask.Request) (answers []*ask.Answer, err error) {
+	s.limits = append(s.limits, r.Objects.Limit)
+	for _, ids := range s.ids {
+		page := &ask.ObjectPage{}
+		for _, id := range ids[:r.Objects.Limit] {
+			page.Objects = append(page.Objects, ask.Object{ID: id})
+			err = budget.Of(ctx).Spend(s.cost)
+		}
+		answers = append(answers, &ask.Answer{AppAnswer: ask.AppAnswer{Objects: page}})
+	}
+	return answers, err
+}
+
+// TestUnevenPage checks that a page of which one shard has more than its share is complete, and is charged once.
+func TestUnevenPage(t *testing.T) {
+	for affordable, want := range map[int64]error{300: nil, 260: budget.ErrWork} {
+		shards := &unevenShards{cost: budget.MaxWork / affordable}
+		for i := range 600 {
+			shards.ids[i%3/2] = append(shards.ids[i%3/2], fmt.Sprintf("%03d", i))
+		}
+		ctx, b := budget.Begin(t.Context(), nil)
+		found, err := New(shards, nil, nil).Find(ctx, &Search{Class: "Tea", Order: "objectId", Skip: 180, Limit: 20})
+		b.End()
+		if !errors.Is(err, want) || !slices.Equal(shards.limits, []int{124, 139}) {
+			t.Fatalf("with work for %d objects: %v after asking for %v, want %v", affordable, err, shards.limits, want)
+		}
+		if err == nil && (len(found.Objects) != 20 || found.Objects[0].ID != "180" || found.Objects[19].ID != "199") {
+			t.Errorf("found %+v, want 180 to 199", found.Objects)
+		}
 	}
 }
 
