@@ -208,7 +208,9 @@ func (c *Cluster) serve(i int, flags ...string) {
 
 // server makes a command that outlives the test's context, so that [Cluster.Stop] can stop it in order.
 func (c *Cluster) server(args ...string) *exec.Cmd {
-	return exectest.Command(context.Background(), c.binary, args...)
+	cmd := exectest.Command(context.Background(), c.binary, args...)
+	cmd.Env = append(os.Environ(), exectest.SmallReserve)
+	return cmd
 }
 
 // log is the file that a node logs to.

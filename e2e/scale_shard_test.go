@@ -42,7 +42,6 @@ func TestScaleShard(t *testing.T) {
 	t.Setenv("GOMEMLIMIT", "4GiB")
 	t.Setenv("QUORATE_SHARED_MACHINE", "false")
 	t.Setenv("GOMAXPROCS", fmt.Sprint(max(2, runtime.NumCPU()))) // as with shared_machine
-	t.Setenv("QUORATE_STORAGE_RESERVE_PERCENT", "1")
 	names := strings.Fields(os.Getenv("SCALE_SHARD_STEPS"))
 	steps := slices.DeleteFunc(slices.Clone(shardSteps), func(s shardStep) bool { return !slices.Contains(names, s.name) })
 	if len(steps) != len(names) {

@@ -115,7 +115,7 @@ func (s *site) point(name string, host int) {
 func (s *site) start(name string, args ...string) {
 	log := must[*os.File](s.t)(os.Create(filepath.Join(s.dir, name+".log")))
 	p := exectest.Command(s.t.Context(), args[0], args[1:]...)
-	p.Dir, p.Stdout, p.Stderr, p.Env = s.dir, log, log, []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_AUTHZREUSE=0", "QUORATE_PROFILE=none"}
+	p.Dir, p.Stdout, p.Stderr, p.Env = s.dir, log, log, []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_AUTHZREUSE=0", "QUORATE_PROFILE=none", exectest.SmallReserve}
 	if err := p.Start(); err != nil {
 		s.t.Fatal(err)
 	}

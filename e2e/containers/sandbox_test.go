@@ -136,7 +136,7 @@ func (s *sandbox) start(sp spec) *container {
 // command is like "docker exec". Only addresses and paths differ from the manifest.
 func (c *container) command(args ...string) *exec.Cmd {
 	cmd := exec.Command(cmp.Or(os.Getenv("QUORATE_BIN"), "../../bin/quorate"), args...)
-	cmd.Env = []string{"HOME=" + c.volume(), "GODEBUG=netdns=go"}
+	cmd.Env = []string{"HOME=" + c.volume(), "GODEBUG=netdns=go", exectest.SmallReserve}
 	for i, listener := range []string{"CLIENT", "PEER", "GOSSIP", "METRICS"} {
 		cmd.Env = append(cmd.Env, fmt.Sprintf("QUORATE_LISTEN_%s=%s:%d", listener, c.ip, 7400+i))
 	}
