@@ -280,7 +280,7 @@ func (s *Shards) first(ctx context.Context, app wire.AppID, plan where.Plan, q a
 			return page, count, nil
 		case repeated: // objects have changed meanwhile
 			q.Limit = most
-		default: // whether a page fits the work limit must not depend on how its ids fall
+		default: // the caller does not pay for the wrong guess
 			budget.Of(ctx).Grant(max(0, allowance-budget.Allowance(ctx)))
 			q.Limit += uncertain
 		}
