@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 	"testing"
@@ -118,7 +119,13 @@ func TestLateRollbackIsRefused(t *testing.T) {
 			}
 		}
 		c.wantLevel(cluster.FormatLevel, false)
-		c.recordLevel(cluster.FormatLevel+1, n)
+		record, _ := n.node.table().Node(n.id)
+		record.FormatMax = cluster.FormatLevel + 1
+		// The command stops the node, and the stop may overtake the answer.
+		err := propose.Meta(t.Context(), n.node.meta, cluster.PutNode{Node: record})
+		if overtaken := errors.Is(err, cluster.ErrUncertain) && errors.Is(err, cluster.ErrClosed); err != nil && !overtaken {
+			t.Fatal(err)
+		}
 		wantRefusal()
 		if level := sure(identity.ReadFormatLevel(n.fs, "data")); level != cluster.FormatLevel+1 {
 			t.Errorf("the directory has level %d", level)
