@@ -29,7 +29,9 @@ type State struct {
 // asks from here on.
 func Open(t testing.TB, opts state.Options) *State {
 	t.Helper()
-	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: quiet{}})
+	// The table writer of Pebble's default format pools channels. One that was made in a synctest
+	// bubble would end the process when a later test flushes.
+	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: quiet{}, FormatMajorVersion: pebble.FormatNewest})
 	if err != nil {
 		t.Fatal(err)
 	}
