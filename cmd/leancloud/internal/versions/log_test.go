@@ -67,6 +67,25 @@ func TestRandomVersions(t *testing.T) {
 	}
 }
 
+// TestReaderOfAReplacedLine: the reader has read the start of a torn line, and the rest of the line that replaced it.
+func TestReaderOfAReplacedLine(t *testing.T) {
+	dir := t.TempDir()
+	l := open(t, dir)
+	first, err := put(l, "first\n")
+	must(t, err)
+	_, err = put(l, "second\n")
+	must(t, err)
+	journal, err := os.ReadFile(l.at(journalFile))
+	must(t, err)
+	must(t, os.WriteFile(l.at(journalFile), append([]byte("torn"), journal[len("torn"):]...), 0o600))
+	reader := open(t, dir)
+	if err := reader.Restore(io.Discard, first, dir); !errors.Is(err, ErrDamaged) {
+		t.Errorf("with a damaged line on disk: %v", err)
+	}
+	must(t, os.WriteFile(l.at(journalFile), journal, 0o600))
+	must(t, reader.Restore(io.Discard, first, dir))
+}
+
 func FuzzDecode(f *testing.F) {
 	f.Add([]byte("=0 5\n@\"a\"\n+2\nx\n"))
 	f.Add([]byte(`{"v":1,"new":{"file":"../f"}}`))

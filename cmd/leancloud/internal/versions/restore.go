@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"reflect"
 	"slices"
 	"sort"
 )
@@ -59,11 +60,13 @@ func (l *Log) locate(v Version) (path []*Entry, base *os.File, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for range maxSearches {
-		known := l.read
 		if path, base, err = l.search(v); !errors.Is(err, ErrDamaged) {
 			break
 		}
-		if failure := l.refresh(); failure != nil || l.read == known {
+		// Read from the start: a restarted writer may have replaced a torn line while it was being read.
+		known := l.entries
+		l.entries, l.read, l.used = nil, 0, 0
+		if failure := l.refresh(); failure != nil || reflect.DeepEqual(l.entries, known) {
 			return nil, nil, cmp.Or(failure, err)
 		}
 	}
