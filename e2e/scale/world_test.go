@@ -82,7 +82,10 @@ func newWorld(t *testing.T, o options) *world {
 	if os.Getenv(logVariable) != "" {
 		w.logger = slog.New(slog.NewTextHandler(os.Stderr, nil))
 	}
-	t.Cleanup(func() { w.stop(w.machines()...) })
+	t.Cleanup(func() {
+		w.stop(w.machines()...)
+		time.Sleep(5 * time.Second) // memberlist does not cancel a probe, which waits for up to eight intervals
+	})
 	bootstrap := node.Bootstrap{Shards: o.shards, Apps: []node.BootstrapApp{{ID: appID, Name: "scale", Key: appKey, MasterKey: masterKey}}}
 	for range o.nodes {
 		bootstrap.Nodes = append(bootstrap.Nodes, w.newNode().addresses())
