@@ -35,7 +35,8 @@ describe.runIf(hasChromium)("what the user has written", () => {
       window.createImageBitmap = () => new Promise<ImageBitmap>(() => {});
     });
 
-  test("two tabs share a draft, and a late save of one does not replace the other's text", async () => {
+  /** Opens a chat in two tabs. The second is offline, and has typed "Tea". */
+  async function twoTabs() {
     const [ann, bob] = await stage.group();
     const { user } = ann.client;
     const first = await stage.show(ann);
@@ -51,6 +52,24 @@ describe.runIf(hasChromium)("what the user has written", () => {
     await typed(second).toBe("");
     await offline(true, second);
     await input(second).fill("Tea");
+    return { ann, bob, first, second };
+  }
+
+  test("a tab that gets the focus while it saves takes the other's text", async () => {
+    const { ann, first, second } = await twoTabs();
+    await records(ann).toContain("Tea");
+    await input(first).fill("Tea at five");
+    await records(ann).toContain("Tea at five");
+    await second.evaluate(() => {
+      Object.defineProperty(document, "hidden", { value: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+      dispatchEvent(new Event("focus"));
+    });
+    await typed(second).toBe("Tea at five");
+  });
+
+  test("two tabs share a draft, and a late save of one does not replace the other's text", async () => {
+    const { ann, bob, first, second } = await twoTabs();
     await second.evaluate(() => {
       Object.defineProperty(document, "hidden", { value: true });
       document.dispatchEvent(new Event("visibilitychange"));

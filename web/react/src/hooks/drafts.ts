@@ -48,6 +48,8 @@ interface StoredDraft {
   typed: string;
   /** How many writes are pending. */
   writing: number;
+  /** Whether a refresh waits for those writes. Typing cancels it. */
+  refreshDue?: boolean;
   /** Whether the last write has failed. */
   failed: boolean;
 }
@@ -198,6 +200,7 @@ export class Drafts {
     const key = keyOf(conversation, thread);
     const record = this.#recordOf(conversation, thread);
     record.writing++;
+    if (typed) record.refreshDue = false;
     try {
       if (!typed && !record.failed) {
         const stored = typedIn(await this.#read(key));
@@ -215,6 +218,8 @@ export class Drafts {
       this.#fail(cause);
     } finally {
       record.writing--;
+      if (record.refreshDue && !this.#closed)
+        this.#refresh(record).catch(this.#fail);
     }
   }
 
@@ -240,10 +245,13 @@ export class Drafts {
   /** Takes over what the user has typed or sent in another tab, unless this one has changes that are not stored. */
   async #refresh(record: StoredDraft): Promise<void> {
     const { conversation, thread } = record;
-    if (record.writing > 0 || record.failed) return;
+    record.refreshDue = record.writing > 0;
+    if (record.refreshDue || record.failed) return;
     const draft = this.get(conversation, thread);
     const stored = await this.#read(keyOf(conversation, thread));
-    if (draft !== this.get(conversation, thread)) return;
+    const current = this.get(conversation, thread);
+    if (typedIn(current) !== typedIn(draft)) return;
+    if (current !== draft) return this.#refresh(record);
     if (stored || (this.#keepsDrafts && needsRecord(thread, draft)))
       this.#adopt(record, stored);
   }

@@ -1,9 +1,9 @@
 // Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), React, virtua, react-markdown, yet-another-react-lightbox and their dependencies (MIT and ISC), and emoji names from Emojibase (MIT) and Unicode CLDR (Unicode-3.0).
 import{$ as Rt,A as Qo,D as Xt,E as Xo,F as Zo,H as en,J as tn,K as on,L as xe,M as re,N as nn,P as rn,R as Zt,S as sn,U as an,V as ln,Z as cn,_ as We,a as it,aa as qe,b as Vo,ba as mn,c as Qt,ca as ze,
 d as $o,da as un,e as Ct,ea as qt,f as He,g as kt,h as Nt,ha as De,ia as xt,j as jo,ja as at,ka as G,l as Jo,m as Ke,ma as lt,n as Ho,na as Se,oa as Dt,pa as gn,q as Ko,r as _o,s as Yo,t as J,ua as hn,
-va as bn,w as wt,y as Re,z as _e}from"./chunk-GNEMM7VK.js";import{c as Te,d as Pt,e as ve,i as St,j as fn}from"./chunk-XR2Y2MR4.js";import{c as dn,h as M,i as Mt,j as Y,k as Oe}from"./chunk-SQ7K6MB2.js";
-import{b as R,c as w,e as pn,g as ce,h as _}from"./chunk-YEM2AEJW.js";import{e as Wo,g as zo,k as ae}from"./chunk-QL3FXLOC.js";import"./chunk-2KLWOXKE.js";import{B as To,C as yt,F as Io,
-H as Go,I as Uo,J as Yt,N as O,O as ie,Q as vt,R as C,a as x,c as Mo,d as ft,e as gt,f as xo,i as Do,j as Oo,p as Ao,r as Fo,t as ht,u as Lo,v as bt,w as Eo,x as Bo}from"./chunk-ZB2SEK2F.js";import{
+va as bn,w as wt,y as Re,z as _e}from"./chunk-3EXTHKAJ.js";import{c as Te,d as Pt,e as ve,i as St,j as fn}from"./chunk-5GPTPJN2.js";import{c as dn,h as M,i as Mt,j as Y,k as Oe}from"./chunk-T4ADXVMP.js";
+import{b as R,c as w,e as pn,g as ce,h as _}from"./chunk-3BKQDNMQ.js";import{e as Wo,g as zo,k as ae}from"./chunk-4PPMUMTO.js";import"./chunk-2RYEHANC.js";import{B as To,C as yt,F as Io,
+H as Go,I as Uo,J as Yt,N as O,O as ie,Q as vt,R as C,a as x,c as Mo,d as ft,e as gt,f as xo,i as Do,j as Oo,p as Ao,r as Fo,t as ht,u as Lo,v as bt,w as Eo,x as Bo}from"./chunk-NRAJ7AEU.js";import{
 c as h}from"./chunk-4DRJASI4.js";var Ge=h(x(),1);var At=h(x(),1);var eo=20,vr=1024,Cr=400,kr=366*864e5,Ot={question:"",options:[],multiple:!1,anonymous:!1,closesMillis:0};function yn(e,n=""){let{client:o,drafts:t,records:r,outbox:s,report:i}=O(),{disappearSeconds:a}=Ke(
 e,n),{info:c}=Nt(e),l=`poll ${JSON.stringify([e,n])}`,[m,g]=(0,At.useState)();(0,At.useEffect)(()=>{let y=!0;return r.get(l).catch(i).then(u=>y&&g({key:l,draft:u??Ot})),()=>{y=!1}},[r,l,i]);let p=m?.key===
 l?m.draft:void 0,d=()=>{g({key:l,draft:Ot}),r.set(l,void 0).catch(i)};return{draft:p,discard:d,update(y){if(!p)return;let u={...p,...y};g({key:l,draft:u}),r.set(l,u).catch(i)},submit(){let{question:y,
