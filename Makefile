@@ -1,5 +1,5 @@
-# "make run" starts a cluster on this machine; "make test" runs the main test suites, and with
-# FULL=1 what CI runs; "make release-check" runs the long and the random checks.
+# "make run" starts a cluster on this machine. "make test" is the quick proof of the server, and with
+# FULL=1 runs all that CI runs. "make release-check" runs the long and the random checks.
 
 GO       ?= go
 BIN      := bin
@@ -9,22 +9,27 @@ TOOLS    := $(CURDIR)/$(BIN)/tools
 FUZZTIME ?= 5s
 SEEDS    ?= 101-110
 
-# Throwaway builds need no debug information.
-BRIEF := -gcflags=all=-dwarf=false
-
-# The compiler and the linker are faster with more memory, which tests must not inherit.
-FAST := -toolexec='env GOGC=400'
+# Every Go command gets the same flags, also those that tests start, so that all share one build cache.
+# Like a release, the binary has no C code and no debug information: for a debugger, use plain "go build".
+# The compiler and the linker are faster if they rarely collect garbage, which tests must not inherit.
+shared_flags := -gcflags=all=-dwarf=false -ldflags=-s '-toolexec=env GOGC=off GOMEMLIMIT=1GiB'
+user_flags   := $(shell $(GO) env GOFLAGS 2>/dev/null)
+export GOFLAGS     := $(strip $(shared_flags) $(subst $(shared_flags),,$(user_flags)))
+export CGO_ENABLED ?= 0
 
 # Tools are pinned here, except apidiff, a library that internal/apicheck/go.mod pins.
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build test release-check format vet lint api packages unit integration race race-all e2e life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build env test release-check format vet lint api packages unit integration race race-all e2e e2e-quick life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
-	@test -x $(BIN)/quorate || echo "building Quorate: the first time this takes up to seven minutes on two cores"
-	$(GO) build -buildvcs=auto -o $(BIN)/quorate ./cmd/quorate
+	@GO="$(GO)" .ci/build $(BIN)/quorate
+
+# After eval "$(make -s env)", your own Go commands share that cache too.
+env:
+	@echo "export CGO_ENABLED=$$CGO_ENABLED GOFLAGS=\"$$GOFLAGS\""
 
 run: build
 	$(BIN)/quorate dev --dir data/dev --samples $(ARGS)
@@ -43,7 +48,7 @@ release-check:
 
 # Each tool is installed once.
 $(TOOLS)/golangci-lint:
-	GOGC=400 GOBIN=$(TOOLS) $(GO) install $(BRIEF) -gcflags=std= -ldflags=-w $(GOLANGCI)
+	GOBIN=$(TOOLS) $(GO) install $(GOLANGCI)
 $(TOOLS)/gofumpt:
 	GOBIN=$(TOOLS) $(GO) install $(GOFUMPT)
 $(TOOLS)/protoc-gen-go:
@@ -57,29 +62,29 @@ vet:
 	$(GO) vet ./...
 
 lint: $(TOOLS)/golangci-lint
-	GOGC=200 $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
+	GOGC=400 GOMEMLIMIT=8GiB $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
-	shellcheck e2e/drill/*.sh .ci/path/npm
+	shellcheck e2e/drill/*.sh .ci/path/npm .ci/build .ci/run .ci/test
 
-# Fails if the exported Go API of a release is broken. It needs the git history.
+# Fails if the exported Go API of a release is broken, or has an unplanned new name. It needs the git history.
 RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 
-GOTEST := $(GO) test -vet=off $(FAST) -timeout=30m
+GOTEST := $(GO) test -vet=off -timeout=30m
 
 # Every Go package, with whole clusters in virtual time and the seed corpora of the fuzz targets.
 packages:
-	$(GOTEST) ./...
+	GOGC=400 $(GOTEST) ./...
 
-# The quick part of those, to run while you work. A slow test skips itself under -short.
+# The same without the slow tests, which skip themselves under -short.
 unit:
-	$(GOTEST) -short ./...
+	GOGC=400 $(GOTEST) -short ./...
 
 # Whole clusters in one process, in virtual time.
 integration:
-	$(GOTEST) ./node
+	GOGC=400 $(GOTEST) ./node
 
 # The race detector makes tests several times as slow. It runs on the packages that a message or an event
 # passes through, and on the whole clusters of a few files. RACED=./client chooses other packages.
@@ -87,7 +92,7 @@ race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel .
   $(addprefix ./node/,door hooks lean/leanmessage offline push route session tail telling) \
   $(addprefix ./node/internal/,admission fairqueue fanout presence sessions)
 race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults cluster edge_role leansession life reconnect)
-RACE := GORACE=atexit_sleep_ms=0 $(GOTEST) -race $(BRIEF) -timeout=90m
+RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m
 race:
 ifdef RACED
 	$(RACE) $(patsubst all,$(concurrent),$(RACED))
@@ -106,6 +111,9 @@ race-all:
 # Real processes on loopback. SHORT=1 leaves out the slow tests.
 e2e: build
 	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 ./e2e
+
+e2e-quick: SHORT := 1
+e2e-quick: e2e
 
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build
@@ -211,6 +219,10 @@ web: build web/node_modules/.package-lock.json
 # The same without the formatter, the linter and the type checks of the pages. CORE=1 leaves out the browser tests of the kit's single features.
 web-test: build web/node_modules/.package-lock.json
 	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/**' --exclude 'test/demo-day*') $(ARGS)
+
+# Only the TypeScript client, in Node.
+web-client: build web/node_modules/.package-lock.json
+	cd web && npm run --silent test:client
 
 # Regenerates the committed files after a change to wire/quorate.proto, the client, the kit, the demo or the console.
 web-generate: web/node_modules/.package-lock.json
@@ -319,7 +331,7 @@ fuzz:
 # Runs each benchmark once, so that it keeps working. The figures are not checked.
 timed := git grep -l '^func Benchmark' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|'
 bench:
-	@out=$$($(GO) test -vet=off -run='^$$' -bench=. -benchtime=1x $$($(timed)) 2>&1) || { echo "$$out"; exit 1; }; \
+	@out=$$($(GO) test -vet=off -run='^$$' -short -bench=. -benchtime=1x $$($(timed)) 2>&1) || { echo "$$out"; exit 1; }; \
 	  echo "$$out" | grep -v '^ok\|no test files'
 
 # Quorate and NATS JetStream in turn on this disk, which takes about five minutes;
@@ -345,7 +357,7 @@ compare-build:
 
 # Checks and tests of that module.
 compare:
-	cd bench/compare && $(GO) vet ./... && $(GO) test ./...
+	cd bench/compare && $(GO) vet ./... && $(GOTEST) ./...
 
 # Run this after a change to wire/*.proto or to the table of operations. It needs protoc (Debian: protobuf-compiler).
 # Kotlin's messages are not committed: Maven generates them.
