@@ -64,7 +64,7 @@ func (n *Node) followCluster(ctx context.Context) error {
 	if c := n.env.Certificates; c != nil {
 		n.parts.run("certificate renewal", func(ctx context.Context) error { return c.RenewEdge(ctx, follower.Certificates) })
 	}
-	n.shards = replicas.NewSet(replicas.Options{Meta: follower}) // it stays empty
+	n.shards = replicas.NewSet(nil, replicas.Options{Meta: follower}) // it stays empty
 	n.interceptors = n.newInterceptors(outbound.New(n.cfg.Webhooks...))
 	return n.openEdgeFiles(secrets)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/internal/monitor"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/metrics"
+	"github.com/quorate/quorate/raftlog"
 )
 
 // openHealth sets up status reporting, which background jobs and peers depend on.
@@ -57,7 +58,7 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 
 func (n *Node) process() *monitor.Process {
 	return &monitor.Process{
-		Node: n.cfg.Node, Replicas: n.shards, Stores: n.stores, Syncs: &n.syncs, Sessions: n.sessions.Len, Files: n.local.Files.Health,
+		Node: n.cfg.Node, Replicas: n.shards, Stores: n.storeMetrics, Syncs: &n.syncs, Sessions: n.sessions.Len, Files: n.local.Files.Health,
 	}
 }
 
@@ -100,9 +101,17 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectEdges(v, n.table(), n.edges)
 	monitor.CollectDisk(v, n.disk, n.local.Latency.Slow(), len(identity.Aside(n.env.FS, n.cfg.Dir)))
 	monitor.CollectFiles(v, n.local.Files.Health())
-	monitor.CollectStores(v, n.stores, n.syncs.Counts())
+	logs, rows := n.storeMetrics()
+	monitor.CollectStores(v, logs, rows, n.syncs.Counts())
 	monitor.CollectShards(v, n.shards, n.table())
 	monitor.CollectSinks(v, n.shards, &n.sinks.EventCounts)
 	monitor.CollectClassHooks(v, &n.sinks.HookCounts)
 	monitor.CollectPush(v, n.pushes.All())
+}
+
+func (n *Node) storeMetrics() (raftlog.Metrics, monitor.StateMetrics) {
+	m := n.stores.State().Metrics()
+	return n.stores.Metrics(), monitor.StateMetrics{
+		DiskBytes: m.DiskSpaceUsage(), CompactionDebt: m.Compact.EstimatedDebt, MemtableBytes: m.MemTable.Size, ReadAmplification: m.ReadAmp(),
+	}
 }

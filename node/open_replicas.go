@@ -13,9 +13,9 @@ import (
 func (n *Node) openShards(ctx context.Context) error {
 	n.newSinks()
 	n.env.Replicas.ClockReady = n.clock.Known
-	n.shards = replicas.NewSet(replicas.Options{
-		Self:   raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
-		Stores: n.stores, Network: n.raftNetwork(), Meta: n.meta, Tracer: n.env.Tracer,
+	n.shards = replicas.NewSet(n.stores, replicas.Options{
+		Self:    raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
+		Network: n.raftNetwork(), Meta: n.meta, Tracer: n.env.Tracer,
 		NewSinks: n.sinks.NewDelivery, Observer: n.pushes, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
 		Trusted:     n.clock.Trusted,
 		TimersFired: func(due []kernel.Timer) { n.scheduled.TimersFired(due) },

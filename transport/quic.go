@@ -301,7 +301,9 @@ func (e *Edge) acceptStream(ctx context.Context, raw *quic.Conn) (*quic.Stream, 
 
 // QUICDialer dials nodes as a client. All its connections share one socket.
 type QUICDialer struct {
-	transport *quic.Transport
+	// transport is a *quic.Transport. If the field said so, every user of the client would compile
+	// quic-go's generic code again.
+	transport io.Closer
 	packets   net.PacketConn
 	tlsConf   *tls.Config
 }
@@ -329,7 +331,7 @@ func (d *QUICDialer) Dial(ctx context.Context, addr string) (Conn, error) {
 	if tlsConf.ServerName == "" {
 		tlsConf.ServerName = host
 	}
-	raw, err := d.transport.Dial(ctx, udp, tlsConf, dialConfig())
+	raw, err := d.transport.(*quic.Transport).Dial(ctx, udp, tlsConf, dialConfig())
 	if err != nil {
 		return nil, fmt.Errorf("dial %s: %w", addr, explainDial(err))
 	}

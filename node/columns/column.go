@@ -16,11 +16,15 @@ import (
 type column struct {
 	name  string
 	times bool // it is a column of times
-	order *btree.BTreeG[place]
+	order any  // see [orderOf]
 	of    map[string]listing
 	size  int // places
 	asked time.Time
 }
+
+// orderOf returns a column's tree. If a field or a method named its type, every package that
+// reaches an [Index] would compile btree's generic code again.
+func orderOf(c *column) *btree.BTreeG[place] { return c.order.(*btree.BTreeG[place]) }
 
 // place is where a conversation is listed.
 type place struct {
@@ -63,11 +67,11 @@ func (c *column) add(d row) int {
 	id := d.id()
 	if c.times {
 		l.at = d.time(c.name)
-		c.order.ReplaceOrInsert(place{at: l.at, id: id})
+		orderOf(c).ReplaceOrInsert(place{at: l.at, id: id})
 	} else {
 		l.keys = d.keys(c.name)
 		for _, key := range l.keys {
-			c.order.ReplaceOrInsert(place{key: key, id: id})
+			orderOf(c).ReplaceOrInsert(place{key: key, id: id})
 		}
 	}
 	c.of[id] = l
@@ -84,10 +88,10 @@ func (c *column) remove(id string) int {
 	}
 	delete(c.of, id)
 	if c.times {
-		c.order.Delete(place{at: l.at, id: id})
+		orderOf(c).Delete(place{at: l.at, id: id})
 	}
 	for _, key := range l.keys {
-		c.order.Delete(place{key: key, id: id})
+		orderOf(c).Delete(place{key: key, id: id})
 	}
 	n := max(len(l.keys), 1)
 	c.size -= n
@@ -96,7 +100,7 @@ func (c *column) remove(id string) int {
 
 // under calls f with what is listed under a key, until it returns false.
 func (c *column) under(key where.Key, f func(place) bool) {
-	c.order.AscendGreaterOrEqual(place{key: key, at: math.MinInt64}, func(p place) bool { return p.key == key && f(p) })
+	orderOf(c).AscendGreaterOrEqual(place{key: key, at: math.MinInt64}, func(p place) bool { return p.key == key && f(p) })
 }
 
 // between calls f with what is between two times, both included, in their order,
@@ -107,15 +111,15 @@ func (c *column) between(from, upto int64, down bool, f func(place) bool) {
 	}
 	lo := place{at: from}
 	if !down {
-		c.order.AscendGreaterOrEqual(lo, func(p place) bool { return p.at <= upto && f(p) })
+		orderOf(c).AscendGreaterOrEqual(lo, func(p place) bool { return p.at <= upto && f(p) })
 		return
 	}
 	back := func(p place) bool { return p.at >= from && f(p) }
 	if upto == math.MaxInt64 {
-		c.order.Descend(back)
+		orderOf(c).Descend(back)
 		return
 	}
-	c.order.DescendLessOrEqual(place{at: upto + 1}, back)
+	orderOf(c).DescendLessOrEqual(place{at: upto + 1}, back)
 }
 
 // count counts what is listed under some keys, up to a limit.

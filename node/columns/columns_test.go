@@ -217,7 +217,7 @@ func TestFindsTheSame(t *testing.T) {
 	held := 0
 	for _, c := range w.x.apps["app"].columns {
 		held += c.size
-		if n := c.order.Len(); n > c.size {
+		if n := orderOf(c).Len(); n > c.size {
 			t.Errorf("%s has %d places, and counts %d", c.name, n, c.size)
 		}
 	}

@@ -18,13 +18,13 @@ import (
 // them, those that were written since the last commit. All writes go through
 // the hash chain.
 type batch struct {
-	db     *pebble.DB
+	store  store
 	rng    wire.SlotRange
 	own    overlay
 	memory *rowMemory
 	queues *pending
-	it     *pebble.Iterator // of the store as it was before the batch; opened by the first scan
-	point  *pebble.Iterator // the same for Get, which needs other bounds
+	it     iterator // of the store as it was before the batch; opened by the first scan
+	point  iterator // the same for Get, which needs other bounds
 	err    error
 	chain  xxhash.Digest
 	record []byte // scratch
@@ -128,7 +128,7 @@ func (b *batch) Get(key []byte) []byte {
 
 // getNewest reads a row from the store level by level, until one has it.
 func (b *batch) getNewest(key []byte) (value []byte) {
-	v, closer, err := b.db.Get(key)
+	v, closer, err := dbOf(b.store).Get(key)
 	if err == nil {
 		value, err = b.own.arena.keep(v), closer.Close()
 	}
@@ -143,7 +143,7 @@ func (b *batch) getNewest(key []byte) (value []byte) {
 func (b *batch) seek(key []byte) []byte {
 	// DB.Get would open a table of every level for each row. An iterator keeps them open.
 	if b.point == nil {
-		it, err := b.db.NewIter(nil)
+		it, err := dbOf(b.store).NewIter(nil)
 		if err != nil {
 			b.Fail(fmt.Errorf("open an iterator of the state: %w", err))
 			return nil
@@ -207,7 +207,7 @@ func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 }
 
 // mergeBack calls f with the batch's own rows and those of the store, the last first.
-func (b *batch) mergeBack(own []*overlayRow, it *pebble.Iterator, f func(key, value []byte) bool) {
+func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []byte) bool) {
 	for ok := it.Last(); b.err == nil; {
 		last := len(own) - 1
 		switch {
@@ -255,12 +255,12 @@ func (b *batch) Filled(slots wire.SlotRange) []wire.Slot {
 
 // iterator returns the batch's iterator over the store. A scan must not begin
 // inside of another.
-func (b *batch) iterator(lo, hi []byte) *pebble.Iterator {
+func (b *batch) iterator(lo, hi []byte) iterator {
 	if b.err != nil {
 		return nil
 	}
 	if b.it == nil {
-		it, err := b.db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
+		it, err := dbOf(b.store).NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
 		if err != nil {
 			b.Fail(fmt.Errorf("open an iterator of the state: %w", err))
 			return nil
@@ -272,7 +272,7 @@ func (b *batch) iterator(lo, hi []byte) *pebble.Iterator {
 	return b.it
 }
 
-func (b *batch) value(it *pebble.Iterator) []byte {
+func (b *batch) value(it iterator) []byte {
 	v, err := it.ValueAndErr()
 	if err != nil {
 		b.Fail(fmt.Errorf("read a row: %w", err))
@@ -280,7 +280,7 @@ func (b *batch) value(it *pebble.Iterator) []byte {
 	return v
 }
 
-func (b *batch) checkIterator(it *pebble.Iterator) {
+func (b *batch) checkIterator(it iterator) {
 	if err := it.Error(); err != nil {
 		b.Fail(fmt.Errorf("read rows: %w", err))
 	}
@@ -291,7 +291,7 @@ func (b *batch) checkIterator(it *pebble.Iterator) {
 func (b *batch) commit(key []byte, r Record) error {
 	err := b.err
 	if mutant.On(mutant.SeparateIndex) && len(b.record) > 0 { // a planted bug, see package mutant
-		err = errors.Join(err, b.db.Set(key, b.record, pebble.NoSync)) // of the commit before
+		err = errors.Join(err, dbOf(b.store).Set(key, b.record, pebble.NoSync)) // of the commit before
 	}
 	if err == nil {
 		b.record = AppendRecord(b.record[:0], r)
@@ -310,7 +310,7 @@ func (b *batch) commit(key []byte, r Record) error {
 // deleted first: rows that were written into one after that lie over it, and
 // those from before are deleted one by one, too.
 func (b *batch) write(recordKey []byte, at *Record) error {
-	w := b.db.NewBatch() // of Pebble's pool, with the room that it had
+	w := dbOf(b.store).NewBatch() // of Pebble's pool, with the room that it had
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
 		err = w.Set(recordKey, b.record, nil)
@@ -348,8 +348,8 @@ func (b *batch) flushRangeDeletions() (err error) {
 	if b.rangeDeletions += len(b.own.cuts); b.rangeDeletions < maxRangeDeletions {
 		return nil
 	}
-	if b.rangeDeletions = 0; b.db.Metrics().Levels[0].Sublevels < maxFlushDepth {
-		_, err = b.db.AsyncFlush()
+	if b.rangeDeletions = 0; dbOf(b.store).Metrics().Levels[0].Sublevels < maxFlushDepth {
+		_, err = dbOf(b.store).AsyncFlush()
 	}
 	return err
 }
@@ -362,7 +362,7 @@ func (b *batch) reset() error {
 
 // pause lets go of the store's files until the next read.
 func (b *batch) pause() (err error) {
-	for _, it := range [...]*pebble.Iterator{b.it, b.point} {
+	for _, it := range [...]iterator{b.it, b.point} {
 		if it != nil {
 			err = errors.Join(err, it.Close())
 		}

@@ -57,8 +57,8 @@ type Core struct {
 	deferrer Deferrer // the subjects, or nil
 
 	memory  rowMemory
-	rings   *Cache[tokenRing]
-	halves  *Cache[tokenHalf]
+	rings   rowCache[tokenRing]
+	halves  rowCache[tokenHalf]
 	pending pending
 	tokens  tokenFilter
 	decoder *Decoder
@@ -186,7 +186,7 @@ func (c *Core) open(parent *Core) error {
 		return err
 	}
 	c.memory.applied, c.memory.chain = c.record.Applied, c.record.Chain
-	if _, err := c.memory.load(c.db); err != nil {
+	if _, err := c.memory.load(c.store); err != nil {
 		return err
 	}
 	c.shareMemory()

@@ -31,7 +31,7 @@ func (c *Core) loadAll() error {
 	}
 	c.tokens = tokenFilter{}
 	tokens := 0
-	err := walkTables(c.db, []wire.SlotRange{c.slots}, tables, func(key, value []byte) (bool, error) {
+	err := walkTables(dbOf(c.store), []wire.SlotRange{c.slots}, tables, func(key, value []byte) (bool, error) {
 		if isPending(key) {
 			return found.add(key, value)
 		}
@@ -74,7 +74,7 @@ func (c *Core) LoadKeys() (more bool, _ error) {
 
 // loadNextKeys is loadKeys, but releases the lock while it reads.
 func (c *Core) loadNextKeys() (more bool, _ error) {
-	it, err := c.memory.unloadedKeys(c.db)
+	it, err := c.memory.unloadedKeys(c.store)
 	if it == nil {
 		return false, err
 	}
@@ -92,7 +92,7 @@ func (c *Core) loadNextKeys() (more bool, _ error) {
 }
 
 func (c *Core) loadKeys() (changed bool, err error) {
-	if changed, err = c.memory.load(c.db); changed {
+	if changed, err = c.memory.load(c.store); changed {
 		c.shareMemory()
 	}
 	return changed, err
@@ -110,7 +110,7 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 		return false, nil
 	}
 	found, outboxes := parent.pending.within(c.slots)
-	if err := walkTables(c.db, outboxes, []byte{tableOutbox}, found.add); err != nil {
+	if err := walkTables(dbOf(c.store), outboxes, []byte{tableOutbox}, found.add); err != nil {
 		return false, fmt.Errorf("read outboxes: %w", err)
 	}
 	c.pending.reset(found)

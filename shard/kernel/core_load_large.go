@@ -36,7 +36,7 @@ type backgroundLoad struct {
 // isLarge reports whether the shard is worth loading in two parts. That reads all of the sstables
 // that earlier releases have written, so those must be few.
 func (c *Core) isLarge() (bool, error) {
-	with, without, err := classifiedBytes(c.db, c.start, c.end)
+	with, without, err := classifiedBytes(dbOf(c.store), c.start, c.end)
 	return with >= uint64(c.opts.largeBytes) && without <= with/8, err //nolint:gosec // it is positive
 }
 
@@ -52,7 +52,7 @@ func (c *Core) loadRare() error {
 			r.wanted.add(firstTimerClass | byte(kind))
 		}
 	}
-	if err := r.read(c.db, c.start, c.end); err != nil {
+	if err := r.read(dbOf(c.store), c.start, c.end); err != nil {
 		return fmt.Errorf("read deadlines, outboxes and listed keys: %w", err)
 	}
 	c.pending.reset(r.found)
@@ -113,7 +113,7 @@ func (c *Core) loadNextSlots() error {
 	var rows []mirrorRow
 	tokens := load.tokens
 	c.mu.Unlock()
-	err := walkTables(c.db, []wire.SlotRange{slots}, tables, func(key, value []byte) (bool, error) {
+	err := walkTables(dbOf(c.store), []wire.SlotRange{slots}, tables, func(key, value []byte) (bool, error) {
 		if KeyTable(key) != tableTimer {
 			if tokens++; tokens > maxLoaded {
 				return false, nil

@@ -77,7 +77,7 @@ func (p *play) loadRest(t *testing.T) {
 func (p *play) rare(t *testing.T) []any {
 	outbox, err := p.OutboxBatches(1000, nil)
 	deadlines, err2 := p.DueDeadlines(never-1, 1000, nil)
-	if listed := p.memory.lists.lists[tableTold].keys.Len(); err != nil || err2 != nil || p.pending.count() != rareNotes || len(deadlines) != rareNotes || listed != rareNotes {
+	if listed := keysOf(p.memory.lists.lists[tableTold].keys).Len(); err != nil || err2 != nil || p.pending.count() != rareNotes || len(deadlines) != rareNotes || listed != rareNotes {
 		t.Fatalf("%d outbox rows, %d deadlines and %d listed rows, want %d each; %v, %v", p.pending.count(), len(deadlines), listed, rareNotes, err, err2)
 	}
 	return []any{outbox, deadlines, p.pending.rows}

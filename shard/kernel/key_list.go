@@ -15,12 +15,17 @@ type keyLists struct {
 }
 
 type keyList struct {
-	keys  *btree.BTreeG[string]
+	keys  keyTree
 	bytes int
 }
 
+// keyTree holds a btree without naming its type, for the reason given at [store].
+type keyTree struct{ tree any }
+
+func keysOf(t keyTree) *btree.BTreeG[string] { return t.tree.(*btree.BTreeG[string]) }
+
 // listedKeys is a snapshot of the lists, by table.
-type listedKeys map[byte]*btree.BTreeG[string]
+type listedKeys map[byte]keyTree
 
 const (
 	// maxListBytes is some 12,000 keys.
@@ -33,7 +38,7 @@ func newKeyLists(hints *TableHints) *keyLists {
 	l := &keyLists{lists: map[byte]*keyList{}}
 	for table, hint := range hints {
 		if hint.Listed {
-			l.lists[byte(table)] = &keyList{keys: btree.NewOrderedG[string](degree)} //nolint:gosec // there are 256 hints
+			l.lists[byte(table)] = &keyList{keys: keyTree{btree.NewOrderedG[string](degree)}} //nolint:gosec // there are 256 hints
 		}
 	}
 	return l
@@ -51,7 +56,7 @@ func (l *keyLists) write(key []byte, exists bool) {
 // add notes that a row exists, and reports whether its table is still listed.
 func (l *keyLists) add(key []byte) bool {
 	list := l.lists[KeyTable(key)]
-	if list == nil || list.keys.Has(string(key)) {
+	if list == nil || keysOf(list.keys).Has(string(key)) {
 		return list != nil
 	}
 	l.shared = nil
@@ -59,13 +64,13 @@ func (l *keyLists) add(key []byte) bool {
 		delete(l.lists, KeyTable(key))
 		return false
 	}
-	list.keys.ReplaceOrInsert(string(key))
+	keysOf(list.keys).ReplaceOrInsert(string(key))
 	return true
 }
 
 func (l *keyLists) delete(key []byte) {
 	if list := l.lists[KeyTable(key)]; list != nil {
-		if _, had := list.keys.Delete(string(key)); had {
+		if _, had := keysOf(list.keys).Delete(string(key)); had {
 			l.shared, list.bytes = nil, list.bytes-len(key)-listKeyBytes
 		}
 	}
@@ -74,7 +79,7 @@ func (l *keyLists) delete(key []byte) {
 // deleteRange deletes the keys in [lo, hi), which are of one table.
 func (l *keyLists) deleteRange(lo, hi []byte) {
 	if list := l.lists[KeyTable(lo)]; list != nil {
-		list.keys.Clone().AscendRange(string(lo), string(hi), func(key string) bool {
+		keysOf(list.keys).Clone().AscendRange(string(lo), string(hi), func(key string) bool {
 			l.delete([]byte(key))
 			return true
 		})
@@ -90,7 +95,7 @@ func (l *keyLists) within(slots wire.SlotRange, hints *TableHints) *keyLists {
 			delete(part.lists, table)
 			continue
 		}
-		l.lists[table].keys.AscendRange(string(start), string(end), func(key string) bool { return part.add([]byte(key)) })
+		keysOf(l.lists[table].keys).AscendRange(string(start), string(end), func(key string) bool { return part.add([]byte(key)) })
 	}
 	return part
 }
@@ -100,7 +105,7 @@ func (l *keyLists) snapshot() listedKeys {
 	if l.shared == nil {
 		l.shared = listedKeys{}
 		for table, list := range l.lists {
-			l.shared[table] = list.keys.Clone()
+			l.shared[table] = keyTree{keysOf(list.keys).Clone()}
 		}
 	}
 	return l.shared
@@ -111,8 +116,8 @@ func (l *keyLists) snapshot() listedKeys {
 // [TableHint.Listed], this costs a seek for each slot on the way that has any rows.
 func (v *View) NextInTable(lo []byte) (key, value []byte) {
 	table := KeyTable(lo)
-	if v.memory != nil && v.memory.listed[table] != nil {
-		v.memory.listed[table].AscendGreaterOrEqual(string(lo), func(first string) bool {
+	if v.memory != nil && v.memory.listed[table].tree != nil {
+		keysOf(v.memory.listed[table]).AscendGreaterOrEqual(string(lo), func(first string) bool {
 			key = []byte(first)
 			return false
 		})

@@ -159,7 +159,7 @@ func (p *pending) releaseHeldLocked() {
 func (p *pending) committed() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.allMirrored = p.count() == p.mu.mirrors[pendingOutbox].rows.Len()
+	p.allMirrored = p.count() == rowsOf(&p.mu.mirrors[pendingOutbox]).Len()
 	p.firstUncommitted.Store(never)
 }
 
@@ -167,7 +167,7 @@ func (p *pending) committed() {
 func (p *pending) hasMirrored(which int, now int64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	first, ok := p.mu.mirrors[which].rows.Min()
+	first, ok := rowsOf(&p.mu.mirrors[which]).Min()
 	return ok && timerKeyDue(first.key) <= now
 }
 
@@ -247,7 +247,7 @@ func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, 
 }
 
 func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, wanted func(key []byte) bool) search {
-	rows := p.mu.mirrors[s.which].rows.Clone() // lazily, so that wanted is called without the lock
+	rows := rowsOf(&p.mu.mirrors[s.which]).Clone() // lazily, so that wanted is called without the lock
 	p.mu.Unlock()
 	slots := slices.Sorted(slices.Values(s.slots))
 	rows.Ascend(func(r mirrorRow) bool {
@@ -319,7 +319,7 @@ func (p *pending) within(slots wire.SlotRange) (timers *pendingRows, outboxes []
 		for slot, w := range p.mu.of[which] {
 			list(slot, w.earliest)
 		}
-		p.mu.mirrors[which].rows.Ascend(func(r mirrorRow) bool {
+		rowsOf(&p.mu.mirrors[which]).Ascend(func(r mirrorRow) bool {
 			list(KeySlot(r.key), dueOf(r.key))
 			return true
 		})

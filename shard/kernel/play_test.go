@@ -113,6 +113,7 @@ func (*notes) Forget()      {}
 // play is a core with notes, in memory.
 type play struct {
 	*Core
+	db    *pebble.DB
 	notes *notes
 	index uint64
 	now   int64
@@ -125,7 +126,7 @@ func newPlay(t testing.TB, slots wire.SlotRange, opts Options) *play {
 
 func openPlay(t testing.TB, db *pebble.DB, slots wire.SlotRange, opts Options) *play {
 	t.Helper()
-	p := &play{now: 1_000_000_000_000}
+	p := &play{db: db, now: 1_000_000_000_000}
 	opts.Answers = []Answers{{Native: tableAnswer, Random: tableRandom}}
 	core, err := Open(db, slots, opts, func(t *Txn) Subjects {
 		p.notes = &notes{t: t}

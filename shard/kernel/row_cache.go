@@ -21,6 +21,15 @@ type Cache[V any] struct {
 	scratch []byte
 }
 
+// rowCache hides a [Cache], so that importers do not compile its methods again.
+type rowCache[V any] interface {
+	Get(key []byte) *V
+	Put(key []byte, v *V)
+	Drop(key []byte)
+	Rotate()
+	Clear()
+}
+
 // Codec converts the values of a [Cache] for a [PackedCache]. The bytes never leave the process.
 type Codec[V any] struct {
 	// Pack appends a value, or returns nil for one that is not worth keeping.

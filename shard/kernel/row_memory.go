@@ -215,7 +215,7 @@ func (m *rowMemory) filterReplaced() bool {
 }
 
 // load enters the next keys of the store into the filter, and reports whether it changed anything.
-func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
+func (m *rowMemory) load(s store) (changed bool, _ error) {
 	if m.filter == nil {
 		return false, nil
 	}
@@ -223,7 +223,7 @@ func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
 	if g.number != m.generation {
 		m.generation, m.loaded, changed = g.number, RecordKey(m.slots), true
 	}
-	it, err := m.unloadedKeys(db)
+	it, err := m.unloadedKeys(s)
 	if it == nil {
 		return changed, err
 	}
@@ -235,12 +235,12 @@ func (m *rowMemory) load(db pebble.Reader) (changed bool, _ error) {
 }
 
 // unloadedKeys returns an iterator for [rowMemory.loadFrom], or nil if no keys are to be loaded.
-func (m *rowMemory) unloadedKeys(db pebble.Reader) (*pebble.Iterator, error) {
+func (m *rowMemory) unloadedKeys(s store) (iterator, error) {
 	if m.filter == nil || m.loaded == nil || m.filter.current.Load().has(fullKeys) {
 		return nil, nil //nolint:nilnil // as documented
 	}
 	_, end := Bounds(m.slots)
-	it, err := db.NewIter(&pebble.IterOptions{LowerBound: m.loaded, UpperBound: end})
+	it, err := dbOf(s).NewIter(&pebble.IterOptions{LowerBound: m.loaded, UpperBound: end})
 	if err != nil {
 		return nil, fmt.Errorf("open an iterator of keys: %w", err)
 	}
@@ -248,7 +248,7 @@ func (m *rowMemory) unloadedKeys(db pebble.Reader) (*pebble.Iterator, error) {
 }
 
 // loadFrom takes a step and closes the iterator. It returns the key at which the next step begins, or nil.
-func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte, _ error) {
+func (m *rowMemory) loadFrom(it iterator) (next []byte, _ error) {
 	next = m.addKeys(it)
 	if err := errors.Join(it.Error(), it.Close()); err != nil {
 		return nil, fmt.Errorf("read keys: %w", err)
@@ -256,7 +256,7 @@ func (m *rowMemory) loadFrom(it *pebble.Iterator) (next []byte, _ error) {
 	return next, nil
 }
 
-func (m *rowMemory) addKeys(it *pebble.Iterator) (next []byte) {
+func (m *rowMemory) addKeys(it iterator) (next []byte) {
 	var last []byte // the part that was entered last
 	repeats := 0
 	for left, ok := loadRows, it.First(); ok; left-- {

@@ -9,9 +9,14 @@ import (
 // mirror is a copy in memory of some rows of a table, in order. Outbox rows and most timers live for
 // moments, and finding them in the store would take a scan of each of its levels.
 type mirror struct {
-	rows  *btree.BTreeG[mirrorRow]
+	rows  mirrorTree
 	bytes int
 }
+
+// mirrorTree holds a btree without naming its type, for the reason given at [store].
+type mirrorTree struct{ tree any }
+
+func rowsOf(m *mirror) *btree.BTreeG[mirrorRow] { return m.rows.tree.(*btree.BTreeG[mirrorRow]) }
 
 type mirrorRow struct{ key, value []byte }
 
@@ -26,17 +31,17 @@ func (r mirrorRow) size() int { return len(r.key) + len(r.value) + mirrorRowByte
 // newMirror returns a mirror that is ordered by the keys from a byte on, and then by their beginnings.
 func newMirror(from int) mirror {
 	const degree = 8
-	return mirror{rows: btree.NewG(degree, func(a, b mirrorRow) bool {
+	return mirror{rows: mirrorTree{btree.NewG(degree, func(a, b mirrorRow) bool {
 		if order := bytes.Compare(a.key[from:], b.key[from:]); order != 0 {
 			return order < 0
 		}
 		return bytes.Compare(a.key, b.key) < 0
-	})}
+	})}}
 }
 
 // get returns a row's value, which is never changed, or nil.
 func (m *mirror) get(key []byte) []byte {
-	r, _ := m.rows.Get(mirrorRow{key: key})
+	r, _ := rowsOf(m).Get(mirrorRow{key: key})
 	return r.value
 }
 
@@ -48,7 +53,7 @@ func (m *mirror) put(key, value []byte) bool {
 	}
 	both := append(append(make([]byte, 0, len(key)+len(value)), key...), value...)
 	r := mirrorRow{both[:len(key):len(key)], both[len(key):]}
-	if old, ok := m.rows.ReplaceOrInsert(r); ok {
+	if old, ok := rowsOf(m).ReplaceOrInsert(r); ok {
 		m.bytes -= old.size()
 	}
 	m.bytes += r.size()
@@ -56,7 +61,7 @@ func (m *mirror) put(key, value []byte) bool {
 }
 
 func (m *mirror) delete(key []byte) {
-	if old, ok := m.rows.Delete(mirrorRow{key: key}); ok {
+	if old, ok := rowsOf(m).Delete(mirrorRow{key: key}); ok {
 		m.bytes -= old.size()
 	}
 }

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
-
-	"github.com/cockroachdb/pebble/v2"
 )
 
 // tail is the last few rows of a group: the keys that share a [FilterPart]. It is cached as one value,
@@ -134,7 +132,7 @@ func (v *View) loadTail(group []byte) tail {
 
 // readTail reads a tail through an iterator of the group, and caches it unless its slot was written after
 // the memory's commit.
-func (m *rowMemory) readTail(it *pebble.Iterator, group []byte) (tail, error) {
+func (m *rowMemory) readTail(it iterator, group []byte) (tail, error) {
 	const maxRows = 4 // each may lie in another block
 	t, ok := tail{0}, it.Last()
 	for rows := 0; ok && rows < maxRows; rows, ok = rows+1, it.Prev() {

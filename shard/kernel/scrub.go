@@ -18,7 +18,7 @@ type Scrub struct {
 	ID    uint64 // names the scrub in what replicas report
 
 	Index uint64 // of the entry; set when the scrub is handed to Options.ScrubAt
-	it    *pebble.Iterator
+	it    iterator
 }
 
 func (*Scrub) Kind() Kind { return KindScrub }
@@ -54,7 +54,7 @@ func (s *Core) startScrub(c *Scrub) (bool, error) {
 		return false, nil
 	}
 	start, end := Bounds(c.Slots)
-	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: start, UpperBound: end})
+	it, err := dbOf(s.store).NewIter(&pebble.IterOptions{LowerBound: start, UpperBound: end})
 	if err != nil {
 		return false, fmt.Errorf("open an iterator of slots %s: %w", c.Slots, err)
 	}

@@ -33,7 +33,7 @@ type Txn struct {
 type DirtyRow interface{ Write(t *Txn) }
 
 func newTxn(c *Core) *Txn {
-	return &Txn{core: c, batch: batch{db: c.db, rng: c.slots, own: newOverlay(), memory: &c.memory, queues: &c.pending}}
+	return &Txn{core: c, batch: batch{store: c.store, rng: c.slots, own: newOverlay(), memory: &c.memory, queues: &c.pending}}
 }
 
 // beginEntry starts an entry.

@@ -37,7 +37,7 @@ type Reader interface {
 // Source is where queries read. Each reads the rows of one applied index; any
 // goroutine may ask.
 type Source struct {
-	db         *pebble.DB
+	store      store
 	slots      wire.SlotRange
 	start, end []byte
 	recordKey  []byte
@@ -47,7 +47,7 @@ type Source struct {
 
 func newSource(db *pebble.DB, slots wire.SlotRange) *Source {
 	start, end := Bounds(slots)
-	return &Source{db: db, slots: slots, start: start, end: end, recordKey: RecordKey(slots)}
+	return &Source{store: store{db}, slots: slots, start: start, end: end, recordKey: RecordKey(slots)}
 }
 
 // ViewOf opens a view of a shard that is not open.
@@ -66,7 +66,7 @@ func (s *Source) End() []byte { return s.end }
 // excise empties open snapshots.
 type View struct {
 	source *Source
-	it     *pebble.Iterator
+	it     iterator
 	seeks  bool       // see [View.rows]
 	lo, hi []byte     // the iterator's bounds: the shard
 	memory *rowMemory // nil: there is none for this record
@@ -115,7 +115,7 @@ const (
 // and after the iterator is made, that is taken as the iterator's.
 func (s *Source) open() (*View, error) {
 	before := s.shared.Load()
-	it, err := s.db.NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end, KeyTypes: pebble.IterKeyTypeRangesOnly})
+	it, err := dbOf(s.store).NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end, KeyTypes: pebble.IterKeyTypeRangesOnly})
 	if err != nil {
 		return nil, fmt.Errorf("open an iterator of the state: %w", err)
 	}
@@ -140,20 +140,20 @@ func (s *Source) open() (*View, error) {
 
 // rows returns the iterator, ready to seek. Until then it is one of range keys, of which the store has none.
 // That pins the same data, and saves a view that memory answers about 1 KiB for each level of the store.
-func (v *View) rows() *pebble.Iterator {
+func (v *View) rows() iterator {
 	if v.pace != nil {
 		v.Fail(v.pace())
 	}
 	if !v.seeks {
 		v.seeks = true
-		v.it.SetOptions(&pebble.IterOptions{LowerBound: v.lo, UpperBound: v.hi})
+		v.it.(*pebble.Iterator).SetOptions(&pebble.IterOptions{LowerBound: v.lo, UpperBound: v.hi})
 	}
 	return v.it
 }
 
 // storedRecord reads the newest record in the store; the zero record if there is none.
 func (s *Source) storedRecord() (r Record, _ error) {
-	b, closer, err := s.db.Get(s.recordKey)
+	b, closer, err := dbOf(s.store).Get(s.recordKey)
 	if errors.Is(err, pebble.ErrNotFound) {
 		return Record{}, nil
 	}
@@ -234,7 +234,7 @@ func (v *View) getNewest(key []byte) (value []byte, ok bool) {
 	if !v.memory.hints[KeyTable(key)].Recent || v.record.Sealed > 0 || !s.shared.Load().describes(&v.record) {
 		return nil, false
 	}
-	stored, closer, err := s.db.Get(key)
+	stored, closer, err := dbOf(s.store).Get(key)
 	if err == nil {
 		value, err = append([]byte{}, stored...), closer.Close()
 	}

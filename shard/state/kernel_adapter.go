@@ -25,8 +25,8 @@ type subjects struct {
 type txn struct {
 	*kernel.Txn
 
-	conversations *kernel.Cache[conversation]
-	members       *kernel.Cache[member]
+	conversations rowCache[conversation]
+	members       rowCache[member]
 	given         givenIDs
 	rewrites      []rewrite          // of the current command
 	onInvalidate  func(Invalidation) // may be nil
@@ -36,6 +36,15 @@ type txn struct {
 
 	told *report // what is collected of the entry for the hook; nil: there is none
 	sent *sentMessage
+}
+
+// rowCache hides a [kernel.Cache], so that importers do not compile its methods again.
+type rowCache[V any] interface {
+	Get(key []byte) *V
+	Put(key []byte, v *V)
+	Drop(key []byte)
+	Rotate()
+	Clear()
 }
 
 func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {

@@ -12,23 +12,28 @@ import (
 	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/node/internal/tasks"
-	"github.com/quorate/quorate/raftlog"
 )
 
 // catchUpPolls is how many times a purge waits [propose.RetryDelay] for a replica to catch up.
 const catchUpPolls = 10
 
+// Stores are the node's Raft log store and state store.
+type Stores interface {
+	// Purge rewrites their files without the deleted data.
+	Purge(ctx context.Context) error
+}
+
 // Purger removes deleted data from the files of this node.
 type Purger struct {
 	replicas    *replicas.Set
-	stores      *raftlog.Stores
+	stores      Stores
 	files       *files.Steward
 	quarantined func() []string
 }
 
 // NewPurger returns a purger. quarantined lists the paths of old data that was set aside, which a
 // purge cannot clean.
-func NewPurger(set *replicas.Set, stores *raftlog.Stores, steward *files.Steward, quarantined func() []string) *Purger {
+func NewPurger(set *replicas.Set, stores Stores, steward *files.Steward, quarantined func() []string) *Purger {
 	return &Purger{replicas: set, stores: stores, files: steward, quarantined: quarantined}
 }
 

@@ -24,9 +24,16 @@ func CollectFiles(v *metrics.Values, h files.Health) {
 	v.Count("files_damaged_total", "Copies of files that were found corrupt on this disk.", uint64(max(h.Damaged, 0)))
 }
 
+// StateMetrics describe the state store.
+type StateMetrics struct {
+	DiskBytes         uint64
+	CompactionDebt    uint64 // in bytes
+	MemtableBytes     uint64
+	ReadAmplification int
+}
+
 // CollectStores writes the activity of the Raft log store and the state store.
-func CollectStores(v *metrics.Values, stores *raftlog.Stores, syncs histogram.Counts) {
-	logs := stores.Metrics()
+func CollectStores(v *metrics.Values, logs raftlog.Metrics, state StateMetrics, syncs histogram.Counts) {
 	v.Durations("log_sync_duration_seconds", "Sync latency of the Raft logs.", syncs)
 	v.Gauge("log_disk_bytes", "Disk space used by the Raft logs.", float64(logs.LogBytes))
 	v.Count("log_appends_total", "Writes to the Raft logs.", logs.Appends)
@@ -37,9 +44,8 @@ func CollectStores(v *metrics.Values, stores *raftlog.Stores, syncs histogram.Co
 	v.Count("store_stalls_total", "Write stalls that lasted so long that leaderships were transferred.", logs.Stalls)
 	v.Count("snapshots_installed_total", "Snapshots received from other nodes.", logs.Installs)
 
-	state := stores.State().Metrics()
-	v.Gauge("state_disk_bytes", "Disk space used by the state store.", float64(state.DiskSpaceUsage()))
-	v.Gauge("state_compaction_debt_bytes", "Bytes that the state store still has to compact.", float64(state.Compact.EstimatedDebt))
-	v.Gauge("state_read_amplification", "Read amplification of the state store.", float64(state.ReadAmp()))
-	v.Gauge("state_memtable_bytes", "Size of the state store's memtables.", float64(state.MemTable.Size))
+	v.Gauge("state_disk_bytes", "Disk space used by the state store.", float64(state.DiskBytes))
+	v.Gauge("state_compaction_debt_bytes", "Bytes that the state store still has to compact.", float64(state.CompactionDebt))
+	v.Gauge("state_read_amplification", "Read amplification of the state store.", float64(state.ReadAmplification))
+	v.Gauge("state_memtable_bytes", "Size of the state store's memtables.", float64(state.MemtableBytes))
 }

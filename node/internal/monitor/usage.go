@@ -17,7 +17,7 @@ import (
 type Process struct {
 	Node     wire.NodeID
 	Replicas *replicas.Set
-	Stores   *raftlog.Stores
+	Stores   func() (raftlog.Metrics, StateMetrics)
 	// Syncs are the sync latencies of the Raft logs.
 	Syncs    *histogram.Histogram
 	Sessions func() int
@@ -26,11 +26,11 @@ type Process struct {
 
 // Usage returns what the process has used since it started.
 func (p *Process) Usage() adminapi.Usage {
-	logs, state := p.Stores.Metrics(), p.Stores.State().Metrics()
+	logs, state := p.Stores()
 	u := adminapi.Usage{
 		Node: p.Node, Sessions: p.Sessions(), CPUSeconds: cpuTime().Seconds(), DiskWritten: diskWritten(),
 		Appends: logs.Appends, Entries: logs.Entries, EntryBytes: logs.Bytes, Syncs: p.Syncs.Counts(), Files: p.Files(),
-		StateBytes: state.DiskSpaceUsage(), CompactionDebt: state.Compact.EstimatedDebt,
+		StateBytes: state.DiskBytes, CompactionDebt: state.CompactionDebt,
 	}
 	u.RSS, _ = residentBytes()
 	return u

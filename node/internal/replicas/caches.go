@@ -20,7 +20,7 @@ const loadStepWork = time.Millisecond
 func (s *Set) RunCaches(ctx context.Context) error {
 	search.Prepare()
 	for clock.Sleep(ctx, cachesEvery) == nil {
-		s.opts.Stores.FitCache()
+		storesOf(s.storage).FitCache()
 		for _, r := range s.All() {
 			if err := s.loadKeys(ctx, r); err != nil {
 				return fmt.Errorf("load the key filter of shard %d: %w", r.ID, err)
@@ -42,7 +42,7 @@ func (s *Set) loadKeys(ctx context.Context, r *Replica) error {
 		}
 		s.loadingKeys.Store(true)
 		took := time.Since(began)
-		rest := s.opts.Stores.Pacer().Reserve(min(took, loadStepWork))
+		rest := storesOf(s.storage).Pacer().Reserve(min(took, loadStepWork))
 		_ = clock.Sleep(ctx, max(took, rest, time.Millisecond)) // the loop ends with ctx
 	}
 	return nil

@@ -25,7 +25,7 @@ func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Opt
 
 // Pace counts the estimated processor time of bulk work, and waits if a busy node has done too much of it.
 func (r *Replica) Pace(ctx context.Context, work time.Duration) error {
-	return r.stores.Pacer().Wait(ctx, work)
+	return storesOf(r.storage).Pacer().Wait(ctx, work)
 }
 
 // Go runs a background job, which the replica waits for before it closes. Only the callback of

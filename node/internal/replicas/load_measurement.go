@@ -44,6 +44,6 @@ func (r *Replica) Load() Load {
 		last = next
 	}
 	load := last.Load
-	load.Bytes, _ = r.stores.State().EstimateDiskUsage(kernel.Bounds(r.Slots)) // the store reports its own errors
+	load.Bytes, _ = storesOf(r.storage).State().EstimateDiskUsage(kernel.Bounds(r.Slots)) // the store reports its own errors
 	return load
 }

@@ -25,10 +25,10 @@ type PrepareFunc func(holding.Replica, raftnet.Stores) error
 
 // open opens a replica that the ledger names. prepare may be nil. Its parent may be among the ended replicas.
 func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) (err error) {
-	stores, logger := s.opts.Stores, s.opts.Logger
+	stores, logger := storesOf(s.storage), s.opts.Logger
 	r := &Replica{
 		ID: held.Shard, Life: held.Life, Generation: held.Generation, Slots: held.Slots(),
-		tracer: s.opts.Tracer, observer: s.opts.Observer, stores: stores, wall: s.opts.Wall, logger: logger.With("shard", held.Shard),
+		tracer: s.opts.Tracer, observer: s.opts.Observer, storage: s.storage, wall: s.opts.Wall, logger: logger.With("shard", held.Shard),
 		outboxLock: make(chan struct{}, 1), wakeOutbox: make(chan struct{}, 1), wakeRewinds: make(chan struct{}, 1), wakeTimers: make(chan struct{}, 1),
 		wakeFilters: make(chan struct{}, 1), wakeWarmup: make(chan struct{}, 1),
 	}
@@ -80,7 +80,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 	if difference != nil {
 		net = disconnected{}
 	}
-	if err := s.startRaft(r, net, group, snapshots); err != nil {
+	if err := startRaft(s, r, net, group, snapshots); err != nil {
 		return err
 	}
 	if difference != nil {
@@ -105,7 +105,8 @@ func parentAmong(ended []*Replica, slots wire.SlotRange) *kernel.Core {
 }
 
 // startRaft starts the transport and the Raft member of a replica whose state is open.
-func (s *Set) startRaft(r *Replica, net raftnet.Network, group *raftlog.Group, snapshots *raftlog.Snapshots) error {
+// It is not a method, for the reason given at [storage].
+func startRaft(s *Set, r *Replica, net raftnet.Network, group *raftlog.Group, snapshots *raftlog.Snapshots) error {
 	gate, eager := &raftnet.Gate{}, raftlog.Eager{Group: group}
 	log, err := gate.Log(eager)
 	if err != nil {

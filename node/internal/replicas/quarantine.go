@@ -21,7 +21,7 @@ func (s *Set) Quarantine(r *Replica, d *shard.Difference) error {
 	if r.Ended() || r.Difference() != nil {
 		return nil
 	}
-	group, err := s.opts.Stores.Group(uint32(r.ID))
+	group, err := storesOf(s.storage).Group(uint32(r.ID))
 	if err == nil {
 		err = shard.SetDifference(group, d)
 	}

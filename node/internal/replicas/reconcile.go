@@ -12,7 +12,7 @@ import (
 // Open opens the replicas that the stores hold, and then those that the table places here.
 // prepare is called for each of them, but not for replicas that [Set.Run] opens later.
 func (s *Set) Open(prepare PrepareFunc) (err error) {
-	if s.ledger, err = holding.Open(s.opts.Stores); err != nil {
+	if s.ledger, err = holding.Open(storesOf(s.storage)); err != nil {
 		return err
 	}
 	if s.ledger.Index > 0 {
@@ -66,7 +66,7 @@ func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	if err != nil {
 		return err
 	}
-	if s.ledger, err = holding.Commit(s.opts.Stores, next); err != nil {
+	if s.ledger, err = holding.Commit(storesOf(s.storage), next); err != nil {
 		return err
 	}
 	if err := s.openMissing(prepare, ended); err != nil {
@@ -100,7 +100,7 @@ func (s *Set) closeEnded(next *holding.Ledger) (ended []*Replica, _ error) {
 		s.opts.Logger.Info("replica removed from this node", "shard", r.ID, "slots", r.Slots, "sealed", r.Sealed())
 	}
 	if slices.ContainsFunc(ended, func(r *Replica) bool { return r.Sealed() && !r.flushed.Load() }) {
-		return ended, s.opts.Stores.Flush()
+		return ended, storesOf(s.storage).Flush()
 	}
 	return ended, nil
 }

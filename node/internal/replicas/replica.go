@@ -19,7 +19,6 @@ import (
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/node/telling"
-	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
@@ -65,8 +64,8 @@ type Replica struct {
 
 	tracer   *tracing.Tracer
 	observer Observer
-	stores   *raftlog.Stores
-	stable   *raftlog.Group
+	storage  storage
+	stable   stableStore
 	saving   sync.Mutex // held while the search working set is saved
 	wall     clock.Wall
 	logger   *slog.Logger

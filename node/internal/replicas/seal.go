@@ -20,7 +20,7 @@ func (s *Set) Seal(ctx context.Context, replicas []*Replica) error {
 	if err := tasks.All(replicas, func(_ int, r *Replica) error { return r.seal(ctx) }); err != nil {
 		return err
 	}
-	if err := s.opts.Stores.Flush(); err != nil {
+	if err := storesOf(s.storage).Flush(); err != nil {
 		return err
 	}
 	for _, r := range replicas {

@@ -53,7 +53,6 @@ type Observer interface {
 type Options struct {
 	// Self is this node, with the generation of its store.
 	Self    raftnet.Server
-	Stores  *raftlog.Stores
 	Network raftnet.Network
 	Meta    Meta
 	// NewSinks creates the event delivery and the hook queue of a replica that is being opened.
@@ -85,6 +84,7 @@ type Options struct {
 // Set holds all replicas of this node.
 type Set struct {
 	opts        Options
+	storage     storage
 	installs    *raftnet.Limiter // bounds concurrent snapshot transfers
 	groupCommit *shard.Beat
 	indexes     *columns.Room
@@ -107,9 +107,10 @@ type Set struct {
 }
 
 // NewSet returns an empty set. [Set.Open] fills it.
-func NewSet(opts Options) *Set {
+func NewSet(stores *raftlog.Stores, opts Options) *Set {
 	s := &Set{
 		opts:          opts,
+		storage:       storage{stores},
 		installs:      raftnet.NewLimiter(2),
 		groupCommit:   shard.NewBeat(unbatchedPerProcessor * cmp.Or(opts.Processors, runtime.GOMAXPROCS(0))),
 		indexes:       columns.NewRoom(indexBytes(opts.Memory)),

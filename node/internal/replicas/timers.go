@@ -75,7 +75,7 @@ func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) 
 	backlog := sweep.more || result.More
 	var delay time.Duration
 	if backlog && !full {
-		delay = s.replica.stores.Pacer().Reserve(throttle.Replicated(pacedSweepWork))
+		delay = storesOf(s.replica.storage).Pacer().Reserve(throttle.Replicated(pacedSweepWork))
 	}
 	if result.More && !sweep.more {
 		delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond

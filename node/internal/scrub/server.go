@@ -31,15 +31,21 @@ type Recovery struct {
 	Explain func(damage error) error
 }
 
+// Stores are the node's Raft log store and state store.
+type Stores interface {
+	// Check verifies the checksums of their files; see [raftlog.Stores.Check].
+	Check(ctx context.Context, pace func(size uint64) error) error
+}
+
 // Server does one node's share of a scrub.
 type Server struct {
 	replicas *replicas.Set
-	stores   *raftlog.Stores
+	stores   Stores
 	recovery Recovery
 }
 
 // NewServer returns a server for a node's replicas and stores.
-func NewServer(set *replicas.Set, stores *raftlog.Stores, recovery Recovery) *Server {
+func NewServer(set *replicas.Set, stores Stores, recovery Recovery) *Server {
 	return &Server{replicas: set, stores: stores, recovery: recovery}
 }
 
