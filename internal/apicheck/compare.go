@@ -1,10 +1,7 @@
 package main
 
 import (
-	"context"
-	"go/token"
 	"go/types"
-	"io/fs"
 	"maps"
 	"regexp"
 	"slices"
@@ -21,40 +18,33 @@ type change struct {
 // qualifier matches the package paths that apidiff puts before the methods of a moved type.
 var qualifier = regexp.MustCompile(`(\./|` + regexp.QuoteMeta(module) + `)[\w/]+\.`)
 
-// incompatibleChanges compares two source trees of the module. Both are checked
-// against the versions of libraries that the module in root requires, as a
-// program that upgrades would be.
-func incompatibleChanges(ctx context.Context, root string, release, current fs.FS) ([]change, error) {
-	fset := token.NewFileSet()
-	before, err := parseTree(fset, release)
-	if err != nil {
-		return nil, err
-	}
-	after, err := parseTree(fset, current)
-	if err != nil {
-		return nil, err
-	}
-	libraries, err := libraryImporter(ctx, fset, root, append(before.libraries(), after.libraries()...))
-	if err != nil {
-		return nil, err
-	}
+// difference is how the working tree's API differs from a release's.
+type difference struct {
+	broken []change
+	added  []string // sorted, and without the names of packages that may grow
+}
+
+// compareTrees compares two source trees of the module. Both are checked against
+// the same versions of libraries, as a program that upgrades would be.
+func compareTrees(before, after *source, libraries types.Importer) (difference, error) {
 	// A release compiled in its day. It has errors now only if it used something that
 	// is no longer required, and where that shows in its API, apidiff reports a change.
 	released, _ := before.check(libraries)
 	now, err := after.check(libraries)
 	if err != nil {
-		return nil, err
+		return difference{}, err
 	}
 	return compare(released, now), nil
 }
 
-// compare returns the incompatible changes. It modifies the types of both sides.
+// compare returns the difference. It modifies the types of both sides.
 //
 // apidiff compares a type by its fields and methods only if the type belongs to
 // the package being compared. Otherwise it compares package and name, so it would
 // reject a type that moved behind an alias, and overlook a change to an internal
 // type that the API exposes. Such types are therefore relabelled first.
-func compare(released, now packages) []change {
+func compare(released, now packages) difference {
+	added := newDeclarations(released, now)
 	undoMoves(released, now)
 	internal := append(released.internalTypes(), now.internalTypes()...)
 	var changes []change
@@ -74,10 +64,13 @@ func compare(released, now packages) []change {
 			name = qualifier.ReplaceAllString(name, "")
 			if found := (change{dir + "." + name, detail}); !c.Compatible && !isVersionBump(found) {
 				changes = append(changes, found)
+			} else if detail == "added" && !mayGrow(dir) {
+				added = append(added, dir+"."+plainName(name))
 			}
 		}
 	}
-	return changes
+	slices.Sort(added)
+	return difference{broken: changes, added: slices.Compact(added)}
 }
 
 // undoMoves gives each released type that is now an alias its released package

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"errors"
+	"go/token"
 	"maps"
 	"path"
 	"slices"
@@ -20,6 +22,18 @@ func (t tree) files() fstest.MapFS {
 		}
 	}
 	return files
+}
+
+func diffOf(t *testing.T, release, current tree) (difference, error) {
+	t.Helper()
+	fset := token.NewFileSet()
+	before, err1 := parseTree(fset, release.files())
+	after, err2 := parseTree(fset, current.files())
+	libraries, err3 := checkLibraries(t.Context(), fset, ".", append(before.libraries(), after.libraries()...))
+	if err := errors.Join(err1, err2, err3); err != nil {
+		t.Fatal(err)
+	}
+	return compareTrees(before, after, libraries)
 }
 
 func TestIncompatibleChanges(t *testing.T) {
@@ -72,25 +86,33 @@ func TestIncompatibleChanges(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			current := maps.Clone(release)
 			maps.Copy(current, c.edits)
-			changes, err := incompatibleChanges(t.Context(), ".", release.files(), current.files())
+			diff, err := diffOf(t, release, current)
 			if err != nil {
 				t.Fatal(err)
 			}
 			var got []string
-			for _, change := range changes {
+			for _, change := range diff.broken {
 				got = append(got, change.name)
 			}
 			if !slices.Equal(got, c.want) {
-				t.Errorf("got %v, want %v", changes, c.want)
+				t.Errorf("got %v, want %v", diff.broken, c.want)
 			}
 		})
 	}
 }
 
 func TestBrokenCodeIsAnError(t *testing.T) {
-	_, err := incompatibleChanges(t.Context(), ".", tree{"node": "type A int"}.files(), tree{"node": "type A Missing"}.files())
+	_, err := diffOf(t, tree{"node": "type A int"}, tree{"node": "type A Missing"})
 	if err == nil || !strings.Contains(err.Error(), "Missing") {
 		t.Errorf("got %v, want an error that names Missing", err)
+	}
+}
+
+func TestTypesOfLibrariesAreCompared(t *testing.T) {
+	const same = `import "net"; func Same(net.Conn); ` // net imports a vendored package, and may use cgo
+	diff, err := diffOf(t, tree{"node": same + "func Serve(net.Conn)"}, tree{"node": same + "func Serve(net.Listener)"})
+	if err != nil || len(diff.broken) != 1 || diff.broken[0].name != "node.Serve" {
+		t.Errorf("got %v, %v, want node.Serve", diff.broken, err)
 	}
 }
 

@@ -12,6 +12,12 @@ func isHarness(dir string) bool {
 	return strings.HasPrefix(dir+"/", "e2e/") || strings.HasSuffix(dir, "test")
 }
 
+// mayGrow reports whether the package in dir is meant for users to import, so that a new name needs no reason.
+func mayGrow(dir string) bool {
+	top, _, _ := strings.Cut(dir, "/")
+	return top == "client" || top == "wire"
+}
+
 // isVersionBump reports whether a change is only a new value of a constant that
 // names the newest format or protocol. Raising these is their purpose.
 func isVersionBump(c change) bool {

@@ -1,20 +1,15 @@
 package main
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"go/ast"
 	"go/build"
-	"go/importer"
 	"go/parser"
 	"go/token"
 	"go/types"
 	"io"
 	"io/fs"
-	"os"
 	"path"
-	"slices"
 	"strings"
 )
 
@@ -60,11 +55,25 @@ func (s *source) parseFile(tree fs.FS, name string) error {
 	if err != nil {
 		return err
 	}
-	file, err := parser.ParseFile(s.fset, name, text, parser.SkipObjectResolution)
+	file, err := parseDeclarations(s.fset, name, text)
 	if err == nil && file.Name.Name != "main" {
 		s.files[path.Dir(name)] = append(s.files[path.Dir(name)], file)
 	}
 	return err
+}
+
+// parseDeclarations parses a file and empties its function bodies, which would take most of the memory.
+func parseDeclarations(fset *token.FileSet, name string, text []byte) (*ast.File, error) {
+	file, err := parser.ParseFile(fset, name, text, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	for _, decl := range file.Decls {
+		if f, ok := decl.(*ast.FuncDecl); ok && f.Body != nil {
+			f.Body.List = nil
+		}
+	}
+	return file, nil
 }
 
 // libraries returns the imports from outside the module, with repetitions.
@@ -120,26 +129,4 @@ func (c *checker) Import(importPath string) (*types.Package, error) {
 	config := types.Config{Importer: c, IgnoreFuncBodies: true, Error: func(err error) { c.errs = append(c.errs, err) }}
 	c.done[dir], _ = config.Check(importPath, c.source.fset, c.source.files[dir], nil) // Error has collected them all
 	return c.done[dir], nil
-}
-
-// libraryImporter imports packages from the compiler's export data. After
-// "make build" the build cache has all of it.
-func libraryImporter(ctx context.Context, fset *token.FileSet, root string, paths []string) (types.Importer, error) {
-	slices.Sort(paths)
-	args := append([]string{"list", "-e", "-export", "-f", "{{.ImportPath}} {{.Export}}", "unsafe"}, slices.Compact(paths)...)
-	out, err := output(ctx, root, "go", args...)
-	if err != nil {
-		return nil, err
-	}
-	exports := map[string]string{}
-	for line := range strings.Lines(string(out)) {
-		imported, file, _ := strings.Cut(strings.TrimSpace(line), " ")
-		exports[imported] = file
-	}
-	return importer.ForCompiler(fset, "gc", func(imported string) (io.ReadCloser, error) {
-		if exports[imported] == "" {
-			return nil, fmt.Errorf("go build %s fails", imported)
-		}
-		return os.Open(exports[imported])
-	}), nil
 }
