@@ -1,0 +1,50 @@
+package exectest
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TrackInputs makes a test's cached result depend on the files and environment variables that child reads.
+// The child is a test binary, not yet started, that ends before the test does.
+//
+// "go test" records only what the parent reads, so it would report a cached pass after a change to a golden
+// file of the child. The child therefore writes the same kind of record, and the parent repeats its reads.
+func TrackInputs(t testing.TB, child *exec.Cmd) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "inputs")
+	child.Args = slices.Insert(child.Args, 1, "-test.testlogfile="+path)
+	t.Cleanup(func() {
+		record, err := os.ReadFile(path)
+		if err != nil && !t.Failed() {
+			t.Errorf("read the inputs of the child process: %v", err)
+		}
+		repeatReads(string(record), child.Dir)
+	})
+}
+
+// repeatReads ignores errors: that a file is missing is an input too.
+func repeatReads(record, dir string) {
+	for line := range strings.SplitSeq(record, "\n") {
+		op, name, _ := strings.Cut(line, " ")
+		if op != "getenv" && !filepath.IsAbs(name) {
+			name = filepath.Join(dir, name)
+		}
+		switch op {
+		case "getenv":
+			_ = os.Getenv(name)
+		case "chdir":
+			dir = name
+		case "stat":
+			_, _ = os.Stat(name)
+		case "open":
+			if f, err := os.Open(name); err == nil {
+				_ = f.Close()
+			}
+		}
+	}
+}
