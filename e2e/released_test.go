@@ -161,7 +161,9 @@ func TestReleasedDataOpens(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			w := &world{t: t, c: StartIn(t, binary(t), unpack(t, path)), Names: want.Names}
+			dir := unpack(t, path)
+			pauseRetention(t, dir, want.Made)
+			w := &world{t: t, c: StartIn(t, binary(t), dir), Names: want.Names}
 			got := w.ask()
 			for _, question := range slices.Sorted(maps.Keys(want.Answers)) {
 				// What ends by itself has ended some day.
@@ -175,6 +177,25 @@ func TestReleasedDataOpens(t *testing.T) {
 			w.goesOn()
 			w.runProgram(strings.TrimSuffix(path, ".tar.gz") + ".client.tgz")
 		})
+	}
+}
+
+// pauseRetention keeps messages that are past the default retention of 180 days. A cluster that has been off for
+// more than a day deletes nothing by age, but releases before 0.4.0 did not record when they stopped.
+// Younger data stay as the release wrote them.
+func pauseRetention(t *testing.T, dir string, stopped time.Time) {
+	t.Helper()
+	if time.Since(stopped) < 179*24*time.Hour {
+		return
+	}
+	for _, node := range must[[]string](t)(filepath.Glob(dir + "/data/*/data")) {
+		path := filepath.Join(node, "clock.json")
+		if _, err := os.Stat(path); err == nil {
+			continue
+		}
+		if err := os.WriteFile(path, fmt.Appendf(nil, `{"v":1,"now":%q}`, stopped.Format(time.RFC3339)), 0o600); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 
