@@ -60,6 +60,8 @@ type appCommand interface {
 	app() wire.AppID
 }
 
+var _ = []appCommand{DeleteApp{}, CloseApp{}, ReleaseApp{}, RestoreApp{}}
+
 // DeleteApp drops an app's keys and settings, and reserves its id until [ReleaseApp]. The app may
 // be half restored.
 type DeleteApp struct {

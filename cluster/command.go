@@ -153,6 +153,8 @@ type lifeCommand interface {
 // A leveledCommand is proposed only when every node has reached its format level.
 type leveledCommand interface{ level() uint32 }
 
+var _ = []leveledCommand{ConfigureACME{}, RecordOrder{}, AddOperatorKey{}, RevokeOperatorKey{}}
+
 func decodeLife(kind string, body []byte) (Command, error) {
 	switch kind {
 	case Invite{}.kind():

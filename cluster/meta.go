@@ -158,6 +158,8 @@ func clearable(log raft.LogStore) raft.LogStore {
 
 type clearableLog struct{ raft.LogStore }
 
+var _ raft.MonotonicLogStore = clearableLog{}
+
 // IsMonotonic implements raft.MonotonicLogStore.
 func (clearableLog) IsMonotonic() bool { return true }
 

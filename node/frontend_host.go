@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/optional"
+	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
@@ -12,10 +14,12 @@ import (
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/filestore"
 	"github.com/quorate/quorate/node/internal/interceptors"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/lean/leanmessage"
@@ -55,12 +59,24 @@ func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.reco
 // ClientURLs implements [door.Host].
 func (h restHost) ClientURLs() []string { return h.OwnURLs() }
 
+// Except for the first of each group, these are found by type assertion. A method that two embedded parts
+// both have is not promoted, so the assertions name the whole host.
 var (
-	_ leanmessage.Host  = frontendHost{}
-	_ leanrest.Host     = frontendHost{}
-	_ leanrest.HookHost = frontendHost{}
+	_ leanmessage.Host                 = frontendHost{}
+	_ door.LimitHost                   = frontendHost{}
+	_ optional.MemoryHost[budget.Pool] = frontendHost{}
+	_ capability.AppURLs               = frontendHost{}
+	_ capability.BackgroundSubmitter   = frontendHost{}
+	_ capability.SlotRouter            = frontendHost{}
+	_ query.Divider                    = frontendHost{}
 
-	_ moderation.FileHolder = restHost{}
+	_ leanrest.Host                             = restHost{}
+	_ door.LimitHost                            = restHost{}
+	_ optional.MemoryHost[budget.Pool]          = restHost{}
+	_ leanrest.HookHost                         = restHost{}
+	_ audit.Host                                = restHost{}
+	_ moderation.FileHolder                     = restHost{}
+	_ capability.Thumbnailer[thumbnail.Service] = restHost{}
 )
 
 // host is valid after openEdge.

@@ -105,6 +105,8 @@ type gatedLog struct {
 	gate *Gate
 }
 
+var _ raft.MonotonicLogStore = gatedLog{}
+
 // IsMonotonic implements raft.MonotonicLogStore.
 func (l gatedLog) IsMonotonic() bool {
 	m, ok := l.LogStore.(raft.MonotonicLogStore)

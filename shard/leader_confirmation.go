@@ -40,10 +40,7 @@ func observeTransport(t raft.Transport, preVote raft.WithPreVote) *observedTrans
 
 // pause has the transport wait for no answers while raft is shut down, if it can.
 func (t *observedTransport) pause(on bool) {
-	p, ok := t.Transport.(interface {
-		Pause()
-		Resume()
-	})
+	p, ok := t.Transport.(pauser)
 	switch {
 	case !ok:
 	case on:

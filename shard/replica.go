@@ -11,6 +11,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/hashicorp/raft"
 
+	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -52,6 +53,18 @@ type hurrier interface{ Hurry(delta int) }
 type prober interface {
 	ConfirmTerm(follower raft.ServerID, term uint64) bool
 }
+
+// pauser is a transport that can stop waiting for responses.
+type pauser interface {
+	Pause()
+	Resume()
+}
+
+var (
+	_ hurrier = (*raftnet.Transport)(nil)
+	_ prober  = (*raftnet.Transport)(nil)
+	_ pauser  = (*raftnet.Transport)(nil)
+)
 
 // Open starts a replica on what its stores hold, or founds its group if they
 // are empty and place names voters. Stores, machine and transport are only

@@ -22,10 +22,7 @@ import (
 
 // These tests run replicas on the real state and the real stores.
 
-var (
-	_ shard.Machine                = (*state.State)(nil)
-	_ interface{ Install() error } = raftlog.Installer(nil)
-)
+var _ shard.Machine = (*state.State)(nil)
 
 const (
 	app  = wire.AppID("app-of-these-tests-00001")

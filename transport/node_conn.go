@@ -8,6 +8,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -22,6 +23,8 @@ type tlsConn struct {
 	reader frameReader
 	ending ending
 }
+
+var _ optional.PeerRole = (*tlsConn)(nil)
 
 // newTLSConn takes a connection whose handshake is done and verified.
 func newTLSConn(raw *tls.Conn) (*tlsConn, error) {

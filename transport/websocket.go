@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/quorate/quorate/internal/optional"
 )
 
 // Subprotocol is the name of the native protocol on WebSocket.
@@ -252,7 +254,7 @@ func (c *wsConn) discard(scrap []byte) (int, error) {
 	}
 	// What comes is no WebSocket any more, so there will be no close in it.
 	// That we say no more makes the other side close its end.
-	if half, ok := c.raw.NetConn().(interface{ CloseWrite() error }); ok {
+	if half, ok := c.raw.NetConn().(optional.HalfCloser); ok {
 		_ = half.CloseWrite()
 	}
 	for err = nil; err == nil; {

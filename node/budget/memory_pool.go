@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
+
+	"github.com/quorate/quorate/internal/optional"
 )
 
 const (
@@ -33,7 +35,7 @@ func NewPool(memory uint64) *Pool {
 
 // PoolOf returns the pool of a host, or nil if it has none.
 func PoolOf(host any) *Pool {
-	if h, ok := host.(interface{ RequestMemory() *Pool }); ok {
+	if h, ok := host.(optional.MemoryHost[Pool]); ok {
 		return h.RequestMemory()
 	}
 	return nil

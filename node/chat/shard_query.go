@@ -78,12 +78,9 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) 
 	return json.Marshal(answer)
 }
 
-// typedHost is a [Host] that runs typed queries, as a node does.
-type typedHost interface{ Queries() query.Client }
-
 // atLevel reports whether the cluster has reached a format level.
 func (c Client) atLevel(level uint32) bool {
-	host, ok := c.Host.(typedHost)
+	host, ok := c.Host.(query.Host)
 	return !ok || host.Queries().Table().Level() >= level
 }
 
@@ -93,7 +90,7 @@ const resumeLevel = 17
 // queryShard sends a query to the shard of a conversation or user. A host without typed queries gets
 // the kind's first format, which must be a question in JSON: {Number: query.ChatJSON, Borrowed: true}.
 func queryShard[Request, Response any, S ~string](ctx context.Context, c Client, kind *query.Kind[Request, Response], root S, request Request) (none Response, _ error) {
-	if host, ok := c.Host.(typedHost); ok {
+	if host, ok := c.Host.(query.Host); ok {
 		return query.One(ctx, host.Queries(), kind, query.To(c.App, c.User, root), request)
 	}
 	encoded, err := kind.Formats[0].Request.Append(nil, request)

@@ -22,6 +22,11 @@ type subscription struct {
 	ended atomic.Bool
 }
 
+var (
+	_ tail.ChatUpdateSink = (*subscription)(nil)
+	_ tail.MembershipSink = (*subscription)(nil)
+)
+
 // subscribe starts a subscription. When it is granted, missed says whether something may have changed before.
 func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Started) bool) (*subscription, error) {
 	s.host = c.Host

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/lean/where"
 	"github.com/quorate/quorate/shard/document"
@@ -265,7 +266,7 @@ func (f *Search) sort(query *where.Query) string {
 // shard is asked for little more than its share, and for more only if that was not enough.
 func (s *Shards) first(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects, order where.Order) ([]ask.Object, int, error) {
 	most := q.Limit
-	if cluster, ok := s.log.(interface{ LargestShare() float64 }); ok && !plan.ByID {
+	if cluster, ok := s.log.(capability.ShardShares); ok && !plan.ByID {
 		q.Limit = shareOfPage(most, cluster.LargestShare())
 	}
 	for repeated := false; ; repeated = true {

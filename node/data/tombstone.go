@@ -17,6 +17,8 @@ type Tombstones interface {
 	SetTombstone(ctx context.Context, at Place, version uint64, to *document.Tombstone) error
 }
 
+var _ Tombstones = (*Shards)(nil)
+
 // Tombstone reports whether an object that is missing was imported and then deleted, here or in its source.
 func Tombstone(ctx context.Context, store Store, at Place) (bool, error) {
 	tombstones, ok := store.(Tombstones)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/node/events"
 	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -14,6 +15,8 @@ import (
 // Services tells an app's server what users say to its service conversations, in the form that
 // LeanMessage has for it. It is a [telling.Outlet].
 type Services struct{ Server *events.Webhook }
+
+var _ telling.Sieve = Services{}
 
 // Name implements [telling.Outlet].
 func (Services) Name() string { return "services" }

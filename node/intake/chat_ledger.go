@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
@@ -104,13 +105,8 @@ func listChat(kind state.LedgerQuery) func(*taking, context.Context, *Batch) ([]
 	}
 }
 
-// slotRouter is a Host that can query the shard of a slot. Any other Host must have a single shard.
-type slotRouter interface {
-	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)
-}
-
 func (t *taking) askSlot(ctx context.Context, slot wire.Slot, r *ask.Request) (*ask.Answer, error) {
-	if router, ok := t.host.(slotRouter); ok {
+	if router, ok := t.host.(capability.SlotRouter); ok {
 		return router.AskSlot(ctx, route.Query{Slot: slot, App: t.app}, r)
 	}
 	return t.host.Ask(ctx, t.app, "", "", r)

@@ -30,6 +30,8 @@ const (
 // Filter is the gate of an app that has word lists. Its methods may be called from any goroutine.
 type Filter struct{ held }
 
+var _ gate.NameFilter = (*Filter)(nil)
+
 // NewFilter returns the filter of an app, which lets all pass until [Filter.Want] is called. lists is not
 // called before [Filter.Pass] is.
 func NewFilter(lists func() Lists, app wire.AppID) *Filter { return &Filter{newHeld(lists, app)} }

@@ -10,7 +10,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -100,15 +102,10 @@ func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID
 
 // isBanned reports whether the app has banned a user. A stream that they had open is then not pushed.
 func (a *App) isBanned(ctx context.Context, user wire.UserID) (bool, error) {
-	if bans, ok := a.host.(banChecker); ok && user != "" {
+	if bans, ok := a.host.(capability.BanChecker); ok && user != "" {
 		return bans.IsBanned(ctx, a.id, user)
 	}
 	return false, nil
-}
-
-// banChecker is a [Node] that knows whom an app has banned.
-type banChecker interface {
-	IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error)
 }
 
 // woken returns a test for who of them is pushed, after what the app has said.
@@ -123,6 +120,11 @@ func (a *audience) woken(said *hooks.Waking) func(wire.UserID) bool {
 		return !said.Skip && (!a.muted[u] || said.Force) && (said.Only == nil || named[u])
 	}
 }
+
+var (
+	_ telling.Sieve   = (*outlet)(nil)
+	_ telling.Resting = (*outlet)(nil)
+)
 
 // Sift implements [telling.Sieve]: a conversation costs nothing for each message while none of its
 // members has a device of this service to wake.

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/shard/kernel"
@@ -368,7 +369,7 @@ func (r *Router) guess(route cluster.Route, pauses int) wire.NodeID {
 
 // linked is false if the caller knows that it has no connection to a node.
 func (r *Router) linked(node wire.NodeID) bool {
-	links, ok := r.calls.(interface{ Linked(node wire.NodeID) bool })
+	links, ok := r.calls.(optional.Links[wire.NodeID])
 	return !ok || node == r.self || links.Linked(node)
 }
 

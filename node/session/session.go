@@ -92,6 +92,11 @@ type Session struct {
 	q  queue // guarded by mu
 }
 
+var (
+	_ tail.PieceSink = (*Session)(nil)
+	_ tail.TallySink = (*Session)(nil)
+)
+
 // reading is what only the reading goroutine knows.
 type reading struct {
 	started bool      // it is signed in

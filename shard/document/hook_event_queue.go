@@ -3,6 +3,7 @@ package document
 import (
 	"encoding/binary"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -186,6 +187,11 @@ type Notify struct {
 
 	Write Command // a *Save or a *Delete
 }
+
+var (
+	_ optional.Sized                = (*Notify)(nil)
+	_ optional.Brief[kernel.Result] = (*Notify)(nil)
+)
 
 // Kind implements kernel.Command.
 func (*Notify) Kind() kernel.Kind { return KindNotify }

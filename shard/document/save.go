@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -43,6 +44,11 @@ type Save struct {
 	// times of a new object for any caller.
 	Large bool
 }
+
+var (
+	_ optional.Sized                = (*Save)(nil)
+	_ optional.Brief[kernel.Result] = (*Save)(nil)
+)
 
 // Change is one operation.
 type Change struct {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/mutant"
 )
 
@@ -171,7 +172,7 @@ func (t *Txn) command(h *Header, c Command) Result {
 	result := t.apply(c, h)
 	if result.Refusal == None {
 		kept := result
-		if large, ok := c.(brief); ok {
+		if large, ok := c.(optional.Brief[Result]); ok {
 			kept = large.Remembered(result)
 		}
 		memory.remember(&kept)
@@ -179,11 +180,10 @@ func (t *Txn) command(h *Header, c Command) Result {
 	return result
 }
 
-// brief is a command with an answer of which a retry gets only a part.
-type brief interface{ Remembered(r Result) Result }
-
 // own is a command of the kernel itself.
 type own interface{ apply(t *Txn) Result }
+
+var _ = []own{(*AckOutbox)(nil), (*DeliverOutbox)(nil), (*Rewind)(nil), (*Scrub)(nil), (*Seal)(nil), (*Sweep)(nil)}
 
 func (t *Txn) apply(c Command, h *Header) Result {
 	if c, ok := c.(own); ok {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -83,7 +84,7 @@ const (
 // strings have their length before them, numbers are uvarints.
 func EncodeCommand(b []byte, h Header, c Command) []byte {
 	size := encodedBytes + len(h.App) + len(h.Actor) + len(h.Token.Random) + len(h.Origin.Node)
-	if large, ok := c.(interface{ Size() int }); ok {
+	if large, ok := c.(optional.Sized); ok {
 		size += large.Size()
 	}
 	b = append(slices.Grow(b, size), commandVersion)

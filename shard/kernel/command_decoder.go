@@ -5,6 +5,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -32,11 +33,6 @@ func (d *Decoder) entry(b []byte) (stampMillis int64, commands [][]byte, err err
 	return stampMillis, d.commands, err
 }
 
-// frequent is a command that comes so often that its ids are worth keeping.
-type frequent interface {
-	DecodeWith(in *bin.Reader, n *Names)
-}
-
 // Command reads what [EncodeCommand] wrote.
 func (d *Decoder) Command(b []byte) (*Header, Command, error) {
 	in := &d.in
@@ -48,7 +44,7 @@ func (d *Decoder) Command(b []byte) (*Header, Command, error) {
 	}
 	d.header = ReadHeader(in, &d.names)
 	if in.Err() == nil {
-		if often, ok := c.(frequent); ok {
+		if often, ok := c.(optional.Frequent[bin.Reader, Names]); ok {
 			often.DecodeWith(in, &d.names)
 		} else {
 			c.Decode(in)

@@ -24,8 +24,15 @@ type form struct {
 // extendable is a row whose second version has more fields. Without them it keeps the first version.
 type extendable interface{ isExtended() bool }
 
+var _ = []extendable{
+	(*Call)(nil), (*ChatRow)(nil), (*chatList)(nil), (*chatNote)(nil), (*MergedMessage)(nil),
+	(*blockMarker)(nil), (*replacedRow)(nil), (*Stream)(nil), (*ThreadCursor)(nil),
+}
+
 // nestable is a row whose third version has the counts of threads and topics. They are zero below format level 18.
 type nestable interface{ hasNested() bool }
+
+var _ = []nestable{(*ChatRow)(nil), (*Totals)(nil), (*chatList)(nil), (*chatNote)(nil), (*StoredChat)(nil), (*ChatUpdate)(nil)}
 
 // formed has a durable form: fields names its fields in their order.
 type formed interface{ fields(f *form) }

@@ -39,6 +39,8 @@ const (
 // DirectChatCommand is a command that has always carried the app's rules.
 type DirectChatCommand interface{ SetPairRules(PairRules) }
 
+var _ = []DirectChatCommand{(*SetDisappearing)(nil), (*Vote)(nil), (*Schedule)(nil), (*SendScheduled)(nil)}
+
 // appendIfSet appends the rules to a command that has had them only since format level 11.
 func (r *PairRules) appendIfSet(b []byte) []byte {
 	if *r == 0 {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -26,6 +27,8 @@ type ImportMessages struct {
 	// no bodies. It is not part of the command.
 	Digests []uint64 `json:",omitempty"`
 }
+
+var _ optional.Sized = (*ImportMessages)(nil)
 
 // ImportedMessage is a message as it was elsewhere.
 type ImportedMessage struct {

@@ -21,6 +21,11 @@ type subjects struct {
 	reports sync.Pool
 }
 
+var (
+	_ kernel.Deferrer = (*subjects)(nil)
+	_ kernel.Repairer = (*subjects)(nil)
+)
+
 // txn is the kernel's, with what conversations and users keep beside it.
 type txn struct {
 	*kernel.Txn

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -30,6 +31,12 @@ type SendMessage struct {
 	// Files are the ids of the uploads that Body names. They need format level 12.
 	Files []string
 }
+
+var (
+	_ kernel.Bundler                              = (*SendMessage)(nil)
+	_ optional.Sized                              = (*SendMessage)(nil)
+	_ optional.Frequent[bin.Reader, kernel.Names] = (*SendMessage)(nil)
+)
 
 // SendMore is what only some sends have.
 type SendMore struct {

@@ -1,6 +1,7 @@
 package mux
 
 import (
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -17,7 +18,7 @@ func (m *Mux) IsEdge(id wire.NodeID) bool {
 
 // noteRole remembers a node whose connection says that it is an edge.
 func (m *Mux) noteRole(id wire.NodeID, conn transport.Conn) {
-	if c, ok := conn.(interface{ PeerIsEdge() bool }); ok && c.PeerIsEdge() {
+	if c, ok := conn.(optional.PeerRole); ok && c.PeerIsEdge() {
 		m.edges.Store(id, struct{}{})
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -43,7 +44,10 @@ type Mux struct {
 	entered  chan struct{} // closed once this process may have links
 }
 
-var _ raftnet.Network = (*Mux)(nil)
+var (
+	_ raftnet.Network             = (*Mux)(nil)
+	_ optional.Links[wire.NodeID] = (*Mux)(nil)
+)
 
 // New returns the mux of a node, which does nothing until Run.
 //

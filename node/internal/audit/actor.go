@@ -37,6 +37,11 @@ func MasterActor(id cluster.KeyID) Actor {
 // "unauthenticated", or "unavailable" if the node cannot tell.
 type Authenticator func(ctx context.Context, secret string) (cluster.OperatorKey, error)
 
+// Host is a frontend's host with an audit log and operator keys.
+type Host interface {
+	Audit() (*Recorder, Authenticator)
+}
+
 // Effect says what a request does. It decides whether a read-only key may make the request, and
 // whether the request is recorded.
 type Effect uint8

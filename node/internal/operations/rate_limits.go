@@ -87,7 +87,7 @@ func laneOf(req *pb.Request) string {
 	}
 	m := req.ProtoReflect()
 	op := m.Get(m.WhichOneof(m.Descriptor().Oneofs().Get(0))).Message().Interface()
-	if about, ok := op.(interface{ GetConversation() string }); ok {
+	if about, ok := op.(conversationRequest); ok {
 		return about.GetConversation()
 	}
 	return ""
@@ -112,3 +112,8 @@ func (c *call) checkReserved(s *door.AbuseSettings) error {
 		return nil
 	}
 }
+
+// conversationRequest is any request with a field "conversation".
+type conversationRequest interface{ GetConversation() string }
+
+var _ conversationRequest = (*pb.React)(nil)

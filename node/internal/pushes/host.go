@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/interceptors"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/protocol"
@@ -43,6 +44,11 @@ type Host struct {
 	Replica      func(wire.ShardID) *replicas.Replica
 	Interceptors *interceptors.Registry
 }
+
+var (
+	_ push.TrustedClock     = (*Host)(nil)
+	_ capability.BanChecker = (*Host)(nil)
+)
 
 // Millis implements [push.Node].
 func (h *Host) Millis() int64 { return h.Wall.Millis() }

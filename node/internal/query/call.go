@@ -70,6 +70,8 @@ type call[Request, Response any] struct {
 // localCall is a [call] of any kind.
 type localCall interface{ kindOf() any }
 
+var _ localCall = (*call[struct{}, struct{}])(nil)
+
 func (c *call[Request, Response]) kindOf() any { return c.kind }
 
 // Encode implements [route.TypedRequest].

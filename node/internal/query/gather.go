@@ -30,6 +30,9 @@ type Divider interface {
 	Divide(app wire.AppID, roots []string) [][]string
 }
 
+// Host is a feature's host that runs typed queries, as a node does.
+type Host interface{ Queries() Client }
+
 // Divide implements [Divider]. It anticipates a split that is under way.
 func (c Client) Divide(app wire.AppID, roots []string) [][]string {
 	table := c.Table()

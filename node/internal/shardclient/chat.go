@@ -22,6 +22,8 @@ func (c *Client) Chat(caller protocol.Caller) chat.Client {
 // view has no client that retries, and would hang behind a lost query.
 type chatHost struct{ *Client }
 
+var _ query.Host = chatHost{}
+
 func (h chatHost) Change(ctx context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()

@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/fairqueue"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
@@ -68,6 +69,8 @@ type Client struct {
 	textSearches *fairqueue.Semaphore
 	constraints  data.ConstraintCache
 }
+
+var _ capability.ShardShares = (*Client)(nil)
 
 // New returns a client.
 func New(opts Options) *Client {

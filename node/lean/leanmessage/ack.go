@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/kernel"
@@ -176,13 +177,8 @@ func (a *acks) send(ctx context.Context, waiting map[ackKey]wire.Seq, proposing 
 	}
 }
 
-// backgroundHost is a [door.Host] that lets commands share the Raft rounds of others, as a node does.
-type backgroundHost interface {
-	SubmitBackground(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
-}
-
 func (a *acks) submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
-	if host, ok := a.host.(backgroundHost); ok {
+	if host, ok := a.host.(capability.BackgroundSubmitter); ok {
 		host.SubmitBackground(h, c, done)
 	} else {
 		a.host.Submit(h, c, done)

@@ -10,11 +10,6 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// auditHost is a [Host] with an audit log and operator keys.
-type auditHost interface {
-	Audit() (*audit.Recorder, audit.Authenticator)
-}
-
 // targetParameters lists the parameters of paths, queries and bodies that the audit log records, with their names there.
 //
 //nolint:gochecknoglobals // a lookup table

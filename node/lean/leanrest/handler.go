@@ -59,7 +59,7 @@ type handler struct {
 	classes  *classes.Classes
 	upstream *upstream.Passage
 
-	audit     *audit.Recorder // nil, as is operators, unless the host is an auditHost
+	audit     *audit.Recorder // nil, as is operators, unless the host is an audit.Host
 	operators audit.Authenticator
 }
 
@@ -74,7 +74,7 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 	h.contents = newContents(host, accounts.Logger)
 	h.ends = &signingOut{host: host, places: make(chan struct{}, maxSigningOut), logger: accounts.Logger}
 	accounts.Millis, accounts.Ended, accounts.Since, h.upstream = host.Millis, h.ends.all, h.ends.since, servers
-	if audited, ok := host.(auditHost); ok {
+	if audited, ok := host.(audit.Host); ok {
 		h.audit, h.operators = audited.Audit()
 	}
 	h.bans = userban.NewChecker(host)

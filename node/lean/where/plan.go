@@ -40,6 +40,8 @@ type bounded interface {
 	among(key string) ([]string, bool)
 }
 
+var _ = []bounded{all{}, either{}, (*field)(nil)}
+
 func (a all) among(key string) ([]string, bool) {
 	var texts []string
 	found := false

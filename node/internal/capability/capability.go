@@ -1,0 +1,38 @@
+// Package capability declares what a node offers its features beyond their released host interfaces, which
+// cannot gain methods. A feature finds each capability by type assertion, and silently does without it.
+// So the type that a node passes as the host asserts the capability at compile time.
+package capability
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// BanChecker knows whom an app has banned.
+type BanChecker interface {
+	IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error)
+}
+
+// SlotRouter can query the shard of a slot. Any other host must have a single shard.
+type SlotRouter interface {
+	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)
+}
+
+// BackgroundSubmitter lets commands share the Raft rounds of others.
+type BackgroundSubmitter interface {
+	SubmitBackground(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
+}
+
+// ShardShares knows the largest fraction of the slots that one shard has.
+type ShardShares interface{ LargestShare() float64 }
+
+// AppURLs lists the nodes that serve the clients of one app.
+type AppURLs interface{ ClientURLsFor(app wire.AppID) []string }
+
+// Thumbnailer has one thumbnail service for all frontends. Its type is a parameter, so that
+// the other features do not import the image codecs.
+type Thumbnailer[Service any] interface{ Thumbnails() *Service }
