@@ -27,6 +27,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
+	"runtime/debug"
 )
 
 //go:embed known
@@ -40,6 +41,9 @@ func main() {
 		fmt.Fprintln(os.Stderr, "usage: apicheck ROOT COMMIT...")
 		os.Exit(2)
 	}
+	debug.SetGCPercent(400) // most of the heap stays in use until the end
+	debug.SetMemoryLimit(1 << 30)
+
 	// apidiff prints a debug message to os.Stdout when it has two findings for one field.
 	stdout := os.Stdout
 	os.Stdout = nil
