@@ -23,6 +23,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/virtual"
@@ -53,6 +54,7 @@ func bubbleOf(t *testing.T, nodes int, test func(t *testing.T, c *testCluster)) 
 		t.Parallel()
 		child := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v", "-rewrite="+flag.Lookup("rewrite").Value.String())
 		child.Env = append(os.Environ(), "NODE_BUBBLE="+t.Name())
+		exectest.TrackInputs(t, child)
 		if out, err := child.CombinedOutput(); err != nil {
 			t.Fatalf("in a process of its own: %v\n%s", err, out)
 		}

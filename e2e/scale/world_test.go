@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/virtual"
@@ -49,6 +50,7 @@ func inBubble(t *testing.T, test func(t *testing.T)) {
 		child.Args = append(child.Args, fmt.Sprint("-test.timeout=", time.Until(deadline)*19/20))
 	}
 	child.Env = append(os.Environ(), bubbleVariable+"="+t.Name())
+	exectest.TrackInputs(t, child)
 	child.Stdout, child.Stderr = t.Output(), t.Output()
 	if err := child.Run(); err != nil {
 		t.Fatalf("the child process: %v", err)

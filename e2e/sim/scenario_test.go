@@ -21,6 +21,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/e2e/sim/check"
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/shard"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
@@ -100,6 +101,7 @@ func TestScenario(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestScenario$", "-test.count=1")
 			cmd.Env = append(os.Environ(), scenarioVariable+"="+name)
+			exectest.TrackInputs(t, cmd)
 			if out, err := cmd.CombinedOutput(); err != nil {
 				t.Errorf("%v\n%s", err, out)
 			}
