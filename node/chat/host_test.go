@@ -2,7 +2,6 @@ package chat
 
 import (
 	"context"
-	"encoding/json"
 	"io"
 	"log/slog"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/fanout"
 	"github.com/quorate/quorate/node/internal/query"
@@ -23,6 +23,7 @@ import (
 )
 
 // testHost is one shard with a real state, fan-out, hub and edge, and without Raft. It counts queries.
+// They are typed, as on a node. It has no Question, so a test that falls back on that panics.
 type testHost struct {
 	Host
 	fanout.Cluster
@@ -31,6 +32,8 @@ type testHost struct {
 	edge  *tail.Edge
 	tasks sync.WaitGroup
 
+	router       *testRouter
+	table        atomic.Pointer[cluster.Table]
 	fanOut       *fanout.Shard
 	watches      Watches
 	losesUpdates atomic.Bool
@@ -39,7 +42,6 @@ type testHost struct {
 
 	mu           sync.Mutex
 	st           *statetest.State
-	queries      int
 	beforeFollow func(state.LogKey)
 }
 
@@ -54,6 +56,8 @@ func newTestHost(t *testing.T) *testHost {
 		h.fanOut.Applied(a.Dirty)
 	}})
 	h.fanOut = fanout.NewShard(h.st.State, h.hub)
+	h.router = newTestRouter(Source{h.st.State, h.fanOut}, h.delay)
+	h.setLevel(kernel.MaxLevel)
 	h.hub.UseFeedGrants(func(logs []state.LogKey) ([]tail.Grant, error) {
 		grants, err := h.fanOut.FeedGrants(logs)
 		if hook := h.beforeGrant.Load(); hook != nil {
@@ -78,8 +82,12 @@ func newTestHost(t *testing.T) *testHost {
 	return h
 }
 
-func (h *testHost) Change(_ context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
+func (h *testHost) delay() {
 	time.Sleep(time.Duration(h.latency.Load()) * time.Millisecond) // virtual time
+}
+
+func (h *testHost) Change(_ context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
+	h.delay()
 	return h.apply(header, c)
 }
 
@@ -97,7 +105,9 @@ func (h *testHost) do(actor wire.UserID, c kernel.Command) kernel.Result {
 	return r
 }
 
+// setLevel sets the format level of both the cluster and the shard.
 func (h *testHost) setLevel(level uint32) {
+	h.table.Store(tableAtLevel(h.t, level))
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.st.Level = level
@@ -142,28 +152,13 @@ func (h *testHost) runJobs() {
 	}
 }
 
-func (h *testHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, _ string, encoded []byte) ([]byte, error) {
-	h.mu.Lock()
-	h.queries++
-	h.mu.Unlock()
-	defer time.Sleep(time.Duration(h.latency.Load()) * time.Millisecond) // virtual time
-	var q question
-	if err := json.Unmarshal(encoded, &q); err != nil {
-		return nil, err
-	}
-	answer, err := Source{h.st.State, h.fanOut}.General(ctx, query.Header{App: app, User: user}, q)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(answer)
+var _ typedHost = (*testHost)(nil)
+
+func (h *testHost) Queries() query.Client {
+	return query.Client{Router: h.router, Table: h.table.Load}
 }
 
-func (h *testHost) takeQueries() (n int) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	n, h.queries = h.queries, 0
-	return n
-}
+func (h *testHost) takeQueries() int { return len(h.router.takeFormats()) }
 
 func (h *testHost) Follow(r tail.Request) (*tail.Subscription, error) {
 	h.beforeFollow(r.Log)

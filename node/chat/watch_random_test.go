@@ -29,11 +29,13 @@ type randomWorld struct {
 }
 
 // The first round is below format level 17, so the others begin with cold and warm chats of the older rules.
+// With an odd seed, the replica is on the node of the watches.
 func TestWatchesUnderChance(t *testing.T) {
 	for seed := range *seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			virtual.Test(t, func(t *testing.T) {
 				h := newTestHost(t)
+				h.router.local.Store(seed%2 == 1)
 				h.setLevel(16)
 				w := &randomWorld{
 					device: h.device(), rng: rand.New(rand.NewPCG(seed, 0)), last: map[wire.ConversationID]kernel.Result{}, left: map[wire.ConversationID]bool{},
