@@ -40,7 +40,7 @@ const (
 )
 
 // keylessRPCs lists every peer RPC. Before a new one gets anything but refusedToKeyless, consider that
-// its caller may be a thief.
+// its caller may be a thief. Do not derive it from peerTable: a wrong row there must fail here.
 var keylessRPCs = map[uint8]keylessAccess{
 	route.MethodPropose: refusedToKeyless, route.MethodQuery: refusedToKeyless, route.MethodTail: refusedToKeyless,
 	route.MethodSignal: refusedToKeyless, route.MethodLost: refusedToKeyless, route.MethodIsThere: refusedToKeyless,

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"slices"
 	"time"
@@ -61,13 +60,6 @@ func (n *Node) readPeerClock(ctx context.Context, id wire.NodeID) (clustertime.R
 		err = clustertime.ErrOldNode
 	}
 	return r, err
-}
-
-func (n *Node) clockCalls() map[uint8]peer.Method {
-	return map[uint8]peer.Method{
-		route.MethodClock:       {WhileStarting: true, Inline: func(_ []byte, reply func([]byte, error)) { reply(json.Marshal(n.clock.Read())) }},
-		route.MethodConfirmTime: peer.Answer(func(_ context.Context, now time.Time) bool { return n.clockMonitor.Confirm(now) == nil }),
-	}
 }
 
 // confirmTime ends the wait after a jump. Nodes that miss the request learn of it at their next comparison.

@@ -18,6 +18,8 @@ var ErrKeyless = wire.Errorf(wire.CodeUnavailable, "", "the edge has no keys, an
 
 // Guard decides which RPCs of edge nodes are served.
 type Guard struct {
+	// Methods also has the RPCs that this node does not serve, so that all nodes refuse the same ones.
+	Methods peer.Table
 	Table   func() *cluster.Table
 	Changed func() <-chan struct{} // as [cluster.Meta.Changed]
 	// IsEdge must not rely on the table alone, which may be older than the caller.
@@ -41,7 +43,7 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 		return wire.Errorf(wire.CodeForbidden, "", "edge %s may not make this request (method %d)", from, method)
 	case !member:
 		return wire.Errorf(wire.CodeUnavailable, "", "edge %s is not known here yet", from)
-	case table.Keyless(from) && !allowedWithoutKeys(method):
+	case table.Keyless(from) && g.Methods[method].Callers != peer.AllNodes:
 		return ErrKeyless
 	case method == route.MethodPropose:
 		return checkAppOpen(table, app)
@@ -51,15 +53,19 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 
 // inspect returns the app of a proposal, and whether a request is forbidden to all edges.
 func (g Guard) inspect(method uint8, body []byte) (app wire.AppID, forbidden bool) {
-	if method == route.MethodPropose {
+	switch {
+	case g.Methods[method].Callers == peer.StorageNodes:
+		return "", true
+	case method == route.MethodPropose:
 		return route.InspectProposal(body)
+	default:
+		return "", method == route.MethodQuery && g.ForbidsQuery(route.QueryKind(body))
 	}
-	return "", !allowed(method) || method == route.MethodQuery && g.ForbidsQuery(route.QueryKind(body))
 }
 
 // Watch wraps the handler of a method's streams. It ends those of an edge that loses its keys while they are open.
 func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler {
-	if allowedWithoutKeys(method) {
+	if g.Methods[method].Callers == peer.AllNodes {
 		return serve
 	}
 	return func(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
@@ -95,27 +101,6 @@ func checkAppOpen(table *cluster.Table, app wire.AppID) error {
 		return wire.Errorf(wire.CodeForbidden, "", "app %s is being deleted", app)
 	default: // the edge's table may be the newer one
 		return wire.Errorf(wire.CodeUnavailable, "", "app %s is closed, or not known here yet", app)
-	}
-}
-
-// allowed lists what it takes to serve clients, besides proposals. A new method is refused until it is added here.
-func allowed(method uint8) bool {
-	switch method {
-	case route.MethodQuery, route.MethodTail, route.MethodSignal, route.MethodFile, route.MethodLost,
-		route.MethodIsThere, route.MethodConnections, route.MethodLimits:
-		return true
-	default:
-		return allowedWithoutKeys(method)
-	}
-}
-
-// allowedWithoutKeys lists all that a keyless edge may ask for. Nothing here may read or change what belongs to an app.
-func allowedWithoutKeys(method uint8) bool {
-	switch method {
-	case route.MethodTunnel, route.MethodReady, route.MethodClock, route.MethodEdgeHello, route.MethodEdgeTable, route.MethodEdgeCerts, route.MethodEdgeLoad:
-		return true
-	default:
-		return false
 	}
 }
 

@@ -30,13 +30,13 @@ func Gather[T any](ctx context.Context, send Transport, nodes []cluster.Node, me
 	return responses, missing
 }
 
-// Answer declares the server side of [Call].
-func Answer[Q, A any](handle func(context.Context, Q) A) Method {
-	return Method{Handle: func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+// Answer returns the server side of [Call].
+func Answer[Q, A any](handle func(context.Context, Q) A) Handler {
+	return func(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 		var request Q
 		if err := json.Unmarshal(body, &request); err != nil {
 			return nil, wire.Errorf(wire.CodeInvalid, "", "decode the request: %v", err)
 		}
 		return json.Marshal(handle(ctx, request))
-	}}
+	}
 }

@@ -15,22 +15,10 @@ type Handler func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, e
 // StreamHandler serves one stream, which is closed when it returns.
 type StreamHandler func(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream)
 
-// Method declares one RPC. Exactly one of Handle, Inline and Stream is set.
-type Method struct {
-	// Handle runs in a goroutine of its own, with a timeout. The mux bounds how many requests
-	// another node can have open.
-	Handle Handler
-	// Inline runs in the order in which the other node sent its requests, and must not block.
-	Inline func(body []byte, reply func([]byte, error))
-	Stream StreamHandler
-	// WhileStarting has Handle called even before the node serves.
-	WhileStarting bool
-}
-
 // Server answers the RPCs of other nodes. It implements [mux.Handler].
 type Server struct {
 	Self    wire.NodeID
-	Methods map[uint8]Method
+	Methods Table
 	// Refuse replies to a node that was removed from the cluster, and reports whether it did.
 	Refuse func(from wire.NodeID, method uint8, reply func([]byte, error)) bool
 	// Authorize returns why a node may not make a request, or nil. It must not block.

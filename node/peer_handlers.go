@@ -1,0 +1,187 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/backups"
+	"github.com/quorate/quorate/node/internal/edges"
+	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/recovery"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// These are the handlers of [Node.peerTable]. The table exists before most parts of the node do, so
+// each handler looks up its part when it is called.
+
+func (n *Node) servePropose(body []byte, reply func([]byte, error)) {
+	n.router.ServePropose(body, reply)
+}
+
+func (n *Node) serveReady(_ []byte, reply func([]byte, error)) {
+	reply(json.Marshal(n.local.Leaderships()))
+}
+
+func (n *Node) serveMeta(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	if meta := n.metaIfOpen.Load(); meta != nil {
+		return meta.Receive(ctx, body)
+	}
+	return nil, cmp.Or(n.notServing(), peer.ErrNotServing(n.cfg.Node))
+}
+
+func (n *Node) serveQuery(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return n.router.ServeQuery(ctx, body)
+}
+
+func (n *Node) serveStatus(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	return n.local.Serve(ctx, from, body)
+}
+
+func (n *Node) serveScrubs(context.Context, wire.NodeID, []byte) ([]byte, error) {
+	return json.Marshal(n.scrubServer.Progress())
+}
+
+func (n *Node) serveSignal(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return nil, n.transient.Serve(body)
+}
+
+func (n *Node) serveLost(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	return nil, n.tracker.ServeLoss(ctx, from, body)
+}
+
+func (n *Node) serveSpare(ctx context.Context, from wire.NodeID, _ []byte) ([]byte, error) {
+	return nil, recovery.CheckQuorumWithout(ctx, from, n.meta, n.planner.World)
+}
+
+func (n *Node) serveSeal(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return n.sealer.Serve(ctx, body)
+}
+
+func (n *Node) serveConnections(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return n.sessions.ServeConnections(ctx, body)
+}
+
+func (n *Node) serveLimits(_ context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	return nil, n.limiter.Receive(from, body)
+}
+
+func (n *Node) serveDiskChanged(_ []byte, reply func([]byte, error)) {
+	n.diskWatch.Wake()
+	n.planner.Wake()
+	reply(nil, nil)
+}
+
+func (n *Node) serveChatUpdates(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return nil, n.fanOut.ServeUpdates(body)
+}
+
+func (n *Node) serveChatRecovery(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	return n.fanOut.ServeRecovery(ctx, from, body)
+}
+
+func (n *Node) serveWorkingSet(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return n.shards.ServeWorkingSet(body)
+}
+
+func (n *Node) serveIsThere(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+	return n.sessions.ServeProbe(ctx, body)
+}
+
+func (n *Node) serveEdgeLoad(_ context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	return nil, n.edges.Receive(from, body)
+}
+
+func (n *Node) serveTunnel(_ context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+	n.tunneled.Serve(from, body, stream)
+}
+
+func (n *Node) serveFile(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+	n.files.Disks.Serve(ctx, from, body, stream)
+}
+
+func (n *Node) serveCopy(ctx context.Context, body []byte, stream *mux.Stream) {
+	backups.ServeShard(ctx, n.shards, body, stream)
+}
+
+func (n *Node) serveErase(ctx context.Context, body []byte, stream *mux.Stream) {
+	peer.ServeStream(ctx, body, stream, n.sweeper.Sweep)
+}
+
+func (n *Node) servePurge(ctx context.Context, body []byte, stream *mux.Stream) {
+	peer.ServeStream(ctx, body, stream, n.purger.Purge)
+}
+
+func (n *Node) serveDeleteApp(ctx context.Context, body []byte, stream *mux.Stream) {
+	peer.ServeStream(ctx, body, stream, n.appDeletion.Serve)
+}
+
+func (n *Node) serveCheck(ctx context.Context, body []byte, stream *mux.Stream) {
+	peer.ServeStream(ctx, body, stream, n.scrubServer.Check)
+}
+
+func (n *Node) serveVitals(ctx context.Context, body []byte, stream *mux.Stream) {
+	peer.ServeStream(ctx, body, stream, n.vitalsProbe().Measure)
+}
+
+func (n *Node) serveClock(_ []byte, reply func([]byte, error)) {
+	reply(json.Marshal(n.clock.Read()))
+}
+
+func (n *Node) serveConfirmTime(_ context.Context, now time.Time) bool {
+	return n.clockMonitor.Confirm(now) == nil
+}
+
+func (n *Node) serveActivity(_ context.Context, window string) []adminapi.Sample {
+	return n.activity.Samples(window)
+}
+
+func (n *Node) serveAppSessions(_ context.Context, app wire.AppID) int {
+	return n.sessions.CountApp(app)
+}
+
+func (n *Node) serveBackups(ctx context.Context, r backups.Request) backups.Response {
+	return n.backupJobs.Serve(ctx, r)
+}
+
+// serveTail feeds another node the logs that it follows in one shard.
+func (n *Node) serveTail(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+	id, incarnation, err := tail.DecodeOpen(body)
+	if err != nil {
+		n.env.Logger.Warn("tail refused", "error", err)
+		return
+	}
+	r := n.shards.Get(id)
+	if r == nil {
+		return
+	}
+	if err := r.Hub.Serve(ctx, from, incarnation, stream); err != nil && !errors.Is(err, tail.ErrNotLeading) {
+		n.env.Logger.Debug("feed ended", "shard", id, "error", err)
+	}
+}
+
+// fromEdgeService adapts a handler of package edges.
+func (n *Node) fromEdgeService(handle func(*edges.Service, context.Context, wire.NodeID, []byte) ([]byte, error)) peer.Handler {
+	return func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+		return handle(&edges.Service{Meta: n.meta, CA: n.env.Certificates.CA(), Secrets: edges.Secrets{Bucket: n.cfg.Files.s3()}}, ctx, from, body)
+	}
+}
+
+// longCall adapts the handler of an RPC on a stream. The node cancels it, and waits for it, before it closes its replicas.
+func (n *Node) longCall(serve func(context.Context, []byte, *mux.Stream)) peer.StreamHandler {
+	return func(ctx context.Context, _ wire.NodeID, body []byte, stream *mux.Stream) {
+		defer context.AfterFunc(n.requests.Context(), func() { _ = stream.Close() })()
+		done := make(chan struct{})
+		if n.requests.Go(func(context.Context) {
+			defer close(done)
+			serve(ctx, body, stream)
+		}) {
+			<-done
+		}
+	}
+}
