@@ -152,7 +152,7 @@ func (h *testHost) runJobs() {
 	}
 }
 
-var _ typedHost = (*testHost)(nil)
+var _ query.Host = (*testHost)(nil)
 
 func (h *testHost) Queries() query.Client {
 	return query.Client{Router: h.router, Table: h.table.Load}
