@@ -41,6 +41,9 @@ func TestRestoredCopyLeavesBucketAlone(t *testing.T) {
 }
 
 func TestBucketOwnerInMinIO(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it starts MinIO")
+	}
 	checkBucketOwner(t, S3Options{URL: s3test.Start(t, "files")})
 }
 

@@ -43,6 +43,9 @@ func browse(t *testing.T, v s3test.Vendor, method, url, body string) (http.Heade
 }
 
 func TestVendors(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it starts MinIO, and makes a multipart upload for each vendor")
+	}
 	vendors, large := s3test.Vendors(s3test.Start(t, s3test.Bucket)), noise(partBytes+1)
 	for _, v := range vendors {
 		t.Run(v.Name, func(t *testing.T) {

@@ -98,6 +98,7 @@ func TestMemoryOfWholeThumbnail(t *testing.T) {
 
 // TestHuffmanTreesAreCounted decodes a small lossless WebP that has 1000 groups of large trees.
 func TestHuffmanTreesAreCounted(t *testing.T) {
+	testsize.Large(t)
 	const groups = 1000
 	var w bitWriter
 	w.write(0, 1, 1, 1, 11, 4, 1, 1, 0, 3, 0, 1)                   // a color cache, and an image of group numbers
@@ -155,6 +156,7 @@ func TestExpensiveImagesAreRefused(t *testing.T) {
 
 // TestOrdinaryImagesAreAllowed uses the dimensions and file sizes of detailed photos.
 func TestOrdinaryImagesAreAllowed(t *testing.T) {
+	testsize.Large(t)
 	photo, subsampled := image.Pt(4032, 3024), []byte{0x22, 0x11, 0x11}
 	for name, c := range map[string]struct {
 		file []byte

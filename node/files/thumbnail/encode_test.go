@@ -25,6 +25,10 @@ func TestCompactIsNeverLarger(t *testing.T) {
 		"blue-purple-pink.lossless.webp":    "jpeg jpeg ",
 	}
 	for name, file := range images {
+		want, listed := formats[name]
+		if !listed && testing.Short() { // about a hundred more images
+			continue
+		}
 		got := ""
 		for _, side := range []int{198, 720} {
 			var small bytes.Buffer
@@ -39,7 +43,7 @@ func TestCompactIsNeverLarger(t *testing.T) {
 				t.Errorf("%s has %d bytes, and its thumbnail %d: %v, %v", name, len(file), size, err, invalid)
 			}
 		}
-		if want, listed := formats[name]; listed && got != want {
+		if listed && got != want {
 			t.Errorf("%s gets %s, want %s", name, got, want)
 		}
 	}

@@ -4,14 +4,17 @@ import (
 	"bytes"
 	"compress/zlib"
 	"encoding/binary"
+	"fmt"
 	"image"
 	"image/color/palette"
 	"image/gif"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -140,9 +143,17 @@ func webpWithAlpha(size image.Point) []byte {
 // foreignImages returns the test images of Go and golang.org/x/image that their decoders accept.
 func foreignImages(t *testing.T) map[string][]byte {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-f", "{{.Dir}}", "image", "golang.org/x/image/webp").Output()
+	images, err := loadForeignImages()
 	if err != nil {
 		t.Fatal(err)
+	}
+	return maps.Clone(images)
+}
+
+var loadForeignImages = sync.OnceValues(func() (map[string][]byte, error) {
+	out, err := exec.Command("go", "list", "-find", "-f", "{{.Dir}}", "image", "golang.org/x/image/webp").Output()
+	if err != nil {
+		return nil, err
 	}
 	std, webp, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
 	images := map[string][]byte{}
@@ -151,7 +162,7 @@ func foreignImages(t *testing.T) map[string][]byte {
 		for _, path := range paths {
 			file, err := os.ReadFile(path)
 			if err != nil {
-				t.Fatal(err)
+				return nil, err
 			}
 			if _, _, err := image.Decode(bytes.NewReader(file)); err == nil {
 				images[filepath.Base(path)] = file
@@ -159,7 +170,7 @@ func foreignImages(t *testing.T) map[string][]byte {
 		}
 	}
 	if len(images) < 50 {
-		t.Fatalf("%d test images are in %s and %s, want at least 50", len(images), std, webp)
+		return nil, fmt.Errorf("%d test images are in %s and %s, want at least 50", len(images), std, webp)
 	}
-	return images
-}
+	return images, nil
+})

@@ -122,12 +122,9 @@ func TestUpright(t *testing.T) {
 
 // TestLargePictures are refused before they take memory.
 func TestLargePictures(t *testing.T) {
-	var b bytes.Buffer
-	if err := png.Encode(&b, image.NewGray(image.Rect(0, 0, 10000, 5000))); err != nil {
-		t.Fatal(err)
-	}
+	large := blankPNG(image.Pt(10000, 5000), 0, 8, 0)
 	w, _ := Parse("imageView/2/w/10/h/10")
-	for _, bad := range [][]byte{b.Bytes(), []byte("no picture"), b.Bytes()[:100]} {
+	for _, bad := range [][]byte{large, []byte("no picture"), large[:100]} {
 		if err := Make(&bytes.Buffer{}, bytes.NewReader(bad), w); !errors.Is(err, ErrPicture) {
 			t.Errorf("%d bytes: %v", len(bad), err)
 		}
