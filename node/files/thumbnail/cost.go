@@ -21,7 +21,7 @@ func (c cost) plus(n, memory, nanoseconds int64) cost {
 // slowPixel is the extra time, in nanoseconds, of a pixel type for which image/draw has no fast path.
 const slowPixel = 12
 
-// decodeCost returns the cost of decoding a file whose header image.DecodeConfig has accepted.
+// decodeCost returns the cost of decoding a file whose header Measure has accepted.
 // It reports false if the file is malformed.
 func decodeCost(file []byte, p Picture) (cost, bool) {
 	width, height := int64(p.Width), int64(p.Height)

@@ -1,26 +1,5 @@
 package thumbnail
 
-import (
-	"bytes"
-	"encoding/binary"
-)
-
-// JPEG markers.
-const (
-	markerBaseline        = 0xc0
-	markerExtended        = 0xc1
-	markerProgressive     = 0xc2
-	markerTables          = 0xc4
-	markerRestart         = 0xd0 // to 0xd7
-	markerEnd             = 0xd9
-	markerScan            = 0xda
-	markerQuantization    = 0xdb
-	markerRestartInterval = 0xdd
-	markerEXIF            = 0xe1
-	markerProfile         = 0xe2
-	markerAdobe           = 0xee
-)
-
 // jpegFrame is what the segments of a JPEG have said so far.
 type jpegFrame struct {
 	blocks      map[byte]int64 // of 8×8 samples, by component id
@@ -50,32 +29,9 @@ func jpegCost(file []byte, width, height int64) (cost, bool) {
 			c = c.plus(1+int64(len(data))/18, 0, 500)
 		case markerScan:
 			c = c.plus(f.scanned(data), 0, f.blockTime())
-		case markerEnd: // phones append videos and depth maps, which are not read
+		case markerEnd, markerNone: // phones append videos and depth maps, which are not read
 			return f.total(c, width*height).plus(int64(len(file)-len(rest)), 0, 31), f.blocks != nil
 		}
-	}
-}
-
-// nextSegment skips entropy-coded data and padding as image/jpeg does. The end of the file
-// counts as markerEnd.
-func nextSegment(b []byte) (marker byte, data, rest []byte) {
-	for {
-		i := bytes.IndexByte(b, 0xff)
-		if i < 0 || i+1 == len(b) {
-			return markerEnd, nil, nil
-		}
-		marker, b = b[i+1], b[i+1:]
-		switch {
-		case marker == 0, marker == 0xff, marker&^7 == markerRestart:
-			continue
-		case marker == markerEnd, len(b) < 3:
-			return markerEnd, nil, b[1:]
-		}
-		end := 1 + max(int(binary.BigEndian.Uint16(b[1:])), 2)
-		if end > len(b) {
-			return markerEnd, nil, nil
-		}
-		return marker, b[3:end], b[end:]
 	}
 }
 

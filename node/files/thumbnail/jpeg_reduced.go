@@ -1,12 +1,15 @@
 package thumbnail
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"image"
+	"image/jpeg"
 	"math"
+	"slices"
 )
 
 // maxHuffmanTables bounds the work of reading a JPEG's segments. A photo has about ten.
@@ -14,19 +17,22 @@ const maxHuffmanTables = 1024
 
 var errJPEG = errors.New("malformed or unsupported JPEG")
 
-// reducedJPEG decodes a gray or YCbCr JPEG (ITU-T T.81) at some eighths of its size.
+// reducedJPEG decodes a JPEG (ITU-T T.81) with 8-bit samples and Huffman codes at some eighths of its size.
 //
 // image/jpeg decodes only at full size, and needs 7.5 to 15 bytes for each pixel of a progressive
 // photo. This decoder keeps only the lowest frequencies of each block of 8×8 samples, so its memory
-// follows the size of the thumbnail.
+// follows the size of the thumbnail. It also reads the files that image/jpeg cannot: see jpegDecoders.
 type reducedJPEG struct {
 	eighths int
 
 	size        image.Point // at full size
 	mcus        image.Point // minimum coded units, which hold some blocks of each component
 	progressive bool
-	rgb         bool
 	components  []component
+
+	jfif, adobe bool // the file has such a segment
+	transformed bool // Adobe's segment says YCbCr or YCCK, not RGB or CMYK
+	unusual     bool // the scans or their end have a form that image/jpeg does not read
 
 	quantization    [4][64]uint16 // in zigzag order
 	huffman         [2][4]huffmanTable
@@ -34,7 +40,7 @@ type reducedJPEG struct {
 	restartInterval int // in MCUs; 0: none
 }
 
-// component is the luma, or one of the two chromas.
+// component is a channel, such as the luma or one of the two chromas.
 type component struct {
 	id, table byte
 	sampling  image.Point // blocks in an MCU
@@ -44,12 +50,28 @@ type component struct {
 	output, kept image.Point
 
 	slots        [64]int8 // by zigzag position: the index among a block's kept coefficients, or -1
+	complete     uint64   // a bit for each zigzag position whose lowest bit was in a scan
 	quantization [64]uint16
 	coefficients []int16
 	nonzero      []uint64 // by block, a bit for each zigzag position; refinement scans cannot be parsed without it
 }
 
 func area(p image.Point) int { return p.X * p.Y }
+
+// jpegDecoders reports whether image/jpeg and reducedJPEG may be used for a file. The choice is made
+// before decoding, because a second attempt would exceed the estimated memory and time.
+//
+// image/jpeg knows only the common sampling factors, needs Adobe's segment for CMYK and an end
+// marker, and miscounts the blocks of some scans. RGB and CMYK stay with it if it reads them.
+func jpegDecoders(file []byte) (standard, reduced bool) {
+	d := &reducedJPEG{eighths: 1}
+	if _, err := d.walk(file, func(*scan) error { return nil }); err != nil {
+		return true, false
+	}
+	_, err := jpeg.DecodeConfig(bytes.NewReader(file))
+	standard = err == nil && !d.unusual && (len(d.components) < 4 || d.adobe)
+	return standard, !standard || !d.converted()
+}
 
 // reducedJPEGCost reports false for a file that this decoder does not read.
 func reducedJPEGCost(file []byte, eighths int) (cost, bool) {
@@ -68,6 +90,9 @@ func reducedJPEGCost(file []byte, eighths int) (cost, bool) {
 			c = c.plus(int64(area(part.blocks)), 8, 0)
 		}
 	}
+	if d.converted() {
+		c = c.plus(int64(area(d.components[0].blocks))*int64(area(d.components[0].output)), 4, 15)
+	}
 	return c.plus(int64(read), 0, 20), err == nil
 }
 
@@ -77,18 +102,14 @@ func decodeReducedJPEG(ctx context.Context, file []byte, eighths int) (image.Ima
 	if _, err := d.walk(file, func(s *scan) error { return s.decode(ctx) }); err != nil {
 		return nil, err
 	}
-	var planes [3][]byte
+	var planes [4][]byte
 	for i := range d.components {
 		if d.components[i].coefficients == nil {
 			return nil, fmt.Errorf("%w: a component has no scan", errJPEG)
 		}
 		planes[i] = d.components[i].reconstruct()
 	}
-	bounds, stride := reduce(image.Rectangle{Max: d.size}, eighths), d.components[0].blocks.X*d.components[0].output.X
-	if len(d.components) == 1 {
-		return &image.Gray{Pix: planes[0], Stride: stride, Rect: bounds}, nil
-	}
-	return &image.YCbCr{Y: planes[0], Cb: planes[1], Cr: planes[2], YStride: stride, CStride: stride, SubsampleRatio: image.YCbCrSubsampleRatio444, Rect: bounds}, nil
+	return d.compose(planes), nil
 }
 
 // reduce returns the pixels that cover a rectangle at some eighths of its size.
@@ -97,25 +118,44 @@ func reduce(r image.Rectangle, eighths int) image.Rectangle {
 }
 
 // walk reads the segments, and visits each scan that has something to keep. It returns the length of the image in the file.
+//
+// It stops when the image is complete. Samsung's panoramas have no end marker, and their trailer may look like segments.
 func (d *reducedJPEG) walk(file []byte, visit func(*scan) error) (int, error) {
 	var s scan
-	for rest := file[2:]; ; {
+	for rest, complete := file[2:], false; ; {
 		marker, data, after := nextSegment(rest)
 		rest = after
-		switch {
-		case marker == markerEnd && (len(d.components) == 1 || len(d.components) == 3 && !d.rgb):
+		switch ends := complete || marker == markerEnd || marker == markerNone; {
+		case ends && d.components != nil:
+			d.unusual = d.unusual || marker != markerEnd
 			return len(file) - len(rest), nil
 		case marker == markerScan && s.readHeader(d, data, rest):
-			if s.first > 0 && area(s.parts[0].kept) == 1 {
+			if complete = d.addScan(&s); s.first > 0 && area(s.parts[0].kept) == 1 {
 				continue
 			}
 			if err := visit(&s); err != nil {
 				return 0, err
 			}
-		case marker == markerEnd, marker == markerScan, !d.readSegment(marker, data):
+		case ends, marker == markerScan, !d.readSegment(marker, data):
 			return 0, fmt.Errorf("%w: segment %#x", errJPEG, marker)
 		}
 	}
+}
+
+// addScan records what a scan has, and reports whether it completes the image.
+func (d *reducedJPEG) addScan(s *scan) bool {
+	// In a scan of one component each block is an MCU. image/jpeg still counts restart intervals in
+	// the frame's MCUs, and expects a subsampled component's blocks of padding.
+	if c := s.parts[0]; len(s.parts) == 1 && area(c.sampling) > 1 {
+		subsampled := c.output != image.Pt(d.eighths, d.eighths)
+		d.unusual = d.unusual || d.restartInterval > 0 || subsampled
+	}
+	if s.shift == 0 {
+		for _, part := range s.parts {
+			part.complete |= s.band()
+		}
+	}
+	return !slices.ContainsFunc(d.components, func(c component) bool { return c.complete != math.MaxUint64 })
 }
 
 func (d *reducedJPEG) readSegment(marker byte, data []byte) bool {
@@ -130,16 +170,22 @@ func (d *reducedJPEG) readSegment(marker byte, data []byte) bool {
 	case markerRestartInterval:
 		d.restartInterval = bigEndian(data)
 		return len(data) == 2
-	case markerAdobe: // transform 0 means that three components are RGB
-		d.rgb = len(data) >= 12 && data[11] == 0
+	case markerLines: // it repeats the height
+		d.unusual = true
+	case markerJFIF:
+		d.jfif = d.jfif || bytes.HasPrefix(data, []byte("JFIF\x00"))
+	case markerAdobe:
+		if len(data) >= 12 && bytes.HasPrefix(data, []byte("Adobe")) {
+			d.adobe, d.transformed = true, data[11] != 0
+		}
 	}
-	return true
+	return !isFrame(marker)
 }
 
 // readFrame reads | precision | height, 2 | width, 2 | count | and, for each component,
 // | id | sampling factors | table |.
 func (d *reducedJPEG) readFrame(data []byte) bool {
-	if len(data) != 6+3 && len(data) != 6+3*3 || data[0] != 8 || data[6] == 'R' {
+	if len(data) != 6+3 && len(data) != 6+3*3 && len(data) != 6+4*3 || data[0] != 8 {
 		return false
 	}
 	d.size = image.Pt(bigEndian(data[3:5]), bigEndian(data[1:3]))
@@ -149,13 +195,19 @@ func (d *reducedJPEG) readFrame(data []byte) bool {
 	if len(d.components) == 1 { // the factors of gray are ignored
 		d.components[0].sampling = image.Pt(1, 1)
 	}
-	most := d.components[0].sampling
-	for i := range d.components {
-		c := &d.components[i]
-		if !c.sampling.In(image.Rect(1, 1, 5, 5)) || most.X%c.sampling.X != 0 || most.Y%c.sampling.Y != 0 {
+	var most image.Point
+	for _, c := range d.components {
+		if !c.sampling.In(image.Rect(1, 1, 5, 5)) {
 			return false
 		}
-		d.mcus = cover(d.size, most.Mul(8))
+		most = image.Pt(max(most.X, c.sampling.X), max(most.Y, c.sampling.Y))
+	}
+	d.mcus = cover(d.size, most.Mul(8))
+	for i := range d.components {
+		c := &d.components[i]
+		if most.X%c.sampling.X != 0 || most.Y%c.sampling.Y != 0 { // libjpeg refuses fractions too
+			return false
+		}
 		c.layOut(d, image.Pt(most.X/c.sampling.X, most.Y/c.sampling.Y))
 	}
 	return true

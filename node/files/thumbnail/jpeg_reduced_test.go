@@ -8,6 +8,8 @@ import (
 	"image/jpeg"
 	"math"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // difference returns the mean difference of the channels of two images of one size.
@@ -19,7 +21,7 @@ func difference(a, b *image.RGBA) (mean float64) {
 }
 
 // TestReducedJPEGEqualsImageJPEG compares the decoders on files of other encoders: with all
-// subsamplings, progressive, gray, and with restart markers.
+// subsamplings, progressive, gray, RGB, CMYK, and with restart markers.
 func TestReducedJPEGEqualsImageJPEG(t *testing.T) {
 	images, compared := foreignImages(t), 0
 	images["restarts.jpg"] = testImage(t, "restarts.jpg")
@@ -28,12 +30,10 @@ func TestReducedJPEGEqualsImageJPEG(t *testing.T) {
 		if err != nil {
 			continue
 		}
-		_, ycbcr := full.(*image.YCbCr)
-		_, gray := full.(*image.Gray)
-		if _, ok := reducedJPEGCost(file, 1); ok != (ycbcr || gray) {
-			t.Errorf("%s, a %T, is accepted: %t", name, full, ok)
+		if _, ok := reducedJPEGCost(file, 1); !ok {
+			t.Errorf("%s, a %T, is refused", name, full)
 		}
-		for eighths := 1; eighths <= 8 && (ycbcr || gray); eighths++ {
+		for eighths := 1; eighths <= 8; eighths++ {
 			reduced, err := decodeReducedJPEG(t.Context(), file, eighths)
 			if err != nil {
 				t.Fatalf("%s at %d/8: %v", name, eighths, err)
@@ -75,6 +75,7 @@ func TestProgressiveEqualsSequential(t *testing.T) {
 
 // TestMemoryOfLargePhotos checks the bound that the guide to files states.
 func TestMemoryOfLargePhotos(t *testing.T) {
+	testsize.Large(t)
 	const bound = 64 << 20
 	for _, size := range []image.Point{{5712, 4288}, {8160, 6120}} {
 		for name, file := range map[string][]byte{
@@ -112,6 +113,7 @@ func TestReducedJPEGStops(t *testing.T) {
 func FuzzReducedJPEG(f *testing.F) {
 	f.Add(testImage(f, "restarts.jpg")[2:], uint8(1))
 	f.Add(testImage(f, "progressive-restarts.jpg")[2:], uint8(3))
+	f.Add(testImage(f, "ycck-3x1.jpg")[2:], uint8(2))
 	f.Fuzz(func(t *testing.T, segments []byte, n uint8) {
 		file, eighths := append([]byte{0xff, 0xd8}, segments...), 1+int(n%8)
 		if c, ok := reducedJPEGCost(file, eighths); ok && c.memory < 1<<20 { // else it is slow

@@ -49,6 +49,9 @@ func (s *scan) readHeader(d *reducedJPEG, header, data []byte) bool {
 	return s.last == 0 && s.first == 0 || 0 < s.first && s.first <= s.last && s.last < 64 && len(s.parts) == 1
 }
 
+// band returns a bit for each zigzag position that the scan has.
+func (s *scan) band() uint64 { return ^uint64(0) >> (63 - s.last) >> s.first << s.first }
+
 func (s *scan) decode(ctx context.Context) error {
 	s.allocate()
 	mcus := s.frame.mcus
@@ -150,7 +153,7 @@ func (s *scan) decodeBand(part *scanPart, block []int16) (nonzero uint64) {
 
 // refineBand reads one more bit of each nonzero AC coefficient, and the signs of those that become nonzero.
 func (s *scan) refineBand(part *scanPart, block []int16, nonzero uint64) uint64 {
-	left := ^uint64(0) >> (63 - s.last) >> s.first << s.first // the positions that are still to be read
+	left := s.band() // the positions that are still to be read
 	for s.eobRun == 0 && left != 0 {
 		symbol := s.in.symbol(part.ac)
 		zeros, value := symbol>>4, 0

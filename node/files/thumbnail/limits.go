@@ -44,9 +44,26 @@ func newPlan(file []byte, w Wanted) (*plan, error) {
 		return nil, ErrPicture
 	}
 	decoding, ok := decodeCost(file, picture)
-	if !ok || !decoding.allowed() && picture.Format != "jpeg" {
+	standard, reduced := true, false
+	if picture.Format == "jpeg" {
+		standard, reduced = jpegDecoders(file)
+	}
+	if standard = standard && ok && decoding.allowed(); !standard && !reduced {
 		return nil, ErrPicture
 	}
+	p := fullSizePlan(file, picture, w, decoding)
+	standard = standard && p.cost.allowed()
+	if reduced && (!standard || picture.Width*picture.Height > maxFullJPEG) && p.reduceJPEG() {
+		return p, nil
+	}
+	if !standard {
+		return nil, errCost
+	}
+	return p, nil
+}
+
+// fullSizePlan returns the plan that uses the format's standard decoder. It may exceed the limits.
+func fullSizePlan(file []byte, picture Picture, w Wanted, decoding cost) *plan {
 	p := &plan{file: file, picture: picture, wanted: w, metadata: readMetadata(bytes.NewReader(file))}
 	if w.Compact {
 		p.wanted.JPEG = picture.Format == "jpeg" || picture.Format == "webp" && firstFrame(file, picture).lossy()
@@ -56,24 +73,22 @@ func newPlan(file []byte, w Wanted) (*plan, error) {
 	}
 	p.part, p.size.X, p.size.Y = w.fit(image.Rect(0, 0, picture.Width, picture.Height))
 	p.cost = decoding.renderCost(p.part, p.size, p.wanted)
-	if p.reduceJPEG(); !p.cost.allowed() {
-		return nil, errCost
-	}
-	return p, nil
+	return p
 }
 
-// reduceJPEG changes the plan for a large JPEG to the smallest decoding that has enough pixels for the thumbnail.
-func (p *plan) reduceJPEG() {
-	if p.picture.Format != "jpeg" || p.cost.allowed() && p.picture.Width*p.picture.Height <= maxFullJPEG {
-		return
-	}
+// reduceJPEG changes the plan to the smallest decoding that has enough pixels for the thumbnail.
+// It reports false, and changes nothing, if that exceeds the limits.
+func (p *plan) reduceJPEG() bool {
 	needed := cover(p.size.Mul(8), p.part.Size())
 	eighths := max(needed.X, needed.Y)
 	decoding, ok := reducedJPEGCost(p.file, eighths)
 	part := reduce(p.part, eighths)
-	if c := decoding.renderCost(part, p.size, p.wanted); ok && c.allowed() {
-		p.eighths, p.part, p.cost = eighths, part, c
+	c := decoding.renderCost(part, p.size, p.wanted)
+	if !ok || !c.allowed() {
+		return false
 	}
+	p.eighths, p.part, p.cost = eighths, part, c
+	return true
 }
 
 func (c cost) allowed() bool { return c.memory <= maxMemory && c.time <= maxTime }

@@ -33,11 +33,27 @@ func Measure(from io.Reader) (Picture, error) {
 		p, _, err := measureHEIF(r, format)
 		return p, err
 	}
+	if string(peek(r, 2)) == jpegStart { // image/jpeg measures only what it can decode
+		for marker, data := range headerSegments(r) {
+			if isFrame(marker) {
+				return measureFrame(data)
+			}
+		}
+		return Picture{}, ErrPicture
+	}
 	size, format, err := image.DecodeConfig(r)
 	if err != nil {
 		return Picture{}, ErrPicture
 	}
 	return Picture{format, size.Width, size.Height}, nil
+}
+
+// measureFrame reads a JPEG's frame header: | precision | height, 2 | width, 2 | count | components, 3 each |.
+func measureFrame(data []byte) (Picture, error) {
+	if len(data) < 6+3 || len(data) != 6+3*int(data[5]) {
+		return Picture{}, ErrPicture
+	}
+	return Picture{"jpeg", bigEndian(data[3:5]), bigEndian(data[1:3])}, nil
 }
 
 // MeasureUpright is [Measure] with the sides as a viewer shows them, after the image's orientation.
@@ -48,6 +64,13 @@ func MeasureUpright(from io.Reader) (Picture, error) {
 	if format := heifFormat(head); format != "" {
 		p, sideways, err := measureHEIF(r, format)
 		return p.turned(sideways), err
+	}
+	if bytes.HasPrefix(head, []byte(jpegStart)) {
+		m := metadata{orientation: 1}
+		if p := m.readJPEG(r); p.Format != "" {
+			return p.turned(m.sideways()), nil
+		}
+		return Picture{}, ErrPicture
 	}
 	if p, err := Measure(bytes.NewReader(head)); err == nil {
 		m := readMetadata(r)

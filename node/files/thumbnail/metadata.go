@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// maxHead is how far into a JPEG its orientation is looked for, and how much of one chunk is read.
+	// maxHead is how much of one chunk is read. Any segment of a JPEG fits.
 	maxHead = 128 << 10
 	// maxProfile is the size of the largest ICC profile that is kept. It fills one JPEG segment.
 	maxProfile = 1<<16 - 1 - 2 - len(profileSegment) - 2
@@ -40,7 +40,7 @@ func (m *metadata) profileIs(space string) bool {
 func readMetadata(from io.Reader) metadata {
 	m, r := metadata{orientation: 1}, bufio.NewReaderSize(from, maxHead)
 	switch head := peek(r, 12); {
-	case bytes.HasPrefix(head, []byte("\xff\xd8")):
+	case bytes.HasPrefix(head, []byte(jpegStart)):
 		m.readJPEG(r)
 	case bytes.HasPrefix(head, []byte("\x89PNG")):
 		m.readPNG(r)
@@ -65,28 +65,19 @@ func skip(r *bufio.Reader, n int64) bool {
 	return err == nil
 }
 
-// readJPEG reads segments: | 0xff | marker | length with itself, 2 | data |.
-func (m *metadata) readJPEG(r *bufio.Reader) {
-	for at, length := int64(0), int64(2); skip(r, length); {
-		at += length
-		head := peek(r, 4)
-		if len(head) < 4 || head[0] != 0xff || head[1] == markerScan {
-			return
-		}
-		marker := head[1]
-		if marker == 0xff { // padding
-			length = 1
-			continue
-		}
-		length = 2 + max(int64(binary.BigEndian.Uint16(head[2:])), 2)
-		data := peek(r, length)[4:]
+// readJPEG also returns the size, since a stream is read only once. Its Format is empty if there is none.
+func (m *metadata) readJPEG(r *bufio.Reader) (p Picture) {
+	for marker, data := range headerSegments(r) {
 		switch {
-		case marker == markerEXIF && bytes.HasPrefix(data, []byte(exifPrefix)) && at+length <= maxHead && m.orientation == 1:
+		case isFrame(marker) && p.Format == "":
+			p, _ = measureFrame(data)
+		case marker == markerEXIF && bytes.HasPrefix(data, []byte(exifPrefix)) && m.orientation == 1:
 			m.orientation = orientationOf(data)
 		case marker == markerProfile && bytes.HasPrefix(data, []byte(profileSegment)) && len(m.profile) <= maxProfile:
 			m.profile = append(m.profile, data[min(len(profileSegment)+2, len(data)):]...)
 		}
 	}
+	return p
 }
 
 // readPNG reads chunks: | length, 4 | type, 4 | data | checksum, 4 |.

@@ -55,8 +55,10 @@ func TestOrientationFarFromTheSize(t *testing.T) {
 	photo, picture := testImage(t, "sideways.jpg"), testImage(t, "sideways.png")
 	frame := bytes.Index(photo, []byte{0xff, markerBaseline})
 	for name, file := range map[string][]byte{
-		"jpeg": slices.Concat(photo[:frame], bytes.Repeat(segment(0xe4, make([]byte, 60000)...), 5), photo[frame:]),
-		"png":  slices.Concat(picture[:33], pngChunk("fill", make([]byte, 3*maxHead)), picture[33:]),
+		"jpeg":              slices.Concat(photo[:frame], bytes.Repeat(segment(0xe4, make([]byte, 60000)...), 5), photo[frame:]),
+		"jpeg, late EXIF":   slices.Concat(photo[:2], bytes.Repeat(segment(0xe4, make([]byte, 60000)...), 5), photo[2:]),
+		"jpeg, stray bytes": slices.Concat(photo[:2], segment(0xe4), []byte{0, 0xff, 0, 0xff}, photo[2:]),
+		"png":               slices.Concat(picture[:33], pngChunk("fill", make([]byte, 3*maxHead)), picture[33:]),
 	} {
 		p, err := MeasureUpright(bytes.NewReader(file))
 		if small := make1(t, file, "imageView/2/w/64").Bounds().Size(); err != nil || p.Width != 64 || small != image.Pt(64, 32) {

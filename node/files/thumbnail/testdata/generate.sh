@@ -9,6 +9,18 @@ convert -seed 1 -size 75x53 plasma: -depth 8 "$work/plasma.ppm"
 cjpeg -quality 85 -sample 2x1 -restart 1 -outfile restarts.jpg "$work/plasma.ppm"
 jpegtran -progressive -restart 3B -outfile progressive-restarts.jpg restarts.jpg
 
+# The same picture, in forms that image/jpeg does not read.
+djpeg -outfile "$work/same.ppm" restarts.jpg
+echo '0; 1; 2;' >"$work/scans"
+cjpeg -sample 2x2 -progressive -restart 4B -outfile 420-progressive-restarts.jpg "$work/same.ppm"
+cjpeg -optimize -sample 2x2 -scans "$work/scans" -restart 4B -outfile separate-restarts.jpg "$work/same.ppm"
+cjpeg -optimize -sample 3x1 -outfile 3x1.jpg "$work/same.ppm"
+cjpeg -optimize -sample 1x4 -outfile 1x4.jpg "$work/same.ppm"
+cjpeg -optimize -sample 1x1,2x2,2x1 -outfile fine-chroma.jpg "$work/same.ppm"
+cjpeg -progressive -sample 4x1,2x1,2x1 -outfile padded-chroma.jpg "$work/same.ppm"
+cjpeg -optimize -rgb -sample 3x1 -outfile rgb-3x1.jpg "$work/same.ppm"
+convert "$work/same.ppm" -colorspace CMYK -sampling-factor 3x1 -quality 85 -strip ycck-3x1.jpg
+
 # The upper left quarter is red, and the rest is black.
 convert -size 64x32 xc:black -fill red -draw 'rectangle 0,0 31,15' -strip "PNG24:$work/flag.png"
 convert "$work/flag.png" -rotate 270 -strip "PNG24:$work/sideways.png"
