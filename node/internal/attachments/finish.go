@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/playtime"
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/internal/mediatype"
@@ -27,6 +29,10 @@ const (
 	jpegQuality = 85
 	// playtimeTimeout bounds the search for a duration. Each header may cost a request to another node.
 	playtimeTimeout = 3 * time.Second
+	// imageTimeout bounds the work on an image. It leaves a part of the request's time for its other steps.
+	imageTimeout = 7 * time.Second
+	// thumbnailBackoff is the time between attempts at a thumbnail.
+	thumbnailBackoff = 250 * time.Millisecond
 )
 
 // Finish measures a complete file, stores its thumbnails, and returns the element that sends it.
@@ -96,10 +102,17 @@ func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMe
 	}
 }
 
-func (s *Service) inspectImage(ctx context.Context, file state.FileRow) (state.FileMedia, error) {
+// inspectImage returns what is ready within imageTimeout. An error would keep the image from being
+// sent for as long as the node is overloaded, because each retry would take as long.
+func (s *Service) inspectImage(request context.Context, file state.FileRow) (state.FileMedia, error) {
+	ctx, cancel := context.WithTimeout(request, imageTimeout)
+	defer cancel()
 	from := s.open(ctx, file, file.Parts)
 	picture, err := thumbnail.MeasureUpright(from)
-	if _ = from.Close(); err != nil {
+	if _ = from.Close(); ctx.Err() != nil {
+		return state.FileMedia{}, request.Err()
+	}
+	if err != nil {
 		return state.FileMedia{}, from.failure // nil for an unknown format, which has no thumbnails
 	}
 	media := state.FileMedia{Format: picture.Format, Width: uint32(picture.Width), Height: uint32(picture.Height)}
@@ -108,18 +121,31 @@ func (s *Service) inspectImage(ctx context.Context, file state.FileRow) (state.F
 		if picture.Width > picture.Height {
 			wanted.Width, wanted.Height = longestSide, side
 		}
-		t, err := s.storeThumbnail(ctx, file, wanted)
+		t, err := s.awaitThumbnail(ctx, file, wanted)
 		if errors.Is(err, thumbnail.ErrPicture) { // also if it would have more bytes than the original
 			break
 		}
 		if err != nil {
-			return media, err
+			s.Logger.Debug("an image lacks a thumbnail", "app", file.App, "side", side, "error", err)
+			return media, request.Err()
 		}
 		if media.Thumbnails = append(media.Thumbnails, t); min(picture.Width, picture.Height) <= side {
 			break
 		}
 	}
 	return media, nil
+}
+
+// awaitThumbnail retries while the renderer is busy or the store fails, until ctx ends. A retry joins
+// the job that is still running. A job that has timed out would do so again.
+func (s *Service) awaitThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {
+	for {
+		t, err := s.storeThumbnail(ctx, file, wanted)
+		final := err == nil || errors.Is(err, thumbnail.ErrPicture) || errors.Is(err, files.ErrFull) || errors.Is(err, context.DeadlineExceeded)
+		if final || clock.Sleep(ctx, thumbnailBackoff) != nil {
+			return t, err
+		}
+	}
 }
 
 func (s *Service) storeThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {

@@ -129,7 +129,7 @@ func storeError(err error) error {
 	switch {
 	case errors.Is(err, files.ErrFull):
 		code, cause = wire.CodeStorageFull, "is full"
-	case errors.Is(err, files.ErrBusy), errors.Is(err, files.ErrShare), errors.Is(err, thumbnail.ErrBusy):
+	case errors.Is(err, files.ErrBusy), errors.Is(err, files.ErrShare):
 		cause = "is busy"
 	}
 	return &wire.Error{Code: code, Text: fmt.Sprintf("the file store %s: retry later", cause), Err: err}
