@@ -37,9 +37,12 @@ type FCM struct {
 
 // NewFCM serves at host:port of a network, and logins at another one.
 func NewFCM(n *Network, address, login string) *FCM {
-	key, err := rsa.GenerateKey(rand.Reader, 2048)
-	if err != nil {
-		n.t.Fatal(err)
+	key := accountKey()
+	if n.hasFCM.Swap(true) { // two peers of one test must not accept each other's credentials
+		var err error
+		if key, err = rsa.GenerateKey(rand.Reader, 2048); err != nil {
+			n.t.Fatal(err)
+		}
 	}
 	f := &FCM{key: key, Life: time.Hour, access: map[string]time.Time{}}
 	f.Peer = NewPeer(n, address, f.send)

@@ -20,10 +20,10 @@ type Harmony struct {
 	ProjectID, ClientID, KeyID, SubAccount string
 }
 
-// harmonyKey is that of all service accounts: to make one takes long.
+// accountKey is shared by the service accounts of all tests: to make one takes long.
 //
 //nolint:gochecknoglobals // it never changes
-var harmonyKey = sync.OnceValue(func() *rsa.PrivateKey {
+var accountKey = sync.OnceValue(func() *rsa.PrivateKey {
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	if err != nil {
 		panic(err) // there is no randomness
@@ -39,7 +39,7 @@ func NewHarmony(n *Network, address string) *Harmony {
 }
 
 func harmonyPEM() string {
-	text, _ := x509.MarshalPKCS8PrivateKey(harmonyKey()) // an RSA key can be written
+	text, _ := x509.MarshalPKCS8PrivateKey(accountKey()) // an RSA key can be written
 	return string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: text}))
 }
 
@@ -86,7 +86,7 @@ func (h *Harmony) answer(m *Maker, r *http.Request, body []byte) Reply {
 // checkLogin goes by the clock of this peer.
 func (h *Harmony) checkLogin(token string) string {
 	claims := jwt.RegisteredClaims{}
-	parsed, err := jwt.ParseWithClaims(token, &claims, func(*jwt.Token) (any, error) { return &harmonyKey().PublicKey, nil },
+	parsed, err := jwt.ParseWithClaims(token, &claims, func(*jwt.Token) (any, error) { return &accountKey().PublicKey, nil },
 		jwt.WithValidMethods([]string{"PS256"}), jwt.WithAudience("https://oauth-login.cloud.huawei.com/oauth2/v3/token"),
 		jwt.WithIssuer(h.SubAccount), jwt.WithIssuedAt(), jwt.WithExpirationRequired(), jwt.WithLeeway(5*time.Minute))
 	switch {

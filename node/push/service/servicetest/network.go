@@ -17,6 +17,7 @@ import (
 	"net/http"
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -25,6 +26,7 @@ import (
 type Network struct {
 	t           testing.TB
 	certificate tls.Certificate
+	hasFCM      atomic.Bool
 
 	mu     sync.Mutex
 	places map[string]*place // by host:port, in memory
