@@ -125,6 +125,7 @@ var layers = map[string]int{
 	"node/internal/join":              9,
 	"node/internal/keyedsem":          0,
 	"node/internal/limits":            12,
+	"node/internal/lookahead":         6,
 	"node/internal/mailer":            1,
 	"node/internal/mailer/mailertest": 1,
 	"node/internal/mailpage":          1,

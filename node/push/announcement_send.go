@@ -106,6 +106,7 @@ func (s *announcing) send(ctx context.Context) error {
 			default:
 				all.Go(func() {
 					had, err := o.deliver(ctx, e)
+					s.probe(ctx, o, *e, had, next)
 					o.after(e.at, had) // the place may not be noted
 					s.settle(o, had, next, err)
 				})

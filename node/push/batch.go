@@ -10,12 +10,18 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
+// One push token can fail a request for many. So devices that have failed share no request with those
+// that have not, and after splitAfter failures each attempt divides them among splitInto requests.
+// The first retry is not divided, so that a webhook sees the same request id.
+const splitAfter, splitInto = 2, 8
+
 // parcel is one request: a notice, and those who get it.
 type parcel struct {
 	profile *profile
 	notice  *service.Notice
 	devices []*device
 	count   counter // the number at the icon of the only device; nil: it is not counted
+	probe   bool    // it is sent ahead of its turn
 
 	at      time.Time        // when it was sent, by the wall clock
 	answers []service.Answer // none: it was not
@@ -24,12 +30,18 @@ type parcel struct {
 	done      chan struct{} // closed when its request has ended
 	claimed   atomic.Bool   // set by the request when it ends, or by the sender when it stops waiting
 	abandoned bool          // the sender was first, and must not read the answers
+
+	outcomes map[string]service.Outcome // of an abandoned request, by row; set before done is closed
 }
 
 // pack divides devices by what they get, and by the credentials for that. The profile of each parcel
 // is to be given back.
 func (o *outlet) pack(e *errand, devices []*device) []*parcel {
-	open := map[*profile]*parcel{}
+	type batch struct {
+		profile  *profile
+		failures int
+	}
+	open := map[batch]*parcel{}
 	var all []*parcel
 	for _, d := range devices {
 		one := o.app.vault.take(d, e.content.team)
@@ -37,11 +49,15 @@ func (o *outlet) pack(e *errand, devices []*device) []*parcel {
 			continue
 		}
 		_, paused := one.health.paused(d, e.call)
-		c := open[one]
+		b := batch{one, min(one.health.failedRequests(d), splitAfter)}
+		c := open[b]
+		if c != nil && b.failures == splitAfter && len(c.devices)*splitInto >= len(devices) {
+			c = nil
+		}
 		if c == nil || paused || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
-			c = &parcel{profile: one, notice: e.notice(o.kind), count: o.app.counterOf(e, d), at: time.UnixMilli(o.app.host.Millis())}
+			c = &parcel{profile: one, notice: e.notice(o.kind), count: o.app.counterOf(e, d), probe: e.probe, at: time.UnixMilli(o.app.host.Millis())}
 			if all = append(all, c); !paused {
-				open[one] = c
+				open[b] = c
 			}
 		} else {
 			o.app.vault.give(one)
@@ -104,12 +120,13 @@ func (c *parcel) try(ctx context.Context) []service.Answer {
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	if c.devices[0].kind == kindWebPush {
+	if len(c.devices) == 1 {
 		defer c.profile.health.track(c.devices[0])()
 	}
 	began := time.Now()
 	answers := c.profile.service.Send(ctx, c.notice, tokens)
 	if !errors.Is(context.Cause(ctx), context.Canceled) {
+		c.profile.health.recheck(hostOf(c.devices[0]), answers, c.probe)
 		c.profile.health.note(c.devices, answers, began)
 	}
 	return answers

@@ -18,6 +18,9 @@ const (
 	slowRequest = 500 * time.Millisecond
 	// slowPage is the same for a page of an announcement, whose record counts only the answers that it waits for.
 	slowPage = 3 * time.Second
+	// slowService is how long a conversation waits for any other service. The request then goes on, its
+	// message stays in the log, and later messages are sent as probes.
+	slowService = 2 * time.Second
 )
 
 // destination is what requests share a limit for.
@@ -68,17 +71,20 @@ func (o *outlet) sendTo(ctx context.Context, e *errand, to destination, queue []
 		started = append(started, c)
 	}
 	for _, c := range started {
-		if o.abandons(e) {
+		switch {
+		case o.detaches(e):
 			c.awaitOrAbandon(min(left(), limit-time.Since(c.began)))
-		} else {
+		case e.source != nil && e.queued.IsZero():
+			c.awaitOrAbandon(slowService - time.Since(c.began))
+		default:
 			<-c.done
 		}
 	}
 }
 
-// abandons reports whether slow requests are left to finish by themselves. Only those to hosts that
-// users choose are: the others' notifications must stay in the log until they are accepted.
-func (o *outlet) abandons(e *errand) bool { return o.kind == kindWebPush && !e.call }
+// detaches reports whether a slow request takes its notification out of the log. Only those to hosts that
+// users choose do: the others' notifications must stay in the log until they are accepted.
+func (o *outlet) detaches(e *errand) bool { return o.kind == kindWebPush && !e.call }
 
 // acquire waits for the permits of one request. It returns nil when ctx is done. For a call or Web
 // Push, it also does when no time is left.
@@ -115,21 +121,34 @@ func (o *outlet) acquireWithin(ctx context.Context, to destination, limit time.D
 // start sends a parcel in a goroutine. If it is abandoned meanwhile, that goroutine takes its answers.
 func (o *outlet) start(ctx context.Context, e *errand, c *parcel, release func()) {
 	c.began, c.done = time.Now(), make(chan struct{})
-	run := func(ctx context.Context) {
+	if o.detaches(e) {
+		ctx = o.app.background.Context()
+	}
+	run := func(scope context.Context) {
 		defer close(c.done)
 		defer o.app.vault.give(c.profile)
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		defer context.AfterFunc(scope, cancel)()
 		c.send(ctx)
 		if release(); c.claimed.Swap(true) && ctx.Err() == nil {
-			_ = o.hear(ctx, e, c, newPartly("")) // Web Push is retried by the queue
+			o.hearAbandoned(ctx, *e, c)
 		}
 	}
-	if !o.abandons(e) {
-		go run(ctx) // sendTo waits for it
-	} else if !o.app.background.Go(run) {
+	if !o.app.background.Go(run) {
 		release()
 		o.app.vault.give(c.profile)
 		close(c.done)
 	}
+}
+
+// hearAbandoned takes the answers to a request that nobody waits for.
+func (o *outlet) hearAbandoned(ctx context.Context, e errand, c *parcel) {
+	had := newPartly("")
+	e.keep = !o.detaches(&e)
+	_ = o.hear(ctx, &e, c, had) // the retry queue, or the message's next attempt, repeats what has failed
+	c.outcomes = had.done
+	o.app.screens.doubt(e.at.conversation)
 }
 
 // awaitOrAbandon waits until the request has ended, but no longer than limit.

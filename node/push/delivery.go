@@ -21,11 +21,12 @@ import (
 const (
 	// patience is how long one request may take.
 	patience = 10 * time.Second
-	// mostPartly is how many messages are remembered of which only some devices were sent a notice.
-	mostPartly = 10_000
 	// maxVersions is for how many versions of a message one attempt prepares a notification.
 	maxVersions = 3
 )
+
+// errUnanswered keeps a message in the log while a request for one of its devices is open.
+var errUnanswered = errors.New("the push service has not answered yet")
 
 // outlet pushes through one kind of service. It is a [telling.Outlet].
 type outlet struct {
@@ -42,18 +43,6 @@ type outlet struct {
 	partly map[place]*partly
 }
 
-// partly is a message that some devices have, while others wait.
-type partly struct {
-	page    string // as its errand has it
-	since   time.Time
-	done    map[string]service.Outcome // by the ids of their rows
-	refused string                     // why the last of them will not have it; empty: all have
-}
-
-func newPartly(page string) *partly {
-	return &partly{page: page, since: time.Now(), done: map[string]service.Outcome{}}
-}
-
 // Name implements [telling.Outlet].
 func (o *outlet) Name() string { return "push." + o.kind }
 
@@ -66,45 +55,67 @@ func (o *outlet) Hurry() {
 // Tell implements [telling.Outlet].
 func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
-		m := e.Message
-		if !e.MayPush() || o.app.host.Millis()-max(m.Arrived(), e.Stamp) > worth {
+		if !o.pushes(e) {
 			continue
 		}
-		if err := o.tell(ctx, place{conversation: id, offset: e.Offset}, m); err != nil {
+		at := place{conversation: id, offset: e.Offset}
+		if had, err := o.attempt(ctx, at, e.Message, nil); err != nil {
+			if had != nil {
+				o.after(at, had)
+			}
 			return i, err
 		}
+		o.after(at, nil)
 	}
 	return len(entries), nil
 }
 
-// tell pushes one message. An error says that some devices wait for it still.
-func (o *outlet) tell(ctx context.Context, at place, m *state.Message) error {
+// pushes reports whether an entry may still cause a notification.
+func (o *outlet) pushes(e *state.Entry) bool {
+	return e.MayPush() && o.app.host.Millis()-max(e.Message.Arrived(), e.Stamp) <= worth
+}
+
+// attempt pushes one message, and returns its progress; nil: it could not be prepared. An error says
+// that some devices wait for it still. With blocked rows, the attempt is a probe.
+func (o *outlet) attempt(ctx context.Context, at place, m *state.Message, blocked map[string]bool) (*partly, error) {
+	var hook *hookAnswer
+	if p := o.progress(at); p != nil && p.finished {
+		return p, nil
+	} else if p != nil {
+		hook = p.hook
+	}
+	e, err := o.prepare(ctx, at, m, hook)
+	if err != nil {
+		return nil, err
+	}
+	if e == nil {
+		had := newPartly("")
+		had.finished = true
+		return had, nil
+	}
+	e.probe, e.blocked = len(blocked) > 0, maps.Clone(blocked)
+	had, err := o.deliver(ctx, e)
+	had.finished = err == nil
+	o.app.screens.doubt(at.conversation) // it may have changed while the notifications were on their way
+	return had, err
+}
+
+// prepare waits until a message is due, and returns what to send; nil: nothing.
+func (o *outlet) prepare(ctx context.Context, at place, m *state.Message, earlier *hookAnswer) (*errand, error) {
 	if wait := o.pace.wait(time.Now()); wait > 0 && clock.Sleep(ctx, wait) != nil {
-		return context.Cause(ctx)
+		return nil, context.Cause(ctx)
 	}
 	s := o.app.settings.Load()
 	if err := o.app.vault.load(ctx, s.Version); err != nil {
-		return err
+		return nil, err
 	}
 	if s.Hook == nil && s.Notice == "" && len(m.Push) == 0 {
-		return nil
+		return nil, nil
 	}
 	if err := clock.Sleep(ctx, min(time.Duration(m.Arrived()-o.app.host.Millis())*time.Millisecond+grace, grace)); err != nil {
-		return err
+		return nil, err
 	}
-	e, err := o.errandOf(ctx, at, m, nil)
-	if err != nil {
-		return err
-	}
-	var had *partly
-	if e != nil {
-		if had, err = o.deliver(ctx, e); err == nil {
-			had = nil
-		}
-		o.app.screens.doubt(at.conversation) // it may have changed while the notifications were on their way
-	}
-	o.after(at, had)
-	return err
+	return o.errandOf(ctx, at, m, earlier)
 }
 
 // errandOf returns what this service is to send for a message now; nil: nothing. A plan may be old
@@ -124,7 +135,7 @@ func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message, earli
 			return nil, err
 		}
 		e = p.errand
-		e.source = m
+		e.source, e.stale = m, o.retries(at) || time.Since(p.begun) > grace
 		if e.devices, err = o.recipients(ctx, p); err != nil || len(e.devices) == 0 {
 			return nil, err
 		}
@@ -165,49 +176,60 @@ func (o *outlet) deliver(ctx context.Context, e *errand) (had *partly, why error
 
 // deliverRest sends a notice to the devices that are not done yet, and adds their outcomes.
 func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why error) {
-	s, now := o.app.settings.Load(), o.app.host.Millis()
-	var wanted []*device
-	for _, d := range e.devices {
-		if d = s.route(d); d.kind == o.kind && had.done[d.row.ID] == 0 && (!d.quiet.contain(now) || e.content.of(d.kind).isSilent()) {
-			wanted = append(wanted, e.content.steer(d))
-		}
+	wanted, err := o.remaining(ctx, e, had)
+	if err != nil {
+		return err
 	}
 	parcels := o.pack(e, wanted)
 	if o.send(ctx, e, parcels); ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
 	for _, one := range parcels {
-		if one.abandoned {
+		switch {
+		case !one.abandoned:
+			why = cmp.Or(o.hear(ctx, e, one, had), why)
+		case o.detaches(e):
 			had.done[one.devices[0].row.ID], had.refused = service.Wait, one.profile.name+": an endpoint has not answered in time"
-			continue
+		default:
+			had.inFlight = append(had.inFlight, one)
+			for _, d := range one.devices {
+				had.wait(d)
+			}
 		}
-		why = cmp.Or(o.hear(ctx, e, one, had), why)
+	}
+	if why == nil && len(had.waiting) > 0 {
+		return errUnanswered
 	}
 	return why
 }
 
-// before returns which devices have a message already.
-func (o *outlet) before(e *errand) *partly {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if p := o.partly[e.at]; p != nil && p.page == e.page {
-		return &partly{p.page, p.since, maps.Clone(p.done), p.refused}
+// remaining returns the devices that an attempt sends to, and notes those that must wait.
+func (o *outlet) remaining(ctx context.Context, e *errand, had *partly) (wanted []*device, err error) {
+	var left []*device
+	inFlight := had.collect()
+	for _, d := range e.devices {
+		switch row := d.row.ID; {
+		case had.done[row] != 0:
+		case had.ahead[row] != 0:
+			had.done[row] = had.ahead[row]
+		case inFlight[row] || e.blocked[row]:
+			had.wait(d)
+		default:
+			left = append(left, d)
+		}
 	}
-	return newPartly(e.page)
-}
-
-// after remembers that; nil: all have it.
-func (o *outlet) after(at place, p *partly) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if p == nil {
-		delete(o.partly, at)
-		return
+	if e.stale {
+		if left, err = o.app.devices.stillOwned(ctx, left); err != nil {
+			return nil, err
+		}
 	}
-	if len(o.partly) >= mostPartly {
-		clear(o.partly) // these devices are sent it again: it shows once
+	s, now := o.app.settings.Load(), o.app.host.Millis()
+	for _, d := range left {
+		if d = s.route(d); d.kind == o.kind && (!d.quiet.contain(now) || e.content.of(d.kind).isSilent()) {
+			wanted = append(wanted, e.content.steer(d))
+		}
 	}
-	o.partly[at] = p
+	return wanted, nil
 }
 
 // hear takes the answers to a parcel. An error says for what some devices wait.
@@ -223,6 +245,8 @@ func (o *outlet) hear(ctx context.Context, e *errand, c *parcel, had *partly) (w
 				had.done[d.row.ID], had.refused = a.Outcome, c.profile.name+": "+outcomes[a.Outcome]+": "+describe(a)
 			} else {
 				why = fmt.Errorf("%s does not take it now: %s", c.profile.name, describe(a))
+				had.outage = had.outage || c.profile.health.down(d)
+				had.wait(d)
 			}
 			if c.profile.health.isNews(&service.Answer{Code: "waits"}) { // once for all reasons: they name ports
 				o.app.logger.Warn("notices wait for a push service", "service", c.profile.name, "reason", describe(a))

@@ -2,6 +2,7 @@ package push
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/node/classes"
@@ -61,6 +62,31 @@ func (d *devices) each(ctx context.Context, users []wire.UserID) (map[wire.UserI
 	}
 	d.remember(unknown, of, now+heldFor)
 	return of, nil
+}
+
+// stillOwned returns devices as they are now, without those that their users no longer have. It
+// bypasses the cache.
+func (d *devices) stillOwned(ctx context.Context, all []*device) ([]*device, error) {
+	if len(all) == 0 {
+		return nil, nil
+	}
+	var users []string
+	for user := range usersOf(all) {
+		users = append(users, string(user))
+	}
+	read, err := classes.NewDevices(d.host.Objects()).Of(ctx, d.app, users)
+	if err != nil {
+		return nil, err
+	}
+	var owned []*device
+	for _, was := range all {
+		for _, row := range read[string(was.user)] {
+			if row.ID == was.row.ID {
+				owned = append(owned, deviceOf(row, was.user, d.host.Millis()))
+			}
+		}
+	}
+	return slices.DeleteFunc(owned, func(one *device) bool { return one == nil }), nil
 }
 
 func (d *devices) remembered(users []wire.UserID, now int64) (of map[wire.UserID][]*device, unknown []string) {

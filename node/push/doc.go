@@ -11,11 +11,13 @@
 // are no longer unread (withdraw.go). Calls are pushed at once (ring.go), and nothing else goes to a VoIP token.
 //
 // Backoffs are by push token and by host (service_backoff.go), as are the limits of concurrency (concurrency.go).
-// What single devices do not accept is retried from memory (retry.go).
+// What single devices do not accept is retried from memory (retry.go). Probes tell their trouble from
+// an outage (probe.go), during which notifications stay on disk.
 //
 // What always holds:
 //
 //   - A device that is throttled, fails or hangs pauses no other device, and does not hold up its conversation.
+//   - A message is retried only on a device that still belongs to its recipient.
 //   - Everything that is sent for a message has the same id: what is sent again after a crash
 //     shows once, where the service can do that.
 //   - A device that is in the foreground is not pushed, and neither is one whose login has ended.

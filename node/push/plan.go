@@ -43,6 +43,11 @@ type errand struct {
 	hook    *hookAnswer    // nil: the app's hook was not called
 	queued  time.Time      // when it first entered the retry queue; zero: this is no retry
 
+	stale   bool            // its devices may have changed their owners since they were read
+	probe   bool            // it is sent ahead of its turn
+	keep    bool            // whatever fails stays in the log, because no attempt waits for the answer
+	blocked map[string]bool // rows that a probe leaves out, because they wait for an earlier message
+
 	keepBadge bool // the notification leaves the badge as it is
 	call      bool // it announces an incoming call
 	inThread  bool // its message is a reply in a thread

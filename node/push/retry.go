@@ -16,7 +16,7 @@ import (
 )
 
 // While a service is down, a notification waits in its conversation's log, and later ones wait behind
-// it. If only some devices fail, that would delay all other members. So their notifications move
+// it. If only some devices fail, they would hold the cursor back for hours. So their notifications move
 // to a retry queue in memory, and the conversation goes on.
 
 const (
@@ -199,16 +199,13 @@ func (q *retryQueue) hurry() {
 
 // retries reports whether an earlier attempt for a message has failed.
 func (o *outlet) retries(at place) bool {
-	o.mu.Lock()
-	failed := o.partly[at] != nil
-	o.mu.Unlock()
-	return failed || o.queue.has(at)
+	return o.progress(at) != nil || o.queue.has(at)
 }
 
 // postpone takes over a notification that a device has not accepted. It returns false if the caller
-// must retry it: that of a call, or of a service that may be down.
+// must retry it: that of a call, of a probe, or of a service that may be down.
 func (o *outlet) postpone(e *errand, p *profile, d *device, a *service.Answer, had *partly) bool {
-	if e.call || !a.PerToken && !p.health.isolated(d, had.since) {
+	if e.call || e.probe || e.keep || !a.PerToken && !p.health.isolated(d, had.since) {
 		return false
 	}
 	if a.After.Milliseconds() >= worth {

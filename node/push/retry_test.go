@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/push/service/servicetest"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
 )
 
 // Each retry to an endpoint that hangs is abandoned. It still backs off, and ends after 12 hours.
@@ -57,6 +58,38 @@ func TestRetriesReuseTheHookAnswer(t *testing.T) {
 			t.Errorf("the phones show %q after %d calls of the hook, want the edited text after 2", got, calls.Load())
 		}
 	})
+}
+
+// Neither the retry queue (429) nor the log (503) sends a message to the next owner of its token.
+func TestRetryGoesToThePresentOwner(t *testing.T) {
+	for status, reason := range map[int]string{429: "TooManyRequests", 503: "ServiceUnavailable"} {
+		for _, owner := range []wire.UserID{"dan", "eve", ""} {
+			begin(t, `{"alert":"hi"}`, func(t *testing.T, w *world) {
+				w.members = []state.Member{{User: "dan"}}
+				phone := &pb.SetDevice{Id: "phone", Service: "apns", Token: "00ff"}
+				dan, e := w.registerDan(phone), w.say(nil)
+				w.apple.Disturb(always(servicetest.Trouble{Status: status, Body: reason}))
+				taken, _ := w.outlet.Tell(t.Context(), app, "tea", []*state.Entry{e})
+				w.apple.Disturb(nil)
+				var err error
+				if owner == "" {
+					err = dan.Remove(t.Context(), "phone")
+				} else {
+					err = w.register(owner).Set(t.Context(), phone)
+				}
+				if err != nil {
+					t.Fatal(err)
+				}
+				if taken == 0 {
+					w.tell(e)
+				}
+				time.Sleep(time.Minute)
+				if got := len(w.apple.Taken()); (got > 0) != (owner == "dan") {
+					t.Errorf("status %d: the phone got %d of dan's notifications when its owner was %q", status, got, owner)
+				}
+			})
+		}
+	}
 }
 
 // An announcement is not retried for a device that was removed or has left its channel meanwhile.

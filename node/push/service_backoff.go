@@ -24,6 +24,9 @@ const (
 	hiccups = 3
 	// outageUsers is for how many users a host must fail in a row before all its devices back off.
 	outageUsers = 3
+	// falseOutages is after how many outages, in which a token failed and after which it never worked,
+	// its failure says nothing about its host. Otherwise a few broken tokens would pause it again and again.
+	falseOutages = 2
 	// A profile remembers maxTokens push tokens that fail, and maxHosts hosts, at up to 1 KiB each.
 	// Beyond that it forgets some, which costs each of them one early request.
 	maxTokens, maxHosts = 10_000, 1000
@@ -42,8 +45,9 @@ type health struct {
 	seed    maphash.Seed
 	tokens  map[uint64]*failures
 	hosts   map[string]*host
-	running map[uint64]time.Time // Web Push tokens with a request in flight, and when it began
+	running map[uint64]time.Time // tokens with a request of their own in flight, and when it began
 	told    map[string]time.Time // to the operator, by reason
+	probed  []string             // hosts that have accepted nothing since a probe; Web Push needs no probes
 }
 
 // failures is a run of failed requests.
@@ -54,6 +58,8 @@ type failures struct {
 	last       time.Time      // when the latest one ended
 	answer     service.Answer // to the latest one
 	retryAfter time.Duration  // the part of answer.After that counts
+	rechecked  time.Time      // when a probe ended one of its backoffs; zero: none has
+	outages    int            // how many have ended for other tokens since this one last worked
 }
 
 // host is one server of a service.
@@ -64,9 +70,9 @@ type host struct {
 	prompt   time.Time // when it last did so within slowRequest; zero if it was slow since
 }
 
-// add counts a failure, unless its request began before the last one was known.
+// add counts a failure, unless its request began before the last one was known, or before a recheck.
 func (f *failures) add(a *service.Answer, began time.Time, obey bool) {
-	if f.count > 0 && !began.After(f.last) {
+	if f.count > 0 && !began.After(f.last) || began.Before(f.rechecked) {
 		return
 	}
 	if f.count++; f.count == 1 {
@@ -125,13 +131,42 @@ func (h *health) paused(d *device, call bool) (string, bool) {
 	if call {
 		return "", false
 	}
-	if began, ok := h.running[key]; ok && time.Since(began) >= slowRequest {
+	if began, ok := h.running[key]; ok && h.hangs(d, time.Since(began)) {
 		return "the endpoint has not answered its last request yet", true
 	}
 	if at := h.hosts[hostOf(d)]; at != nil && at.outage.pauses(false) {
 		return describe(&at.outage.answer), true
 	}
 	return "", false
+}
+
+// hangs reports whether a device gets no further request while one has been open so long. A phone
+// must have failed before, because its service may just be slow. The caller has the lock.
+func (h *health) hangs(d *device, waited time.Duration) bool {
+	if d.kind == kindWebPush {
+		return waited >= slowRequest
+	}
+	f := h.tokens[h.key(d)]
+	return waited >= slowService && f != nil && f.count > 0
+}
+
+// down reports whether a device's host is paused after failing for one new token after another.
+func (h *health) down(d *device) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	at := h.hosts[hostOf(d)]
+	return at != nil && at.outage.count > hiccups && at.outage.pauses(false)
+}
+
+// failedRequests returns how many requests in a row that named a device have failed as a whole.
+func (h *health) failedRequests(d *device) int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	key := h.key(d)
+	if f := h.tokens[key]; f != nil && !f.answer.PerToken {
+		return f.count
+	}
+	return 0
 }
 
 // isolated reports whether the trouble of a device, whose notification was first tried at some
@@ -145,7 +180,7 @@ func (h *health) isolated(d *device, since time.Time) bool {
 	key := h.key(d)
 	if f := h.tokens[key]; f != nil && f.answer.PerToken {
 		return true
-	} else if f != nil && f.since.Before(since) {
+	} else if f != nil && f.count > 0 && f.since.Before(since) {
 		since = f.since
 	}
 	at := h.hosts[hostOf(d)]
@@ -229,11 +264,12 @@ func (h *health) noteToken(d *device, a *service.Answer, began time.Time) (first
 		return false // the phone is off or silenced, and may be back for the next notification
 	}
 	f := h.tokens[key]
-	if first = f == nil; first {
+	if f == nil {
 		makeRoom(h.tokens, maxTokens, func(f *failures) bool { return !f.pauses(false) })
 		f = &failures{host: hostOf(d)}
 		h.tokens[key] = f
 	}
+	first = f.count == 0 && f.outages < falseOutages
 	f.add(a, began, d.kind != "apns")
 	return first
 }
@@ -241,10 +277,26 @@ func (h *health) noteToken(d *device, a *service.Answer, began time.Time) (first
 // noteAccepted ends an outage, and with it the backoffs of the tokens that failed in it.
 func (h *health) noteAccepted(name string, at *host) {
 	if at.outage.count > 0 {
-		maps.DeleteFunc(h.tokens, func(_ uint64, f *failures) bool { return f.host == name && !f.answer.PerToken })
+		h.endOutage(name)
 	}
 	now := time.Now()
 	*at = host{accepted: now, prompt: now}
+}
+
+// endOutage forgets the failures of a host's tokens. If they are few, they may have been its only cause.
+func (h *health) endOutage(name string) {
+	var failed []uint64
+	for key, f := range h.tokens {
+		if f.host == name && f.count > 0 && !f.answer.PerToken {
+			*f = failures{host: name, outages: f.outages + 1}
+			failed = append(failed, key)
+		}
+	}
+	if len(failed) > maxSuspects {
+		for _, key := range failed {
+			delete(h.tokens, key)
+		}
+	}
 }
 
 func (at *host) fail(user string, a *service.Answer, began time.Time) {

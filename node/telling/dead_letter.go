@@ -62,6 +62,19 @@ func (t *teller) settleLetter(k *task, m *outlet.Move) {
 	}
 }
 
+// backOff counts a failed attempt, and begins the next backoff.
+func (l *late) backOff(err error) {
+	l.Tries++
+	wait := waitAfter(l.Tries)
+	if errors.Is(err, ErrRefused) {
+		// However long the other side was away before: it answers now, and a leader that counts
+		// the refusals anew comes to an end of them soon.
+		l.refused++
+		wait = waitAfter(uint32(l.refused))
+	}
+	l.backoffEnd = time.Now().Add(wait)
+}
+
 // postpone has a conversation tried again later, or gives up what nobody takes.
 func (t *teller) postpone(k *task, m *outlet.Move) {
 	l := k.late
@@ -69,15 +82,10 @@ func (t *teller) postpone(k *task, m *outlet.Move) {
 		l = &late{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.r.opts.Millis()}}}
 	}
 	l.After, l.Reason, l.running = k.told, reason(k.err), false
-	l.Tries++
-	wait := waitAfter(l.Tries)
-	if errors.Is(k.err, ErrRefused) {
-		// However long the other side was away before: it answers now, and a leader that counts
-		// the refusals anew comes to an end of them soon.
-		l.refused++
-		wait = waitAfter(uint32(l.refused))
+	if !k.began.Before(l.backoffEnd) {
+		l.backOff(k.err)
 	}
-	l.next = time.Now().Add(wait)
+	l.next = k.nextAttempt(l.backoffEnd)
 	t.late[k.id] = l
 	letter := outlet.Letter{LetterID: outlet.LetterID{Conversation: k.id}, After: l.After, Trouble: l.Trouble}
 	alone := l.refused >= refusals && k.next != 0

@@ -32,6 +32,8 @@ type task struct {
 	told  wire.Offset // how far it came
 	next  wire.Offset // the entry that was not taken; 0: none was shown
 	err   error
+
+	retryBy time.Time // when a sink that has looked ahead wants the next attempt; zero: it has not
 }
 
 // tellLog tells a part of a conversation's log, or the first pages of it.
@@ -60,7 +62,7 @@ func (t *teller) tellLog(ctx context.Context, k *task) error {
 
 func (t *teller) tellPage(ctx context.Context, k *task, p *state.LogPage) error {
 	entries := slices.DeleteFunc(p.Entries, func(e *state.Entry) bool {
-		return e.Offset > k.upto || e.Kind == state.EntryMessage && e.Message.Brought != 0 // that is no news
+		return e.Offset > k.upto || isImported(e)
 	})
 	if len(entries) > 0 {
 		n, err := t.show(ctx, k.id, entries)
@@ -81,6 +83,9 @@ func (t *teller) tellPage(ctx context.Context, k *task, p *state.LogPage) error 
 	k.told = max(k.told, min(p.Upto, k.upto))
 	return nil
 }
+
+// isImported reports whether an entry is old history, which no sink gets.
+func isImported(e *state.Entry) bool { return e.Kind == state.EntryMessage && e.Message.Brought != 0 }
 
 // passOver is for a log that cannot be read from there: what is not kept any more is not
 // told.

@@ -17,5 +17,6 @@
 // starts and stops a dispatcher for each sink. dispatcher.go handles new entries,
 // and retry_queue.go failed ones. dead_letter.go decides when to give up, and redelivers.
 // tasks.go runs deliveries concurrently. delivery.go sends a range of one conversation's log,
-// and conversation_filter.go skips conversations that a sink has no use for.
+// and conversation_filter.go skips conversations that a sink has no use for. lookahead.go shows
+// push sinks the entries behind one that has failed.
 package telling

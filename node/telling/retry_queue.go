@@ -24,8 +24,9 @@ const (
 type late struct {
 	outlet.Late
 
-	next    time.Time
-	refused int // how often the entry was refused that is next, since this replica leads
+	next       time.Time
+	backoffEnd time.Time // only a sink that looks ahead is tried earlier, and those attempts do not count
+	refused    int       // how often the entry was refused that is next, since this replica leads
 
 	more bool // it had something since it was tried again: it is looked at once more
 
@@ -68,7 +69,7 @@ func (w waiting) next(b *background) (first time.Time, some bool) {
 // hurry ends the backoffs of some conversations, and those of the sink.
 func (t *teller) hurry(these waiting) {
 	for _, l := range these {
-		l.next, l.hurried = time.Time{}, l.running
+		l.next, l.backoffEnd, l.hurried = time.Time{}, time.Time{}, l.running
 	}
 	if o, ok := t.outlet.(Resting); ok {
 		o.Hurry()

@@ -43,6 +43,7 @@ func (t *teller) start(ctx context.Context, k *task) {
 	k.began, k.told = time.Now(), k.after
 	t.running.Go(func() {
 		k.err = t.tellLog(ctx, k)
+		t.lookAhead(ctx, k)
 		select {
 		case t.finished <- k:
 		case <-ctx.Done():

@@ -1,0 +1,25 @@
+// Package lookahead is the contract between event delivery and a sink with independent recipients,
+// such as a push service. An entry that waits for one recipient stays in its log, and the others
+// still get the entries behind it.
+package lookahead
+
+import (
+	"context"
+	"iter"
+	"time"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Never is the delay of a sink that needs no attempt before the conversation's backoff ends.
+const Never = 24 * time.Hour
+
+// Sink is a sink that looks past an entry which it has not accepted. Each new entry of that
+// conversation causes another attempt, even during its backoff.
+type Sink interface {
+	// LookAhead follows each attempt that failed at an offset. It gets the newest entries behind that
+	// offset, in order, and returns the longest delay before the next attempt. The cursor does not
+	// move, so the sink gets these entries again, and must remember what it has sent.
+	LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) time.Duration
+}

@@ -1,0 +1,75 @@
+package telling
+
+import (
+	"context"
+	"iter"
+	"runtime/debug"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/lookahead"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// maxAhead is how many of a conversation's newest entries a [lookahead.Sink] gets. It saw the older
+// ones when they were new.
+const maxAhead = latePages * page
+
+// lookAhead shows a sink the entries behind the one at which a task has failed, if the sink wants them.
+func (t *teller) lookAhead(ctx context.Context, k *task) {
+	sink, ok := t.outlet.(lookahead.Sink)
+	if !ok || k.next == 0 || k.letter != nil || ctx.Err() != nil {
+		return
+	}
+	defer func() {
+		if fault := recover(); fault != nil { // as in ask
+			t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
+		}
+	}()
+	delay := sink.LookAhead(ctx, k.id, k.next, t.entriesBehind(k))
+	k.retryBy = time.Now().Add(delay)
+}
+
+// entriesBehind reads those entries. It ends at an error, which their regular delivery will report.
+func (t *teller) entriesBehind(k *task) iter.Seq[*state.Entry] {
+	return func(yield func(*state.Entry) bool) {
+		log := state.LogKey{App: t.key.app, Conversation: k.id}
+		end, err := t.r.state.Last(log)
+		if err != nil {
+			return
+		}
+		for after := max(k.next, end.Last-min(end.Last, maxAhead)); after < end.Last; {
+			p, err := t.r.state.ReadLog(state.LogQuery{Log: log, After: after, Limit: page, Onward: true})
+			if err != nil || p.Upto <= after {
+				return
+			}
+			for _, e := range p.Entries {
+				if !isImported(e) && !yield(e) {
+					return
+				}
+			}
+			after = p.Upto
+		}
+	}
+}
+
+// noteGrowth records that a late conversation has new entries. A [lookahead.Sink] gets them at once.
+func (t *teller) noteGrowth(l *late) {
+	l.more = true
+	if _, ok := t.outlet.(lookahead.Sink); ok {
+		l.next = time.Time{}
+	}
+}
+
+// nextAttempt returns when a task that has failed is repeated, given the end of its backoff.
+func (k *task) nextAttempt(backoffEnd time.Time) time.Time {
+	switch {
+	case k.retryBy.IsZero():
+		return backoffEnd
+	case k.late != nil && k.late.more:
+		return time.Now()
+	case k.retryBy.Before(backoffEnd):
+		return k.retryBy
+	default:
+		return backoffEnd
+	}
+}
