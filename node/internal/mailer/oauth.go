@@ -12,8 +12,9 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"sync"
 	"time"
+
+	"github.com/quorate/quorate/node/internal/tokencache"
 )
 
 const (
@@ -43,66 +44,30 @@ func CheckTokenURL(text string) error {
 	return nil
 }
 
-// tokenCache fetches access tokens, and keeps them until they expire or are refused.
-type tokenCache struct {
-	client http.Client
-
-	mu     sync.Mutex
-	tokens map[OAuth]accessToken
-}
-
-type accessToken struct {
-	value string
-	renew time.Time
-}
-
-func newTokenCache(dial Dial, roots *x509.CertPool) *tokenCache {
-	return &tokenCache{tokens: map[OAuth]accessToken{}, client: http.Client{
+func newTokenCache(dial Dial, roots *x509.CertPool) *tokencache.Cache[OAuth] {
+	client := &http.Client{
 		Transport: &http.Transport{
 			DialContext: dial, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 			DisableKeepAlives: true, MaxResponseHeaderBytes: maxTokenResponse,
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}}
+	}
+	return tokencache.New(func(ctx context.Context, o OAuth) (string, time.Duration, error) {
+		return fetchToken(ctx, client, o)
+	}, tokencache.Options{MaxTokens: maxTokens})
 }
 
-func (c *tokenCache) get(ctx context.Context, o OAuth) (string, error) {
-	c.mu.Lock()
-	token := c.tokens[o]
-	c.mu.Unlock()
-	if time.Now().Before(token.renew) {
-		return token.value, nil
-	}
-	token, err := c.fetch(ctx, o)
-	if err != nil {
-		return "", err
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if len(c.tokens) >= maxTokens {
-		clear(c.tokens)
-	}
-	c.tokens[o] = token
-	return token.value, nil
-}
-
-// forget drops a token that the server has refused. A new one has the permissions that were granted since.
-func (c *tokenCache) forget(o OAuth) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.tokens, o)
-}
-
-func (c *tokenCache) fetch(ctx context.Context, o OAuth) (accessToken, error) {
+// fetchToken returns a new access token, and how long to use it.
+func fetchToken(ctx context.Context, client *http.Client, o OAuth) (string, time.Duration, error) {
 	form := url.Values{"grant_type": {"client_credentials"}, "client_id": {o.Client}, "client_secret": {o.Secret}, "scope": {cmp.Or(o.Scope, MicrosoftScope)}}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, o.URL, strings.NewReader(form.Encode()))
 	if err != nil {
-		return accessToken{}, err
+		return "", 0, err
 	}
 	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := c.client.Do(request) //nolint:gosec // the dialer decides who may be called
+	response, err := client.Do(request) //nolint:gosec // the dialer decides who may be called
 	if err != nil {
-		return accessToken{}, err
+		return "", 0, err
 	}
 	defer func() { _ = response.Body.Close() }()
 	var answer struct {
@@ -113,9 +78,9 @@ func (c *tokenCache) fetch(ctx context.Context, o OAuth) (accessToken, error) {
 	}
 	err = json.NewDecoder(io.LimitReader(response.Body, maxTokenResponse)).Decode(&answer)
 	if err != nil || response.StatusCode != http.StatusOK || answer.Token == "" {
-		return accessToken{}, fmt.Errorf("status %d: %s", response.StatusCode, cmp.Or(answer.Description, answer.Error, "the answer has no access token"))
+		return "", 0, fmt.Errorf("status %d: %s", response.StatusCode, cmp.Or(answer.Description, answer.Error, "the answer has no access token"))
 	}
 	seconds, _ := answer.Seconds.Int64() // without it, the token is used once
 	life := time.Duration(min(max(seconds, 0), int64(maxTokenLife/time.Second))) * time.Second
-	return accessToken{value: answer.Token, renew: time.Now().Add(life - renewBefore)}, nil
+	return answer.Token, life - renewBefore, nil
 }

@@ -33,11 +33,7 @@ func TestOAuthTokenIsReusedAndRenewed(t *testing.T) {
 	}
 	send("first", 1)
 	send("second", 1)
-	token := sender.tokens.tokens[s.OAuth]
-	if left := time.Until(token.renew); left > 3599*time.Second-renewBefore {
-		t.Errorf("the token is used for another %v", left)
-	}
-	sender.tokens.tokens[s.OAuth] = accessToken{value: token.value, renew: time.Now()}
+	sender.tokens.Now = func() time.Time { return time.Now().Add(3599*time.Second - renewBefore) }
 	send("expired", 2)
 	server.RevokeTokens()
 	if err := sender.Send(t.Context(), s, message("ann@example.org")); err == nil || !strings.Contains(err.Error(), "535") {

@@ -20,6 +20,7 @@ import (
 	"github.com/wneessen/go-mail/smtp"
 
 	"github.com/quorate/quorate/node/internal/keyedsem"
+	"github.com/quorate/quorate/node/internal/tokencache"
 )
 
 const (
@@ -35,7 +36,7 @@ type Dial func(ctx context.Context, network, address string) (net.Conn, error)
 type Sender struct {
 	dial     Dial
 	roots    *x509.CertPool
-	tokens   *tokenCache
+	tokens   *tokencache.Cache[OAuth]
 	inFlight *keyedsem.Semaphore[endpoint]
 }
 
@@ -144,7 +145,7 @@ func compose(from *mail.Address, m *Message) ([]byte, error) {
 func (s *Sender) deliver(ctx context.Context, d *delivery) (err error) {
 	if d.oauth.URL != "" {
 		d.step = "get an access token (users.mail.oauth.*)"
-		if d.token, err = s.tokens.get(ctx, d.oauth); err != nil {
+		if d.token, err = s.tokens.Get(ctx, d.oauth); err != nil {
 			return err
 		}
 	}
@@ -160,7 +161,7 @@ func (s *Sender) deliver(ctx context.Context, d *delivery) (err error) {
 		return err
 	}
 	if err := d.authenticate(client); err != nil {
-		s.tokens.forget(d.oauth)
+		s.tokens.Refused(d.oauth, d.token) // a new one has the permissions that were granted since
 		return err
 	}
 	return d.transfer(client)

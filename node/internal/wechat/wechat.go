@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/tokencache"
 	"github.com/quorate/quorate/outbound"
 )
 
@@ -53,15 +54,14 @@ type Identity struct {
 type Client struct {
 	http     *outbound.Asker
 	inFlight chan struct{}
-	tokens   tokenCache
+	tokens   *tokencache.Cache[App] // of mini programs; WeChat issues them under a daily quota
 }
 
 // New returns a client that connects through the dialer. Millis is the time in milliseconds.
 func New(dialer *outbound.Dialer, millis func() int64) *Client {
-	return &Client{
-		http: outbound.NewAsker(dialer, maxAnswer, maxIdle), inFlight: make(chan struct{}, maxInFlight),
-		tokens: tokenCache{millis: millis, tokens: map[App]token{}},
-	}
+	c := &Client{http: outbound.NewAsker(dialer, maxAnswer, maxIdle), inFlight: make(chan struct{}, maxInFlight)}
+	c.tokens = tokencache.New(c.fetchToken, tokencache.Options{MaxTokens: maxTokens, Now: func() time.Time { return time.UnixMilli(millis()) }})
+	return c
 }
 
 // Identify returns the user whom a proof is of. Each error matches [ErrRejected], [ErrRateLimited],
@@ -138,7 +138,7 @@ func (c *Client) checkSessionKey(ctx context.Context, app App, proof Proof) (*Id
 	signature := hex.EncodeToString(hmac.New(sha256.New, []byte(proof.SessionKey)).Sum(nil))
 	query := url.Values{"openid": {proof.OpenID}, "signature": {signature}, "sig_method": {"hmac_sha256"}}
 	for range 2 { // the app's own server can revoke the cached token
-		access, err := c.appToken(ctx, app)
+		access, err := c.tokens.Get(ctx, app)
 		if err != nil {
 			return nil, err
 		}
@@ -150,7 +150,7 @@ func (c *Client) checkSessionKey(ctx context.Context, app App, proof Proof) (*Id
 		if !isStaleToken(err) {
 			return nil, err
 		}
-		c.tokens.forget(app)
+		c.tokens.Refused(app, access)
 	}
 	return nil, fmt.Errorf("%w: it refuses the access token that it has just issued", ErrUnavailable)
 }

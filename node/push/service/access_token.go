@@ -3,9 +3,12 @@ package service
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"strings"
 	"time"
+
+	"github.com/quorate/quorate/node/internal/tokencache"
 )
 
 const (
@@ -17,60 +20,42 @@ const (
 )
 
 // login keeps an access token, which is renewed once for all who want it.
-type login struct {
-	// fetch gets a new token and how long it lives, or says in an answer why there is none.
-	fetch func(ctx context.Context) (string, time.Duration, *Answer)
+type login struct{ cache *tokencache.Cache[struct{}] }
 
-	turn   chan struct{} // has one place, for who may look at the fields below, and renew
-	token  string
-	since  time.Time
-	until  time.Time // when it shall be renewed
-	failed *Answer   // in place of a token, until then
-}
+// loginError carries the answer to a failed fetch through the cache.
+type loginError struct{ answer *Answer }
 
+func (e loginError) Error() string { return e.answer.Detail }
+
+// newLogin takes a function that gets a new token and its lifetime, or says why there is none.
 func newLogin(fetch func(ctx context.Context) (string, time.Duration, *Answer)) *login {
-	return &login{fetch: fetch, turn: make(chan struct{}, 1)}
+	renew := func(ctx context.Context, _ struct{}) (string, time.Duration, error) {
+		var err error
+		token, life, failed := fetch(ctx)
+		if failed != nil {
+			life, err = max(failed.After, failedFor), loginError{failed}
+		}
+		return token, life - min(life/10, 5*time.Minute), err
+	}
+	return &login{tokencache.New(renew, tokencache.Options{MinAge: youngest, SingleFlight: true})}
 }
 
 // get returns the token, or why there is none. Who waits for another one's renewal waits no
 // longer than their own context.
 func (l *login) get(ctx context.Context) (string, *Answer) {
-	select {
-	case l.turn <- struct{}{}:
-		defer func() { <-l.turn }()
-	case <-ctx.Done():
-		gone := unanswered(context.Cause(ctx))
-		return "", &gone
+	token, err := l.cache.Get(ctx, struct{}{})
+	if err == nil {
+		return token, nil
 	}
-	if time.Now().Before(l.until) {
-		return l.token, l.failed
+	if failed, ok := errors.AsType[loginError](err); ok {
+		return "", failed.answer
 	}
-	token, life, failed := l.fetch(ctx)
-	if failed != nil && ctx.Err() != nil {
-		return "", failed // it may be this caller's fault alone
-	}
-	if failed != nil {
-		life = max(failed.After, failedFor)
-	}
-	l.token, l.failed, l.since = token, failed, time.Now()
-	l.until = l.since.Add(life - min(life/10, 5*time.Minute))
-	return l.token, l.failed
+	return "", new(unanswered(err))
 }
 
 // refused says that the service did not take a token, and returns whether another one is
 // worth a try.
-func (l *login) refused(token string) bool {
-	l.turn <- struct{}{}
-	defer func() { <-l.turn }()
-	if l.token != token {
-		return true
-	}
-	if time.Since(l.since) < youngest {
-		return false
-	}
-	l.until = time.Time{}
-	return true
-}
+func (l *login) refused(token string) bool { return l.cache.Refused(struct{}{}, token) }
 
 // use calls with the token, and once more with another one if the service does not take the
 // first. It returns why there is no token; what the service said is the caller's to keep.
