@@ -2,10 +2,8 @@ package leanmessage
 
 import (
 	"context"
-	"sync"
 	"time"
 
-	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/capability"
@@ -89,109 +87,26 @@ func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 	if seq == 0 {
 		return
 	}
-	k := ackKey{app: c.app, conversation: id, user: c.user}
-	c.door().acks.add(k, seq)
+	// A full batcher drops the move. The client's next acknowledgement covers it.
+	acks := c.door().acks
+	_ = acks.Add(c.app, state.CursorMove{Conversation: id, User: c.user, Delivered: seq})
 	if c.socket.offline {
-		k.device = c.deviceName()
-		c.door().acks.add(k, seq)
+		_ = acks.AddDevice(c.app, state.MoveDeviceCursor{Conversation: id, User: c.user, Device: c.deviceName(), Delivered: seq})
 		c.replay.acked(id, seq)
 	}
 }
 
-const (
-	// ackEvery is how long acknowledgements are gathered.
-	ackEvery = 500 * time.Millisecond
-	// maxAcks is how many wait at most. Beyond it they are dropped: the next ones
-	// say as much and more.
-	maxAcks = 100_000
-)
+// ackEvery is how long acknowledgements are gathered.
+const ackEvery = 500 * time.Millisecond
 
-// acks gathers what clients have got, until there is a command to make of it: of
-// each only the last matters.
-type acks struct {
-	host door.Host
-
-	mu      sync.Mutex
-	waiting map[ackKey]wire.Seq
-	running bool
-}
-
-type ackKey struct {
-	app          wire.AppID
-	conversation wire.ConversationID
-	user         wire.UserID
-	device       string // empty: of all that the user has
-}
-
-func (a *acks) add(k ackKey, seq wire.Seq) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.waiting == nil {
-		a.waiting = map[ackKey]wire.Seq{}
-	}
-	old, there := a.waiting[k]
-	if !there && len(a.waiting) >= maxAcks {
-		return
-	}
-	a.waiting[k] = max(old, seq)
-	if !a.running {
-		a.running = true
-		a.host.Go(a.run)
-	}
-}
-
-// run sends what is gathered until nothing is.
-func (a *acks) run(ctx context.Context) {
-	var proposing sync.WaitGroup
-	defer proposing.Wait()
-	for {
-		_ = clock.Sleep(ctx, ackEvery)
-		a.mu.Lock()
-		waiting := a.waiting
-		a.waiting = nil
-		a.running = len(waiting) > 0
-		a.mu.Unlock()
-		if len(waiting) == 0 {
-			return
-		}
-		a.send(ctx, waiting, &proposing)
-		if ctx.Err() != nil {
-			return
+// newAcks returns the batcher that turns acknowledgements into cursor moves.
+func newAcks(host door.Host) *cursors.Batcher {
+	submit := func(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
+		if background, ok := host.(capability.BackgroundSubmitter); ok {
+			background.SubmitBackground(h, c, done)
+		} else {
+			host.Submit(h, c, done)
 		}
 	}
-}
-
-// send makes commands of acknowledgements.
-func (a *acks) send(ctx context.Context, waiting map[ackKey]wire.Seq, proposing *sync.WaitGroup) {
-	moves := map[wire.AppID][]state.CursorMove{}
-	for k, seq := range waiting {
-		if k.device != "" {
-			c := &state.MoveDeviceCursor{Conversation: k.conversation, User: k.user, Device: k.device, Delivered: seq}
-			a.submit(kernel.Header{App: k.app}, c, func(kernel.Result, error) {})
-			continue
-		}
-		moves[k.app] = append(moves[k.app], state.CursorMove{Conversation: k.conversation, User: k.user, Delivered: seq})
-	}
-	for app, all := range moves {
-		proposing.Go(func() { cursors.Move(ctx, a.host, app, all, a.propose) })
-	}
-}
-
-func (a *acks) submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
-	if host, ok := a.host.(capability.BackgroundSubmitter); ok {
-		host.SubmitBackground(h, c, done)
-	} else {
-		a.host.Submit(h, c, done)
-	}
-}
-
-// propose is submit as a [cursors.ProposeFunc]. The host bounds the wait.
-func (a *acks) propose(_ context.Context, h kernel.Header, c kernel.Command) (result kernel.Result, err error) {
-	answered := make(chan struct{})
-	a.submit(h, c, func(r kernel.Result, e error) {
-		result, err = r, e
-		close(answered)
-	})
-	<-answered
-	return result, err
+	return cursors.NewOnDemand(host, submit, func(task func(context.Context)) { host.Go(task) }, ackEvery)
 }

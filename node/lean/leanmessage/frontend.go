@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -108,7 +109,7 @@ type Door struct {
 	entries     translators
 	lastID      atomic.Uint64 // of sessions
 	lastRequest atomic.Uint64
-	acks        acks
+	acks        *cursors.Batcher
 	rates       rates
 	paging      paging
 	faults      atomic.Int64 // commands that have panicked
@@ -123,7 +124,7 @@ func New(host Host, opts Options) *Door {
 	return &Door{
 		host: host, opts: opts.withDefaults(), commands: newCommandTable(), entries: allTranslators(),
 		sockets: map[*socket]struct{}{}, tenants: map[wire.AppID]*tenant{},
-		acks: acks{host: host}, paging: paging{places: make(chan struct{}, maxPaging)},
+		acks: newAcks(host), paging: paging{places: make(chan struct{}, maxPaging)},
 	}
 }
 
