@@ -4,21 +4,7 @@ import "context"
 
 // awaitRoom waits while too much is unsent: who does not take the answers to what
 // he asked is not listened to. It returns false when the session is closing.
-func (s *Session) awaitRoom() bool {
-	for {
-		s.mu.Lock()
-		if s.q.closing || s.q.unsent <= s.opts.MaxQueueBytes {
-			defer s.mu.Unlock()
-			return !s.q.closing
-		}
-		if s.q.room == nil {
-			s.q.room = make(chan struct{})
-		}
-		room := s.q.room
-		s.mu.Unlock()
-		<-room
-	}
-}
+func (s *Session) awaitRoom() bool { return s.q.AwaitRoom(s.opts.MaxQueueBytes) }
 
 // maxPages is how many answers with a page of history or of a log a session may
 // have that are being made or are not written yet.
@@ -28,11 +14,11 @@ const maxPages = 4
 // are large, and who does not take them gets no more. It returns false when the
 // session is closing or ctx is done. EndPage must follow.
 func (s *Session) BeginPage(ctx context.Context) bool {
-	s.mu.Lock()
+	s.q.Lock()
 	if s.pages == nil {
 		s.pages = make(chan struct{}, maxPages)
 	}
-	s.mu.Unlock()
+	s.q.Unlock()
 	select {
 	case s.pages <- struct{}{}:
 	case <-ctx.Done():

@@ -20,7 +20,7 @@ func (s *Session) start(ctx context.Context) error {
 	}
 	if err := s.signIn(ctx); err != nil {
 		s.Close(closeCodeOf(err), err)
-		s.writers.Wait()
+		s.q.Wait()
 		s.unbind()
 		return err
 	}

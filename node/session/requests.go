@@ -6,12 +6,12 @@ import (
 )
 
 func (s *Session) request(req *pb.Request) {
-	s.mu.Lock()
-	full := s.q.inFlight >= s.opts.MaxInFlight
+	s.q.Lock()
+	full := int(s.inFlight) >= s.opts.MaxInFlight
 	if !full {
-		s.q.inFlight++
+		s.inFlight++
 	}
-	s.mu.Unlock()
+	s.q.Unlock()
 	if full {
 		s.queue(encodeResponse(&pb.Response{Id: req.GetId(), Result: errorResult(
 			wire.Errorf(wire.CodeLimit, "", "%d requests are in flight, wait for their answers", s.opts.MaxInFlight))}))
@@ -32,10 +32,10 @@ func (s *Session) AnswerFrame(frame []byte) {
 	if s.Audit != nil {
 		s.Audit.Answered(frame)
 	}
-	s.mu.Lock()
-	s.q.inFlight--
-	s.queueLocked(frame)
-	s.mu.Unlock()
+	s.q.Lock()
+	s.inFlight--
+	s.q.AddLocked(frame, len(frame))
+	s.q.Unlock()
 }
 
 // Fail answers a request with an error.

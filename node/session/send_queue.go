@@ -1,7 +1,6 @@
 package session
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/mutant"
@@ -65,105 +64,48 @@ func (s *Session) DeliverTally(t state.Tally) {
 // the session catches up once the queue has been written. A closed session
 // takes and drops everything. The frame is shared, and never changed.
 func (s *Session) Push(frame []byte, always bool) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !always && s.q.bytes > 0 && s.q.bytes+len(frame) > s.opts.MaxQueueBytes {
+	s.q.Lock()
+	defer s.q.Unlock()
+	if !always && s.q.FullLocked(len(frame), s.opts.MaxQueueBytes) {
 		if mutant.On(mutant.DropWithoutResync) { // a planted bug, see package mutant
 			return true
 		}
-		s.q.late = true
+		s.q.CatchUpLocked()
 		return false
 	}
-	s.queueLocked(frame)
+	s.q.AddLocked(frame, len(frame))
 	return true
 }
 
 // Late implements tail.Sink: the session catches up once its queue has been
 // written.
 func (s *Session) Late() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !s.q.closing {
-		s.q.late = true
-		s.startLocked()
-	}
+	s.q.Lock()
+	defer s.q.Unlock()
+	s.q.CatchUpLocked()
 }
 
 func (s *Session) queue(frame []byte) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.queueLocked(frame)
+	s.q.Lock()
+	defer s.q.Unlock()
+	s.q.AddLocked(frame, len(frame))
 }
 
-func (s *Session) queueLocked(frame []byte) {
-	if s.q.closing {
-		return
-	}
-	s.q.frames = append(s.q.frames, frame)
-	s.q.bytes += len(frame)
-	s.q.unsent += len(frame)
-	s.startLocked()
-}
+// queueSocket is the socket of a session's send queue. It keeps these methods out of Session's API.
+type queueSocket struct{ session *Session }
 
-func (s *Session) startLocked() {
-	if !s.q.writing {
-		s.q.writing = true
-		s.writers.Go(s.drain)
+func (q queueSocket) Yield() { q.session.opts.runQueue.yield() }
+
+func (q queueSocket) Write(frames [][]byte, _ int) {
+	s := q.session
+	if s.conn.SetWriteDeadline(time.Now().Add(s.opts.WriteTimeout)) != nil || s.conn.WriteFrames(frames) != nil {
+		s.Close(transport.CloseSlow, nil)
+		_ = s.conn.Close(transport.CloseSlow, "")
 	}
 }
 
-// drain writes what is queued, in as few writes as it can, until there is
-// nothing left. At most one runs.
-func (s *Session) drain() {
-	for {
-		// Whoever else has something for this session and is ready to run queues it
-		// first: on a busy node more frames go in one write.
-		s.opts.runQueue.yield()
-		s.mu.Lock()
-		batch, size, late := s.q.frames, s.q.bytes, s.q.late
-		s.q.frames, s.q.spare = s.q.spare[:0], nil
-		s.q.bytes = 0
-		if len(batch) == 0 && !late {
-			s.finishLocked() // unlocks
-			return
-		}
-		if len(batch) == 0 {
-			s.q.late = false
-		}
-		s.mu.Unlock()
+func (q queueSocket) CatchUp() { q.session.Logs.CatchUp() }
 
-		if len(batch) == 0 {
-			s.Logs.CatchUp()
-			continue
-		}
-		if err := s.write(batch); err != nil {
-			s.Close(transport.CloseSlow, nil)
-			_ = s.conn.Close(transport.CloseSlow, "")
-		}
-		clear(batch)
-		s.mu.Lock()
-		s.q.unsent -= size
-		s.wakeLocked()
-		if cap(batch) <= 64 { // a burst's slice is not kept for the idle time after it
-			s.q.spare = batch[:0]
-		}
-		s.mu.Unlock()
-	}
-}
-
-// finishLocked ends drain: the connection is closed if the session is.
-func (s *Session) finishLocked() {
-	closing, code, reason := s.q.closing, s.q.code, s.q.reason
-	s.q.writing = closing // a closed session starts no second one
-	s.mu.Unlock()
-	if closing {
-		_ = s.conn.Close(code, reason)
-	}
-}
-
-func (s *Session) write(batch [][]byte) error {
-	if err := s.conn.SetWriteDeadline(time.Now().Add(s.opts.WriteTimeout)); err != nil {
-		return fmt.Errorf("bound the write: %w", err)
-	}
-	return s.conn.WriteFrames(batch)
+func (q queueSocket) Disconnect(code int, reason string) {
+	_ = q.session.conn.Close(transport.CloseCode(code), reason)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/sendqueue"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
@@ -79,17 +79,17 @@ type Session struct {
 	Background atomic.Bool // the user is not looking at the app
 
 	refreshed atomic.Pointer[auth.Identity] // nil: the token is that of Identity
-	expiry    *time.Timer                   // guarded by mu
+	expiry    *time.Timer                   // guarded by q
 	pages     chan struct{}                 // one for each page that is made or not written yet; nil before the first
 	reading                                 // the reading goroutine's own
 	onEnd     func()
 	conn      transport.ClientConn
 	backend   Backend
 	opts      *Options
-	writers   sync.WaitGroup // the goroutine of drain, if there is one
 
-	mu sync.Mutex
-	q  queue // guarded by mu
+	q        sendqueue.Queue[[]byte]
+	inFlight int32 // requests without an answer; guarded by q
+	clean    bool  // the client signed out; guarded by q
 }
 
 var (
@@ -105,25 +105,11 @@ type reading struct {
 	unbind  func() bool
 }
 
-// queue is what waits to be written.
-type queue struct {
-	frames   [][]byte
-	spare    [][]byte      // the last batch's slice, to be used again
-	bytes    int           // of frames
-	unsent   int           // bytes of frames, and of what is being written
-	room     chan struct{} // not nil: closed once less is unsent, or the session closes
-	inFlight int
-	writing  bool // drain runs
-	late     bool // a push was refused since the last CatchUp
-	closing  bool // nothing is queued any more; drain closes the connection
-	clean    bool // the client signed out
-	code     transport.CloseCode
-	reason   string
-}
-
 // New makes the session of a connection. Serve runs it.
 func New(id uint64, conn transport.ClientConn, backend Backend, opts *Options) *Session {
-	return &Session{ID: id, conn: conn, backend: backend, opts: opts}
+	s := &Session{ID: id, conn: conn, backend: backend, opts: opts}
+	s.q.Init(queueSocket{s})
+	return s
 }
 
 // OnEnd has a function called when the session has ended. It is for
@@ -132,16 +118,18 @@ func (s *Session) OnEnd(f func()) { s.onEnd = f }
 
 // Open tells whether the session has not been closed.
 func (s *Session) Open() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return !s.q.closing
+	s.q.Lock()
+	defer s.q.Unlock()
+	_, closed := s.q.ClosedLocked()
+	return !closed
 }
 
 // Replaced tells whether the session was closed for another one of the user.
 func (s *Session) Replaced() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.q.closing && s.q.code == transport.CloseReplaced
+	s.q.Lock()
+	defer s.q.Unlock()
+	code, closed := s.q.ClosedLocked()
+	return closed && transport.CloseCode(code) == transport.CloseReplaced
 }
 
 // Serve signs the client in and serves it until the connection ends, the
@@ -158,11 +146,11 @@ func (s *Session) Serve(ctx context.Context) error {
 		return err
 	}
 	s.Close(transport.CodeFor(err), err)
-	s.writers.Wait()
+	s.q.Wait()
 	s.unbind()
-	s.mu.Lock()
-	clean := s.q.clean
-	s.mu.Unlock()
+	s.q.Lock()
+	clean := s.clean
+	s.q.Unlock()
 	s.CancelClose()
 	s.Logs.Close()
 	if s.onEnd != nil {
@@ -213,14 +201,6 @@ func (s *Session) read() error {
 	}
 }
 
-// wakeLocked lets the reading goroutine look again whether there is room.
-func (s *Session) wakeLocked() {
-	if s.q.room != nil {
-		close(s.q.room)
-		s.q.room = nil
-	}
-}
-
 // SignOut answers a request to close the session, and closes it cleanly.
 func (s *Session) SignOut(req *pb.Request) {
 	s.Answer(&pb.Response{Id: req.GetId(), Result: &pb.Response_Done{Done: &pb.Done{}}})
@@ -243,9 +223,9 @@ func (s *Session) GoawayTo(wait time.Duration, to *pb.NodeInfo) {
 // signedOut ends the session because the client wished it: its will is not
 // sent.
 func (s *Session) signedOut() {
-	s.mu.Lock()
-	s.q.clean = true
-	s.mu.Unlock()
+	s.q.Lock()
+	s.clean = true
+	s.q.Unlock()
 	s.Close(transport.CloseNormal, nil)
 }
 
@@ -257,17 +237,12 @@ func (s *Session) Close(code transport.CloseCode, cause error) {
 	if e, ok := errors.AsType[*wire.Error](cause); ok {
 		last, reason = encode(&pb.ServerFrame{Body: &pb.ServerFrame_Closing{Closing: EncodeError(e)}}), e.Error()
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.q.closing {
-		return
-	}
+	s.q.Lock()
+	defer s.q.Unlock()
 	if last != nil {
-		s.q.frames = append(s.q.frames, last)
+		s.q.AddLocked(last, len(last))
 	}
-	s.q.closing, s.q.code, s.q.reason = true, code, reason
-	s.wakeLocked()
-	s.startLocked()
+	s.q.CloseLocked(int(code), reason)
 }
 
 func closeCodeOf(err error) transport.CloseCode {

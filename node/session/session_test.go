@@ -209,13 +209,11 @@ func TestAskingWithoutReading(t *testing.T) {
 				written := 0
 				for ; p.conn.WriteFrames([][]byte{b}) == nil; written++ {
 					s := n.session()
-					s.mu.Lock()
 					// One answer, the queue, and what one write holds; the bound in the
 					// queue is what counts, the memory network holds some more.
-					if s.q.unsent > 64<<10+110<<10 {
-						t.Fatalf("%d bytes are unsent after %d frames", s.q.unsent, written)
+					if unsent := s.q.Unsent(); unsent > 64<<10+110<<10 {
+						t.Fatalf("%d bytes are unsent after %d frames", unsent, written)
 					}
-					s.mu.Unlock()
 					if written%100 == 0 {
 						time.Sleep(time.Millisecond)
 					}

@@ -20,17 +20,18 @@ func (s *Session) SetToken(id *auth.Identity) { s.refreshed.Store(id) }
 
 // CloseAfter closes the session after a delay. It replaces an earlier call.
 func (s *Session) CloseAfter(delay time.Duration, code transport.CloseCode, cause error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.cancelCloseLocked(); !s.q.closing {
+	s.q.Lock()
+	defer s.q.Unlock()
+	s.cancelCloseLocked()
+	if _, closed := s.q.ClosedLocked(); !closed {
 		s.expiry = time.AfterFunc(delay, func() { s.Close(code, cause) })
 	}
 }
 
 // CancelClose undoes [Session.CloseAfter].
 func (s *Session) CancelClose() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	s.q.Lock()
+	defer s.q.Unlock()
 	s.cancelCloseLocked()
 }
 

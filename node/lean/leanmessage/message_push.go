@@ -90,7 +90,5 @@ const urgentQueues = 4
 
 // isCrowded tells whether more than so many times the usual bound waits.
 func isCrowded(s *socket, times int) bool {
-	s.writer.mu.Lock()
-	defer s.writer.mu.Unlock()
-	return s.q.unsent > times*s.door.opts.MaxQueueBytes
+	return s.q.Unsent() > times*s.door.opts.MaxQueueBytes
 }

@@ -3,6 +3,7 @@ package leanmessage
 import (
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/quorate/quorate/transport"
@@ -13,15 +14,48 @@ import (
 type box struct {
 	outbox
 
-	t testing.TB
-	s *socket
+	t    testing.TB
+	s    *socket
+	wire stalledSocket
 }
+
+// stalledSocket records what a send queue does. The queue stands still while stall is locked.
+type stalledSocket struct {
+	stall    sync.Mutex
+	messages []string
+	caughtUp bool
+}
+
+func (s *stalledSocket) Yield() {
+	s.stall.Lock()
+	defer s.stall.Unlock()
+}
+
+func (s *stalledSocket) Write(batch []transport.LeanMessage, _ int) {
+	for _, m := range batch {
+		s.messages = append(s.messages, string(m.Head)+string(m.Body))
+	}
+}
+
+func (s *stalledSocket) CatchUp() { s.caughtUp = true }
+
+func (*stalledSocket) Disconnect(int, string) {}
 
 func newBox(t testing.TB, opts Options) *box {
 	var none Host
 	s := newSocket(New(none, opts), &fakeConn{subprotocol: transport.LeanProtobuf3})
-	s.q.writing = true // nothing is written
-	return &box{t: t, s: s, outbox: outbox{requests: &s.requests}}
+	b := &box{t: t, s: s, outbox: outbox{requests: &s.requests}}
+	b.wire.stall.Lock()
+	s.q.Init(&b.wire)
+	t.Cleanup(b.drain)
+	return b
+}
+
+// drain lets the queue run until it is empty.
+func (b *box) drain() {
+	b.wire.stall.Unlock()
+	b.s.q.Wait()
+	b.wire.stall.Lock()
 }
 
 func text(cause uint64, s string) outgoing { return outgoing{head: []byte(s), cause: cause} }
@@ -29,11 +63,8 @@ func text(cause uint64, s string) outgoing { return outgoing{head: []byte(s), ca
 // wantQueued compares everything that was queued.
 func (b *box) wantQueued(want string) {
 	b.t.Helper()
-	var all []string
-	for _, m := range b.s.q.messages {
-		all = append(all, string(m.Head)+string(m.Body))
-	}
-	if got := strings.Join(all, " "); got != want {
+	b.drain()
+	if got := strings.Join(b.wire.messages, " "); got != want {
 		b.t.Errorf("queued %q, want %q", got, want)
 	}
 }
@@ -83,7 +114,7 @@ func TestWhatWaitsIsBounded(t *testing.T) {
 	b.wantQueued("")
 	b.answer(b.s, one, []byte("r"))
 	b.wantQueued("r 12345678 456")
-	if !b.s.q.late {
+	if !b.wire.caughtUp {
 		t.Error("what was refused is not caught up with")
 	}
 	if b.bytes != 0 || b.held != nil {
@@ -107,11 +138,15 @@ func TestASocketsQueueIsBounded(t *testing.T) {
 	if !b.s.push([]outgoing{text(0, strings.Repeat("x", 20))}, false) {
 		t.Error("a large push is refused by an empty queue")
 	}
-	if b.s.push([]outgoing{text(0, "y")}, false) || !b.s.q.late {
+	if b.s.push([]outgoing{text(0, "y")}, false) {
 		t.Error("a full queue takes a push")
 	}
 	b.s.queue([]byte("reply")) // always
-	if n := len(b.s.q.messages); n != 2 {
+	b.drain()
+	if !b.wire.caughtUp {
+		t.Error("what was refused is not caught up with")
+	}
+	if n := len(b.wire.messages); n != 2 {
 		t.Errorf("%d messages wait, want 2", n)
 	}
 }

@@ -54,6 +54,7 @@ func newSocket(d *Door, conn Conn) *socket {
 	s.requests.last = &d.lastRequest
 	s.life, s.end = context.WithCancel(context.Background())
 	s.writer = writer{conn: conn, opts: &d.opts, ended: s.end, catchUp: s.catchUp, paging: &d.paging}
+	s.q.Init(&s.writer)
 	return s
 }
 
@@ -62,7 +63,7 @@ func (s *socket) serve() error {
 	err := s.read()
 	s.close(s.statusOf(err), "")
 	s.steps.Wait()
-	s.writers.Wait()
+	s.q.Wait()
 	for _, c := range s.sessions() {
 		c.finish(false)
 	}
