@@ -9,6 +9,8 @@ import (
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"github.com/quorate/quorate/internal/exectest"
 )
 
 // The server's keys.
@@ -34,7 +36,7 @@ func StartIn(t *testing.T, bucket, region string) string {
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	server := exec.CommandContext(t.Context(), program, "server", "--address", address, "--console-address", "127.0.0.1:0", t.TempDir())
+	server := exectest.Command(t.Context(), program, "server", "--address", address, "--console-address", "127.0.0.1:0", t.TempDir())
 	server.Env = append(os.Environ(), "MINIO_ROOT_USER="+AccessKey, "MINIO_ROOT_PASSWORD="+SecretKey, "MINIO_UPDATE=off", "MINIO_CALLHOME_ENABLE=off",
 		"MINIO_BROWSER=off", "MINIO_SITE_REGION="+region, "MINIO_DOMAIN="+domains)
 	if err := server.Start(); err != nil {
