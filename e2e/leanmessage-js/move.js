@@ -7,7 +7,6 @@
 //
 //   node move.js
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -16,6 +15,7 @@ import { App, Phone, socketsOf, versions } from './move/app.js';
 import { Cloud, picture } from './move/cloud.js';
 import { Cluster } from './lib/cluster.js';
 import { Front, place } from './lib/front.js';
+import { spawn } from './lib/spawn.js';
 import { trusted } from './move/trust.js';
 
 const binary = process.env.QUORATE_BIN ?? path.join(import.meta.dirname, '../../bin/quorate');

@@ -6,12 +6,12 @@
 //   EDGES=1 node run.js        through three edge nodes; EDGES=keyless takes their keys away
 //   TURNS=1 node run.js        each scenario with one version of the SDK
 //   ONLY='LM-22' node run.js   only scenarios of that name (a regular expression)
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Cluster, tormented } from './lib/cluster.js';
+import { spawn } from './lib/spawn.js';
 import { phases } from './phases.js';
 
 const here = import.meta.dirname;

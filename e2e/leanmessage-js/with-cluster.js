@@ -2,10 +2,10 @@
 // environment.
 //
 //   node with-cluster.js [KEY=VALUE…] -- COMMAND ARG…
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { Cluster } from './lib/cluster.js';
+import { spawn } from './lib/spawn.js';
 
 const split = process.argv.indexOf('--');
 const settings = Object.fromEntries(process.argv.slice(2, split).map((word) => word.split('=')));

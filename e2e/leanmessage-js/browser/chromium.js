@@ -12,6 +12,9 @@ const program = process.env.CHROMIUM ?? '/usr/bin/chromium';
 // Whatever else it does by itself, such as looking for updates, it finds no other machine.
 const alone = ['--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
 
+// Pages that it would preload for each window, which cost two seconds of CPU.
+const unused = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,PreloadTopChromeWebUI,SpareRendererForSitePerProcess';
+
 const patience = 60_000; // it may be the first start after its installation, on a busy machine
 
 export class Chromium {
@@ -23,7 +26,7 @@ export class Chromium {
   async start() {
     this.#process = spawn(program, [
       '--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--no-first-run',
-      '--disable-background-networking', '--disable-component-update', ...alone,
+      '--disable-background-networking', '--disable-component-update', `--disable-features=${unused}`, ...alone,
       '--remote-debugging-pipe', // Chromium exits when the pipe closes, so it does not outlive an interrupted run
       '--remote-debugging-port=0', `--user-data-dir=${this.#directory}`, 'about:blank',
     ], { stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'pipe'], detached: true });

@@ -1,5 +1,5 @@
 // A cluster of node processes, by `quorate dev`, and what is done to it.
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
@@ -9,6 +9,7 @@ import path from 'node:path';
 import readline from 'node:readline';
 import { writePages } from '../browser/pages.js';
 import { Front, place } from './front.js';
+import { spawn } from './spawn.js';
 
 const readyWithin = 90_000;
 

@@ -1,5 +1,7 @@
 // The two published versions of the SDK, behind what differs between them.
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { compileFunction } from 'node:vm';
 
 const require = createRequire(import.meta.url);
 const initTypedMessages = require('leancloud-realtime-plugin-typed-messages');
@@ -10,14 +12,16 @@ const { nodes: [node], app } = JSON.parse(process.env.QUORATE_E2E ?? '{"nodes":[
 AV.init({ appId: app.id, appKey: app.key, serverURL: process.env.KILL ? `http://${node.front}` : node.http });
 
 const path5 = require.resolve('leancloud-realtime');
+// Each device needs a copy, so the source is compiled once and run many times.
+const run5 = compileFunction(readFileSync(path5, 'utf8'), ['exports', 'require', 'module'], { filename: path5 });
+const require5 = createRequire(path5);
 const IM4 = require('leancloud-realtime-4');
 
 /** A copy of version 5 of its own: one copy makes one Realtime for an app. */
 function load5() {
-  delete require.cache[path5];
-  const copy = require(path5);
-  delete require.cache[path5];
-  return copy;
+  const module = { exports: {} };
+  run5.call(module.exports, module.exports, require5, module);
+  return module.exports;
 }
 
 export const { Event, ErrorCode, MessagePriority, MessageQueryDirection, MessageStatus, ConversationMemberRole } = load5();

@@ -1,5 +1,4 @@
 // Class and account hooks, between the published storage SDK and the published LeanEngine package.
-import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -8,6 +7,7 @@ import readline from 'node:readline';
 import { json } from 'node:stream/consumers';
 import { after, before } from 'node:test';
 import { area, assert, configure, refused, scenario, tell, until, World } from '../../lib/scenario.js';
+import { spawn } from '../../lib/spawn.js';
 import { storage } from '../../lib/storage.js';
 
 const once5 = { sdks: ['JS5'] }; // the version of the IM SDK does not matter

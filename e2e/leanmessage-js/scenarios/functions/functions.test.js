@@ -1,9 +1,9 @@
 // Cloud functions of the app's own LeanEngine, and what is not built, with the published SDK.
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { after, before } from 'node:test';
 import { area, assert, configure, refused, scenario } from '../../lib/scenario.js';
+import { spawn } from '../../lib/spawn.js';
 import { storage } from '../../lib/storage.js';
 
 const once5 = { sdks: ['JS5'] }; // the version of the IM SDK does not matter

@@ -1,5 +1,4 @@
 // Hooks of the app's own LeanEngine, which LeanCloud's published package receives.
-import { spawn } from 'node:child_process';
 import { createHmac, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -7,6 +6,7 @@ import path from 'node:path';
 import { text as read } from 'node:stream/consumers';
 import { after, before } from 'node:test';
 import { area, assert, configure, Event, says, scenario, text, until, World } from '../../lib/scenario.js';
+import { spawn } from '../../lib/spawn.js';
 import { storage } from '../../lib/storage.js';
 
 const hookKey = 'hook-key-of-the-scenarios';

@@ -1,5 +1,4 @@
 // The comment widget Valine, as npm publishes it, on a blog that is set up as docs/leancloud/valine.md says.
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -8,6 +7,7 @@ import path from 'node:path';
 import { after, before } from 'node:test';
 import { Chromium } from '../../browser/chromium.js';
 import { area, assert, configure, scenario, until, World } from '../../lib/scenario.js';
+import { spawn } from '../../lib/spawn.js';
 
 const once5 = { sdks: ['JS5'] }; // Valine does not use the IM SDK
 const hookKey = 'hook-key-of-the-blog';
