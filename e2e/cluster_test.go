@@ -12,7 +12,8 @@ import (
 	"time"
 )
 
-// slow marks a test that -short leaves out.
+// slow marks a test that -short leaves out. What remains is the quick proof with real processes:
+// the everyday commands, and nodes that are killed under load.
 func slow(t *testing.T) {
 	t.Helper()
 	if testing.Short() {
@@ -159,8 +160,7 @@ func checkAt(t *testing.T, c *Cluster, n Process, conv string, acked map[uint64]
 // equal at the last entry.
 func agree(t *testing.T, c *Cluster) {
 	t.Helper()
-	deadline := time.Now().Add(90 * time.Second)
-	for {
+	for began := time.Now(); ; pollDelay(began) {
 		out, err := c.Try(nil, "cluster", "status", "--json")
 		var status struct {
 			Shards []struct {
@@ -186,10 +186,9 @@ func agree(t *testing.T, c *Cluster) {
 		if equal {
 			return
 		}
-		if time.Now().After(deadline) {
+		if time.Since(began) > 90*time.Second {
 			t.Fatalf("the replicas do not agree: %v\n%s", err, out)
 		}
-		time.Sleep(200 * time.Millisecond) // between two looks at real processes
 	}
 }
 

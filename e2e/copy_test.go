@@ -21,6 +21,7 @@ import (
 // disk. Whichever of the two processes comes first, and whatever the operator says of
 // the disk, the second one ends and says what to do, and the node goes on with its data.
 func TestCopiedConfiguration(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
 	conv := create(t, c, nil)

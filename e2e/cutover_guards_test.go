@@ -12,6 +12,7 @@ import (
 
 // TestCutoverGuardsDeletions: only an intact fetch deletes, and many rows only with confirmation.
 func TestCutoverGuardsDeletions(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	o := newCutover(t, Start(t))
 	var posts []*cloudRow

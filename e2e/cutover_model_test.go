@@ -52,6 +52,7 @@ type cutoverModel struct {
 // are killed at random requests. Then the source ends in one of four ways.
 // CUTOVER_SEEDS=N runs more seeds, and QUORATE_RELEASED another binary.
 func TestCutoverEqualsModel(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := StartIn(t, cmp.Or(os.Getenv("QUORATE_RELEASED"), binary(t)), t.TempDir())
 	seeds, _ := strconv.Atoi(os.Getenv("CUTOVER_SEEDS"))

@@ -3,8 +3,10 @@
 package e2e
 
 import (
+	"context"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -19,18 +21,29 @@ func smallDisk(t *testing.T, mib int) string {
 		t.Skip("only root mounts a file system")
 	}
 	dir := t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprintf("size=%dm", mib)); err != nil {
-		t.Fatalf("mount a small disk: %v", err)
+	// A killed test runs no cleanup, but its pipes close. In a session of its own, Ctrl-C misses the shell.
+	unmount := exec.CommandContext(context.Background(), "sh", "-c", `read -r _; umount --lazy "$0"`, dir)
+	unmount.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	pipe, err := unmount.StdinPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := unmount.Start(); err != nil {
+		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		if err := syscall.Unmount(dir, 0); err != nil {
+		_ = pipe.Close()
+		if err := unmount.Wait(); err != nil {
 			t.Errorf("unmount the small disk: %v", err)
 		}
 	})
+	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprintf("size=%dm", mib)); err != nil {
+		t.Fatalf("mount a small disk: %v", err)
+	}
 	return dir
 }
 
-// fill writes a file until so many MiB of the disk are free.
+// fill grows a file until so many MiB of the disk are free.
 func fill(t *testing.T, dir string, leaveMiB uint64) (remove func()) {
 	t.Helper()
 	path := filepath.Join(dir, "filler")
@@ -39,9 +52,8 @@ func fill(t *testing.T, dir string, leaveMiB uint64) (remove func()) {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
-	chunk := make([]byte, 1<<20)
-	for freeMiB(t, dir) > leaveMiB {
-		if _, err := f.Write(chunk); err != nil {
+	for size := int64(0); freeMiB(t, dir) > leaveMiB; size += 1 << 20 {
+		if err := syscall.Fallocate(int(f.Fd()), 0, size, 1<<20); err != nil {
 			break // full
 		}
 	}
@@ -65,6 +77,7 @@ func freeMiB(t *testing.T, dir string) uint64 {
 // again, it heals. When another program eats the reserve too, the nodes end
 // with one clear line, and come back with everything that was acknowledged.
 func TestFullDisk(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	disk := smallDisk(t, 1500)
 	c := Start(t, "--dir", filepath.Join(disk, "cluster"))
@@ -124,6 +137,7 @@ func TestFullDisk(t *testing.T) {
 // time and refuses what is written. Either way it comes back with everything it
 // has acknowledged.
 func TestNoSpaceAtAll(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	disk := smallDisk(t, 500)
 	c := Start(t, "--nodes", "1", "--dir", filepath.Join(disk, "cluster"))

@@ -18,6 +18,7 @@ import (
 
 // TestEdges has one edge from "dev", and one that joins with a token.
 func TestEdges(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t, "--nodes", "1", "--edges", "1")
 	token, port := strings.TrimSpace(c.Run(nil, "cluster", "token", "--role", "edge")), c.port(2)
@@ -59,6 +60,7 @@ func TestEdges(t *testing.T) {
 
 // TestKeylessEdges has real sockets at an edge that loses its keys, and at one that never had any.
 func TestKeylessEdges(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t, "--nodes", "1", "--edges", "1")
 	if out, _ := c.Try(nil, "doctor"); !strings.Contains(out, "edges.keys=off") {

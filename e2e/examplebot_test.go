@@ -57,6 +57,7 @@ func completions(rw http.ResponseWriter, r *http.Request) {
 }
 
 func TestExampleBot(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "examplebot")
 	if out, err := exectest.Command(t.Context(), "go", "build", "-o", program, "../cmd/examplebot").CombinedOutput(); err != nil {

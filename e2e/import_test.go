@@ -100,6 +100,7 @@ func messagesIn(t *testing.T, dir string) map[string][]string {
 // TestPeopleAreBroughtIn brings users, objects and files in while one node after the other is
 // killed: all are there, once, and nobody has to sign in again.
 func TestPeopleAreBroughtIn(t *testing.T) {
+	slow(t)
 	c := Start(t, "--app-setting", "files.domains=files.example.com")
 	dir := t.TempDir()
 	fetched, exported, people := writeObjects(t, dir)
@@ -194,6 +195,7 @@ func writeTree(t *testing.T, dir string, files map[string]string) {
 // TestSourcesCompleteEachOther imports a fetch without ACLs and passwords and an export without
 // relations, in both orders, and uses the result with the app key.
 func TestSourcesCompleteEachOther(t *testing.T) {
+	slow(t)
 	c := Start(t, "--app-setting", "leanmessage.enabled=on", "--app-setting", "files.domains=files.example.com")
 	for n, order := range [][2]string{{"fetched", "exported"}, {"exported", "fetched"}} {
 		dir := t.TempDir()

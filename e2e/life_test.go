@@ -35,9 +35,14 @@ func (c *Cluster) join() (token string) {
 	return token
 }
 
+// pollDelay sleeps between two checks of a wait. Most checks start a process, so a long wait backs off.
+func pollDelay(began time.Time) {
+	time.Sleep(min(250*time.Millisecond+time.Since(began)/4, time.Second))
+}
+
 func (c *Cluster) await(what string, so func() bool) {
 	c.t.Helper()
-	for began := time.Now(); !so(); time.Sleep(250 * time.Millisecond) { // between two looks at real processes
+	for began := time.Now(); !so(); pollDelay(began) {
 		if time.Since(began) > 90*time.Second {
 			c.t.Fatalf("it does not come true: %s", what)
 		}
@@ -68,7 +73,10 @@ func (c *Cluster) awaitServing() {
 	}
 }
 
-// steady is 200 sends a second over 32 conversations, whatever the answers do.
+// Sends a second. A handover must meet sends in flight. A node that stays away only has to miss some.
+const busyRate, lightRate = 200, 40
+
+// steady sends at a fixed rate over 32 conversations, whatever the answers do.
 type steady struct {
 	c           *Cluster
 	stop        func()
@@ -78,7 +86,7 @@ type steady struct {
 	acked       map[string]map[uint64]Message
 }
 
-func (c *Cluster) steady() *steady {
+func (c *Cluster) steady(perSecond int) *steady {
 	s := &steady{c: c, acked: map[string]map[uint64]Message{}}
 	tom := must[*client.Client](c.t)(client.Dial(c.t.Context(), client.Options{Servers: []string{c.HTTP(0)}, App: wire.AppID(c.App.ID), Key: c.App.Key, User: "tom"}))
 	var all []*client.Conversation
@@ -89,7 +97,7 @@ func (c *Cluster) steady() *steady {
 	ctx, cancel := context.WithCancel(c.t.Context())
 	var sends sync.WaitGroup
 	sends.Go(func() {
-		for i, tick := 0, time.Tick(5*time.Millisecond); ctx.Err() == nil; i++ {
+		for i, tick := 0, time.Tick(time.Second/time.Duration(perSecond)); ctx.Err() == nil; i++ {
 			due := <-tick
 			sends.Go(func() { s.send(all[i%len(all)], fmt.Sprint(i), due) })
 		}
@@ -138,8 +146,13 @@ func (s *steady) log(phase string, took []time.Duration) {
 	}
 }
 
+// quiet lets the load run undisturbed. Only figures that are shown need a large sample.
 func (s *steady) quiet() {
-	time.Sleep(4 * time.Second) // to compare with
+	length := time.Second
+	if testing.Verbose() {
+		length = 4 * time.Second
+	}
+	time.Sleep(length)
 	s.say("quiet")
 }
 
@@ -156,7 +169,7 @@ func (s *steady) check(at Process) {
 func TestLifeGrowsAndShrinks(t *testing.T) {
 	slow(t)
 	c := Start(t, "--nodes=1")
-	load := c.steady()
+	load := c.steady(busyRate)
 	defer load.stop()
 	load.quiet()
 	for range 2 {
@@ -194,7 +207,7 @@ func TestLifeGrowsAndShrinks(t *testing.T) {
 func TestLifeRollingRestart(t *testing.T) {
 	slow(t)
 	c := Start(t)
-	load := c.steady()
+	load := c.steady(busyRate)
 	defer load.stop()
 	load.quiet()
 	c.Run(nil, "cluster", "rotate-key")
@@ -209,9 +222,10 @@ func TestLifeRollingRestart(t *testing.T) {
 
 // TestReplaceAndRefuse replaces a node, and then those come who must not.
 func TestReplaceAndRefuse(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
-	load := c.steady()
+	load := c.steady(lightRate)
 	defer load.stop()
 	c.Kill(2)
 	used := c.join()
@@ -244,9 +258,10 @@ func TestReplaceAndRefuse(t *testing.T) {
 
 // TestFlippedByteInAStore: the node names the file, and gets its data anew by itself.
 func TestFlippedByteInAStore(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
-	load := c.steady()
+	load := c.steady(lightRate)
 	defer load.stop()
 	for _, pattern := range []string{"state/*.sst", "meta/raft.db", "meta/marks.json"} {
 		_ = syscall.Kill(c.Nodes[2].PID, syscall.SIGTERM)
@@ -279,7 +294,7 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 	c := StartIn(t, program, t.TempDir(), "--shards=4")
 	c.binary = binary(t)
-	load := c.steady()
+	load := c.steady(busyRate)
 	defer load.stop()
 	lists := c.watchLists()
 	for i := range c.Nodes {
@@ -305,9 +320,10 @@ func TestRollingUpgrade(t *testing.T) {
 
 // TestWholeDirectoryIsLost, with configuration and certificates: one command brings the node back, at another address.
 func TestWholeDirectoryIsLost(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
-	load := c.steady()
+	load := c.steady(lightRate)
 	defer load.stop()
 	c.Kill(2)
 	port := fmt.Sprint(c.port(3))

@@ -13,6 +13,7 @@ import (
 // node that is up with it lacks what was acknowledged. It refuses to take part and
 // says what to do; told that the disk is lost it comes back, and nothing is missing.
 func TestLostDisk(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
 	conv := create(t, c, nil)
@@ -60,6 +61,7 @@ func TestLostDisk(t *testing.T) {
 // TestLostDiskAfterAnUpgrade: the data of a release from before stores had
 // identities get them, and then a lost disk is noticed as any other.
 func TestLostDiskAfterAnUpgrade(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := StartIn(t, binary(t), unpack(t, releases+"/v0.0.0-20261126121845-88eceed9682a.tar.gz"))
 	conv := create(t, c, nil)

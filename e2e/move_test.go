@@ -43,6 +43,7 @@ func (c *Cluster) answerTo(r *http.Request) string {
 // TestOutOfACluster moves an app from one cluster to another: its users stay signed in, and sign
 // in with their passwords, and what was closed to others stays so.
 func TestOutOfACluster(t *testing.T) {
+	slow(t)
 	from := Start(t)
 	var ann struct {
 		ID    string `json:"objectId"`

@@ -71,6 +71,7 @@ const nginxStream = "/usr/lib/nginx/modules/ngx_stream_module.so"
 
 // TestNginx has clients that claim another address, behind both kinds of proxy and behind none.
 func TestNginx(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	if _, err := os.Stat(nginxStream); err != nil {
 		t.Skip("needs Debian's nginx and libnginx-mod-stream")

@@ -14,6 +14,7 @@ import (
 // that went on. It is refused, with the newest one it goes on, and as a lost disk
 // it gets everything from the others.
 func TestOldCopy(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
 	conv := create(t, c, nil)

@@ -13,6 +13,7 @@ import (
 
 // TestPublicKeyCommands follows docs/access.md with the real program, across a restart.
 func TestPublicKeyCommands(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := Start(t)
 	if out := c.Run(nil, "doctor"); !strings.Contains(out, "key.public=on") {

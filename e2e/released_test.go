@@ -145,6 +145,7 @@ func unpack(t *testing.T, path string) string {
 // TestReleasedDataOpens: what a release has stored opens, is all there, and the
 // cluster goes on.
 func TestReleasedDataOpens(t *testing.T) {
+	slow(t)
 	time.Local = time.UTC // as the answers have it
 	t.Parallel()
 	paths, err := filepath.Glob(releases + "/*.tar.gz")

@@ -71,6 +71,7 @@ func attribute(all []*commonpb.KeyValue, key string) string {
 
 // TestTracing follows a message from one edge through a storage node to another edge and a webhook.
 func TestTracing(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	got := &collector{t: t, spans: map[string]*tracepb.Span{}}
 	server := httptest.NewServer(got)

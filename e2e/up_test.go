@@ -20,6 +20,7 @@ const agreed = " --acme-ca pebble-root.pem --agree-tos"
 
 // TestUp follows docs/operations/new-cluster.md, with the mistakes of a new operator.
 func TestUp(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	s := newSite(t, 90*24*time.Hour)
 	first := s.up(1, "--domain chat.test --email ann@chat.test --backup "+filepath.Join(s.dir, "backups"))
@@ -109,6 +110,7 @@ func TestUp(t *testing.T) {
 
 // TestACMEInAnExistingCluster also covers http-01, and renewals that nobody asks for.
 func TestACMEInAnExistingCluster(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	s := newSite(t, 20*time.Second)
 	s.run(1, fmt.Sprint("cluster init --dir h1 --port ", s.port+siteNodes), 0, "Created")

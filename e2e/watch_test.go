@@ -48,6 +48,7 @@ func prometheus(t *testing.T, c *Cluster) func(query string) bool {
 }
 
 func TestDashboardAndAlerts(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	if _, err := exec.LookPath("prometheus"); err != nil {
 		t.Skip("there is no prometheus")
