@@ -25,7 +25,8 @@ export default defineConfig(
     },
     languageOptions: {
       parserOptions: {
-        projectService: true,
+        // One program for all files. With one for each directory, the shared types are checked five times.
+        project: "tsconfig.eslint.json",
         tsconfigRootDir: import.meta.dirname,
       },
     },

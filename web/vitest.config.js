@@ -2,6 +2,11 @@ import path from "node:path";
 import process from "node:process";
 import { defineConfig } from "vitest/config";
 
+const project = (name, dir, options) => ({
+  extends: true,
+  test: { name, include: [`${dir}/**/*.test.{ts,tsx}`], ...options },
+});
+
 export default defineConfig({
   resolve: {
     alias: {
@@ -9,7 +14,14 @@ export default defineConfig({
     },
   },
   test: {
-    include: ["test/**/*.test.{ts,tsx}"],
+    projects: [
+      // Unit tests share a process, since loading the client costs more than running them. They must undo their stubs.
+      project("client-unit", "test/unit", { isolate: false }),
+      project("react-unit", "test/react/unit", { isolate: false }),
+      project("client", "test/client"),
+      project("rest", "test", { exclude: ["**/unit/**", "test/client/**"] }),
+    ],
+    cache: false, // or the last run's times would decide the order of the files
     fileParallelism: false, // one cluster at a time
     // Tests wait for what they expect. These only end a test that hangs.
     testTimeout: 180_000,

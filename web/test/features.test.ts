@@ -1,11 +1,10 @@
-// The scenarios of test/features against a cluster: in Chromium, or without one in Node.
+// The scenarios of test/features in Chromium, against a cluster. client/features.test.ts runs them in Node.
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { Browser, Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
-import { WebSocket } from "ws";
 import { connectionErrorTests } from "./connection/suite.js";
 import * as features from "./features/index.js";
 import { hasChromium, launch } from "./lib/browser.js";
@@ -23,11 +22,10 @@ beforeAll(async () => {
   return () => browser.close();
 });
 
-describe(hasChromium ? "in Chromium" : "in Node", () => {
-  let page: Page | undefined;
+describe.runIf(hasChromium)("in Chromium", () => {
+  let page: Page;
 
   beforeAll(async () => {
-    if (!hasChromium) return;
     page = await browser.newPage({ bypassCSP: true });
     await page.goto(`${cluster.servers[0]}/healthz`); // any page of loopback will do
     await page.addScriptTag({
@@ -41,11 +39,9 @@ describe(hasChromium ? "in Chromium" : "in Node", () => {
   for (const name of features.names) {
     test(name, async () => {
       const setup = { servers: cluster.servers, app: cluster.app };
-      if (page)
-        await page.evaluate(
-          `features.run(${JSON.stringify(name)}, ${JSON.stringify(setup)})`,
-        );
-      else await features.run(name, { ...setup, WebSocket });
+      await page.evaluate(
+        `features.run(${JSON.stringify(name)}, ${JSON.stringify(setup)})`,
+      );
     });
   }
 });

@@ -1,7 +1,6 @@
 // Installs the packed packages in new projects outside the checkout. It installs from the npm registry.
-import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import {
@@ -25,6 +24,7 @@ import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
 import { shell } from "./lib/manual.js";
 import { web } from "./lib/paths.js";
+import { spawnBound } from "./lib/spawn.js";
 import { until } from "./lib/until.js";
 import { shows, stored } from "./react/page.js";
 
@@ -32,7 +32,7 @@ const wait = Number(process.env.WAIT ?? 120_000);
 
 // It takes a minute, so only "make tutorial" runs it.
 describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
-  const cluster = Cluster.forTests();
+  const cluster = Cluster.forTests({ args: ["--nodes=1"] });
   const env = {
     // "npm run" and Vitest set variables that an app's developer does not have.
     ...Object.fromEntries(
@@ -56,9 +56,10 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
   }, 600_000);
   afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-  /** Copies a project of test/packaging, and installs the packages in it. */
+  /** Copies a project of test/packaging, and installs the packages in it, once. */
   async function install(project: string): Promise<string> {
     const dir = path.join(home, project);
+    if (existsSync(dir)) return dir;
     cpSync(path.join(web, "test/packaging", project), dir, { recursive: true });
     await shell(
       "npm install --no-audit --no-fund --ignore-scripts --prefer-offline ../quorate-*.tgz",
@@ -179,7 +180,7 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
       const { id: app, key } = cluster.app;
       const { servers } = cluster;
       const SETUP = JSON.stringify({ user: "cat", app, key, servers });
-      const next = spawn(
+      const next = spawnBound(
         "node_modules/.bin/next",
         ["start", "--hostname", "127.0.0.1", "--port", "0"],
         { cwd: dir, env: { ...env, SETUP } },
@@ -188,7 +189,7 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
         if (next.kill()) await once(next, "exit");
       });
       let printed = "";
-      next.stdout.on("data", (text: Buffer) => (printed += text.toString()));
+      next.stdout!.on("data", (text: Buffer) => (printed += text.toString()));
       const [url] = await until(() => /http:\/\/127[\d.:]+/.exec(printed));
 
       const browser = await launch();

@@ -1,14 +1,15 @@
 import { existsSync } from "node:fs";
 import { chromium, firefox, type Browser } from "playwright-core";
 
-const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
+const chromiumPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 
-export const hasChromium = existsSync(executablePath);
+export const hasChromium = existsSync(chromiumPath);
 
 /** Starts the system's Chromium. Whatever it does by itself, it finds no other machine. */
 export function launch(flags: string[] = []): Promise<Browser> {
   return chromium.launch({
-    executablePath,
+    executablePath: `${import.meta.dirname}/chromium.sh`,
+    env: { ...process.env, CHROMIUM: chromiumPath },
     timeout: 120_000,
     args: [
       "--disable-gpu",
@@ -34,7 +35,8 @@ export const hasFirefox = firefoxPath !== undefined;
 export function launchFirefox(): Promise<Browser> {
   return firefox.launch({
     channel: "moz-firefox",
-    executablePath: firefoxPath,
+    executablePath: `${import.meta.dirname}/firefox.sh`,
+    env: { ...process.env, FIREFOX: firefoxPath },
     timeout: 120_000,
     firefoxUserPrefs: {
       "network.dns.disabled": true,

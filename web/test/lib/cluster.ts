@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import net from "node:net";
@@ -7,6 +7,7 @@ import path from "node:path";
 import readline from "node:readline";
 import { afterAll, beforeAll } from "vitest";
 import { program } from "./paths.js";
+import { spawnBound } from "./spawn.js";
 import { until } from "./until.js";
 
 interface Node {
@@ -85,7 +86,7 @@ export class Cluster {
   /** Starts a killed node again, and resolves when it serves. */
   async restart(name: string): Promise<void> {
     const node = this.#node(name);
-    const child = spawn(
+    const child = spawnBound(
       program("quorate"),
       ["serve", "--config", path.join(node.dir, "quorate.toml")],
       { stdio: "ignore" },
@@ -102,7 +103,7 @@ export class Cluster {
 
   async #start({ args = [], env }: DevOptions): Promise<void> {
     this.#dir ||= mkdtempSync(path.join(tmpdir(), "quorate-web-"));
-    const dev = spawn(
+    const dev = spawnBound(
       program("quorate"),
       [
         "dev",
@@ -124,9 +125,9 @@ export class Cluster {
     );
     this.#children.unshift(dev);
     let said = "";
-    dev.stderr.on("data", (text) => (said += text));
+    dev.stderr!.on("data", (text) => (said += text));
     const line = await new Promise<string>((resolve, reject) => {
-      readline.createInterface(dev.stdout).once("line", resolve);
+      readline.createInterface(dev.stdout!).once("line", resolve);
       dev
         .once("error", reject)
         .once("close", () =>

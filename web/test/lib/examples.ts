@@ -98,7 +98,10 @@ function start(blocks: Block[], env: NodeJS.ProcessEnv): () => Promise<string> {
   writeFileSync(path.join(env.PWD!, file), source + open);
 
   // The outer shell ends the background jobs of a failed program, which would keep the pipe open.
-  const child = spawn("sh", ["-c", `${command} 2>&1; kill -KILL -$$`], {
+  // It also ends them when descriptor 3 closes, as it does if this process is killed.
+  const script = `(read -r _ <&3; kill -KILL -$$) & ${command} 2>&1 3<&-; kill -KILL -$$`;
+  const child = spawn("sh", ["-c", script], {
+    stdio: ["pipe", "pipe", "pipe", "pipe"],
     cwd: env.PWD,
     env,
     detached: true,

@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import net from "node:net";
 import path from "node:path";
+import { spawnBound } from "./spawn.js";
 import { until } from "./until.js";
 
 const jwt = createRequire(import.meta.url)("jsonwebtoken") as {
@@ -54,12 +55,12 @@ export class LiveKit {
         stun_servers: [`127.0.0.1:${this.#stun.address().port}`],
       },
     };
-    const child = (this.#child = spawn(liveKitProgram!, [], {
+    const child = (this.#child = spawnBound(liveKitProgram!, [], {
       env: { LIVEKIT_CONFIG: JSON.stringify(config) },
     }));
     let said = "";
     for (const output of [child.stdout, child.stderr])
-      output.on("data", (text) => (said = (said + text).slice(-2000)));
+      output!.on("data", (text) => (said = (said + text).slice(-2000)));
     await once(child, "spawn");
     await until(async () => {
       if (child.exitCode !== null)

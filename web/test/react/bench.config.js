@@ -4,6 +4,7 @@ export default {
   ...base,
   test: {
     ...base.test,
+    projects: undefined,
     include: ["test/react/*.bench.ts"],
     testTimeout: 900_000,
   },

@@ -32,7 +32,9 @@ const types: Record<string, string> = {
   ".css": "text/css",
 };
 
+// With these two methods of the console, React's development build records every element and render for DevTools.
 const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Kit</title><link rel="icon" href="data:,">
+<script>console.createTask = console.timeStamp = undefined</script>
 <link rel="stylesheet" href="style.css"><body style="margin: 0"><main style="height: 100vh"></main><script type="module" src="app.js"></script>`;
 
 /** A cluster and one page with the kit, for the tests of the calling suite. A test fails if React warns, or if the page loads a URL from a message. */

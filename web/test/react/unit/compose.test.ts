@@ -4,8 +4,8 @@ import {
   findLabels,
   findMentions,
   labelsOf,
-} from "../../react/src/hooks/compose/mention-text.js";
-import { findLinks } from "../../react/src/message/links.js";
+} from "../../../react/src/hooks/compose/mention-text.js";
+import { findLinks } from "../../../react/src/message/links.js";
 
 test.for([
   ["请看https://example.com这个网站很好", "https://example.com"],

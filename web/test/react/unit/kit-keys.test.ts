@@ -1,10 +1,10 @@
 // The kit merges its texts and icons from several files, where a later key would silently replace an earlier one.
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { en } from "../../react/src/locales/en.js";
-import { withDefaults } from "../../react/src/locales/translation.js";
+import { en } from "../../../react/src/locales/en.js";
+import { withDefaults } from "../../../react/src/locales/translation.js";
 
-const source = new URL("../../react/src/", import.meta.url);
+const source = new URL("../../../react/src/", import.meta.url);
 const files = readdirSync(source, { recursive: true, encoding: "utf8" });
 
 /** Returns the keys of the top-level objects whose names match, in the files that match. */

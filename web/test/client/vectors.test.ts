@@ -11,10 +11,10 @@ import {
   type DescMessage,
 } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
-import "../client/src/index.js";
-import { file_quorate } from "../client/src/gen/quorate_pb.js";
+import "../../client/src/index.js";
+import { file_quorate } from "../../client/src/gen/quorate_pb.js";
 
-const root = path.resolve(import.meta.dirname, "../..");
+const root = path.resolve(import.meta.dirname, "../../..");
 /** Protobuf-ES skips a varint of 11 bytes in an unknown field, which Go refuses. */
 const overlongVarint = "f807ffffffffffffffffffff01";
 const zeros = ["0", "false", "x", "[]", "{}", "0000000000000000"];

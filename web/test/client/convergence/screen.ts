@@ -9,7 +9,7 @@ import {
   type Options,
   type TimelineTarget,
 } from "@quorate/client";
-import { Network } from "../lib/network.js";
+import { Network } from "../../lib/network.js";
 
 /** Small pages, so that views hold only a part of what there is. */
 const pageSize = 4;

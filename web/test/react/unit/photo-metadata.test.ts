@@ -1,8 +1,8 @@
 import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
-import { strip } from "../../react/src/hooks/media/metadata.js";
-import { renamed } from "../../react/src/hooks/media/photo.js";
-import { place, sample, withPosition } from "../lib/photos.js";
+import { strip } from "../../../react/src/hooks/media/metadata.js";
+import { renamed } from "../../../react/src/hooks/media/photo.js";
+import { place, sample, withPosition } from "../../lib/photos.js";
 
 const base64 = (text: string) => Buffer.from(text, "base64");
 

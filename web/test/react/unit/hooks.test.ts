@@ -2,8 +2,8 @@ import type { Message, Socket } from "@quorate/client";
 import { act, createElement, useEffect } from "react";
 import { create } from "react-test-renderer";
 import { afterEach, expect, test, vi } from "vitest";
-import * as hooks from "../../react/src/hooks/index.js";
-import { FakeNode, codes, pass } from "../lib/fake.js";
+import * as hooks from "../../../react/src/hooks/index.js";
+import { FakeNode, codes, pass } from "../../lib/fake.js";
 
 afterEach(() => {
   vi.useRealTimers();

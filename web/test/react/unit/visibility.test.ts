@@ -1,6 +1,6 @@
 import type { Message } from "@quorate/client";
 import { afterEach, expect, test, vi } from "vitest";
-import { VisibilityTracker } from "../../react/src/message-list/visibility.js";
+import { VisibilityTracker } from "../../../react/src/message-list/visibility.js";
 
 afterEach(() => {
   vi.useRealTimers();

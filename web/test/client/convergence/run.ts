@@ -6,8 +6,8 @@ import {
   type Options,
 } from "@quorate/client";
 import { WebSocket } from "ws";
-import type { Cluster } from "../lib/cluster.js";
-import { Random } from "../lib/random.js";
+import type { Cluster } from "../../lib/cluster.js";
+import { Random } from "../../lib/random.js";
 import { Screen } from "./screen.js";
 
 export interface User {

@@ -9,8 +9,8 @@ import {
   type Client,
   type Conversation,
 } from "@quorate/client";
-import type { Random } from "../lib/random.js";
-import { until } from "../lib/until.js";
+import type { Random } from "../../lib/random.js";
+import { until } from "../../lib/until.js";
 import type { Run, Talk, User } from "./run.js";
 import type { Screen } from "./screen.js";
 

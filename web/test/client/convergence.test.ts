@@ -8,8 +8,8 @@ import { compareStore, compareViews } from "./convergence/compare.js";
 import { draw, weighted } from "./convergence/operations.js";
 import { Run } from "./convergence/run.js";
 import { isDenied, type Screen } from "./convergence/screen.js";
-import { Cluster } from "./lib/cluster.js";
-import { until } from "./lib/until.js";
+import { Cluster } from "../lib/cluster.js";
+import { until } from "../lib/until.js";
 
 const { WEB_SEED = "1", WEB_SEEDS = "3" } = process.env;
 const seeds = Array.from(

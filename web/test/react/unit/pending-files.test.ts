@@ -8,11 +8,11 @@ import {
   type Store,
 } from "@quorate/client";
 import { expect, onTestFinished, test } from "vitest";
-import { LocalRecords } from "../../react/src/hooks/local-records.js";
-import { PendingFiles } from "../../react/src/hooks/media/pending-files.js";
-import { splitIntoMessages } from "../../react/src/hooks/media/split.js";
-import { FakeNode } from "../lib/fake.js";
-import { place, sample, withPosition } from "../lib/photos.js";
+import { LocalRecords } from "../../../react/src/hooks/local-records.js";
+import { PendingFiles } from "../../../react/src/hooks/media/pending-files.js";
+import { splitIntoMessages } from "../../../react/src/hooks/media/split.js";
+import { FakeNode } from "../../lib/fake.js";
+import { place, sample, withPosition } from "../../lib/photos.js";
 
 /** A store that the kit takes for a durable one. While it is `full`, it refuses large records. */
 function disk(): Store & { full: boolean } {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
-import { findMatches, spellingsOf } from "../../react/src/search-matches.js";
-import { web } from "../lib/paths.js";
+import { findMatches, spellingsOf } from "../../../react/src/search-matches.js";
+import { web } from "../../lib/paths.js";
 
 interface Spelling {
   name: string;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isTooComplex } from "../../react/src/message/markdown-limits.js";
+import { isTooComplex } from "../../../react/src/message/markdown-limits.js";
 
 /** A table whose rows have one cell each, which the parser fills up. */
 const table = (columns: number, rows: number) =>
