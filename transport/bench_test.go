@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // BenchmarkFrames sends frames from the server to a client, 16 in a write, as
@@ -107,7 +109,7 @@ func BenchmarkCutFrames(b *testing.B) {
 // BenchmarkIdle reports what one idle connection that has signed in costs a
 // node, as growth of its resident memory. The clients are another process.
 func BenchmarkIdle(b *testing.B) {
-	const conns = 2000
+	conns := testsize.Bench(2000)
 	for _, name := range []string{"websocket", "quic"} {
 		b.Run(fmt.Sprintf("over=%s/conns=%d", name, conns), func(b *testing.B) {
 			for b.Loop() {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/columns"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/jsonop"
@@ -35,7 +36,7 @@ func BenchmarkObjects(b *testing.B) {
 		}
 	}})
 	manyObjects(b, "Few", 10, st)
-	manyObjects(b, "Many", 100_000, st)
+	manyObjects(b, "Many", testsize.Bench(100_000), st)
 	x = columns.NewObjects(st.State, columns.NewRoom(1<<30))
 	b.Cleanup(x.Close)
 	for _, c := range []struct{ name, class, where, sort string }{

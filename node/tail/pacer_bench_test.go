@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -17,6 +18,7 @@ import (
 // time. Another conversation on the same shard gets as many. One iteration is one message.
 func BenchmarkRoom(b *testing.B) {
 	for _, viewers := range []int{12_500, 25_000, 50_000, 100_000} {
+		viewers = testsize.Bench(viewers)
 		b.Run(fmt.Sprint(viewers), func(b *testing.B) {
 			w := &world{logs: map[wire.ConversationID]*fakeLog{}}
 			w.hub = NewHub(func(state.LogKey, wire.UserID) (Grant, error) { return Grant{Present: true}, nil })

@@ -8,6 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -56,10 +57,7 @@ func (s *sender) message(id wire.ConversationID) kernel.Command {
 	return &SendMessage{Conversation: id, Body: body}
 }
 
-const (
-	coldApp           = "app-of-24-characters-abc"
-	coldConversations = 50_000 / sendsPerEntry * sendsPerEntry
-)
+const coldApp = "app-of-24-characters-abc"
 
 // newSender fills a store with conversations of four messages each.
 func newSender(b *testing.B) *sender {
@@ -69,18 +67,19 @@ func newSender(b *testing.B) *sender {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = stores.Close() })
-	s := &sender{b: b, db: stores.State(), rng: rand.NewChaCha8([32]byte{}), sent: make([]uint64, coldConversations)}
+	conversations := testsize.Bench(50_000) / sendsPerEntry * sendsPerEntry
+	s := &sender{b: b, db: stores.State(), rng: rand.NewChaCha8([32]byte{}), sent: make([]uint64, conversations)}
 	s.open(Options{Packed: kernel.NewPackedCache(64 << 20), Keys: kernel.NewKeyFilter(8 << 20)})
-	for i := range coldConversations {
+	for i := range conversations {
 		s.ids = append(s.ids, wire.NewConversationID(1_700_000_000, uint64(i)))
 	}
-	for range coldConversations / sendsPerEntry {
-		s.apply(coldConversations, func(id wire.ConversationID) kernel.Command {
+	for range conversations / sendsPerEntry {
+		s.apply(conversations, func(id wire.ConversationID) kernel.Command {
 			return &CreateConversation{ID: id, Preset: PresetBasic, Members: []wire.UserID{"bob"}}
 		})
 	}
-	for range 4 * coldConversations / sendsPerEntry {
-		s.apply(coldConversations, s.message)
+	for range 4 * conversations / sendsPerEntry {
+		s.apply(conversations, s.message)
 	}
 	return s
 }
@@ -106,17 +105,17 @@ func BenchmarkColdSend(b *testing.B) {
 		})
 	}
 	run("hot", sendsPerEntry)
-	run("packed", coldConversations)
+	run("packed", len(s.ids))
 	settle(b, s.s)
 	s.open(Options{})
-	run("uncached", coldConversations)
+	run("uncached", len(s.ids))
 }
 
 // BenchmarkColdQuery reads 64 conversations, whose blocks are cached, and 50,000.
 func BenchmarkColdQuery(b *testing.B) {
 	s := newSender(b)
 	run := func(name string, query func(id wire.ConversationID) error) {
-		for _, among := range []int{sendsPerEntry, coldConversations} {
+		for _, among := range []int{sendsPerEntry, len(s.ids)} {
 			b.Run(fmt.Sprintf("%s/conversations=%d", name, among), func(b *testing.B) {
 				for b.Loop() {
 					if err := query(s.ids[s.next(among)]); err != nil {

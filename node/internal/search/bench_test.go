@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/shard/state/statetest"
 	"github.com/quorate/quorate/wire"
@@ -53,15 +54,16 @@ func loop(b *testing.B, step func()) {
 
 // BenchmarkMillion finds the ten messages with a rare word among a user's million.
 func BenchmarkMillion(b *testing.B) {
+	messages := testsize.Bench(1_000_000)
 	for _, conversations := range []int{10, 1000} {
 		b.Run(fmt.Sprint("conversations=", conversations), func(b *testing.B) {
 			w, text := newWorld(b, 64<<20), chatter()
 			for i := range conversations {
 				w.create(wire.ConversationID(fmt.Sprint("c", i)))
 			}
-			for i := range 1_000_000 {
+			for i := range messages {
 				body := text()
-				if w.now++; i%100_003 == 0 {
+				if w.now++; i%(messages/10+3) == 0 {
 					body += " porcelain 龘"
 				}
 				w.say(w.ids[i/10%conversations], body)

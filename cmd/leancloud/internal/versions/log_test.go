@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 func must(t testing.TB, err error) {
@@ -108,7 +110,7 @@ func BenchmarkRestore(b *testing.B) {
 		lines[i] = fmt.Sprintln("row", i)
 	}
 	first, err := put(l, strings.Join(lines, ""))
-	for i := 0; i < 2000 && err == nil; i++ {
+	for i := 0; i < testsize.Bench(2000) && err == nil; i++ {
 		lines[i*37%len(lines)] = fmt.Sprintln("changed", i)
 		_, err = put(l, strings.Join(lines, ""))
 	}
