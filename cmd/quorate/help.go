@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -50,6 +51,28 @@ func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 		kong.Name("quorate"), kong.Help(printHelp), kong.Resolvers(kong.ResolverFunc(resolveFlag)),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, FlagsLast: true}), kong.ValueFormatter(flagHelp),
 	}, options...)...)
+}
+
+// onlyCommand leaves all other top-level commands out of the parser, because building them is
+// most of the work of a short command. It leaves nothing out if name is no command, or one that
+// reads the others: complete offers their words, and serve knows their variables.
+func onlyCommand(name string) kong.Option {
+	var others []string
+	found := false
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[cli]()) {
+		if _, isCommand := field.Tag.Lookup("cmd"); !isCommand {
+			continue
+		}
+		if strings.ToLower(field.Name) == name {
+			found = true
+		} else {
+			others = append(others, field.Name)
+		}
+	}
+	if !found || name == "complete" || name == "serve" {
+		return kong.IgnoreFields()
+	}
+	return kong.IgnoreFields(`^cli\.(` + strings.Join(others, "|") + `)$`)
 }
 
 // helpCmd is turned into --help before it is parsed.

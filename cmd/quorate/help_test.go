@@ -16,7 +16,7 @@ func TestOldNames(t *testing.T) {
 	testsize.SkipRace(t)
 	parse := func(line string) (c cli, selected string) {
 		t.Helper()
-		parser, err := newParser(&c, kong.Bind(&env{stderr: t.Output()}))
+		parser, err := newParser(&c, onlyCommand(strings.Fields(line)[0]), kong.Bind(&env{stderr: t.Output()}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -61,6 +61,19 @@ func TestOldNames(t *testing.T) {
 	}
 	if _, _, errs := try(t, "app", "letters", "again", "--nonsense"); !strings.Contains(errs, `Run "quorate app dead-letters retry --help"`) {
 		t.Errorf("a usage error prints %q", errs)
+	}
+}
+
+func TestOnlyCommand(t *testing.T) {
+	all := len(model(t).Children)
+	for name, want := range map[string]int{"dev": 1, "version": 1, "serve": all, "complete": all, "operating": all} {
+		parser, err := newParser(&cli{}, onlyCommand(name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := len(parser.Model.Children); got != want {
+			t.Errorf("the parser for %q has %d commands, want %d", name, got, want)
+		}
 	}
 }
 

@@ -95,14 +95,15 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 	}
 	var c cli
 	exit := -1
-	parser, err := newParser(&c,
+	args = asFlags(args)
+	parser, err := newParser(&c, onlyCommand(args[0]),
 		kong.Writers(stdout, stderr), kong.Exit(func(code int) { exit = code }),
 		kong.BindTo(ctx, (*context.Context)(nil)), kong.Bind(e))
 	if err != nil {
 		e.say("quorate: %v", err)
 		return exitFailed
 	}
-	parsed, err := parser.Parse(asFlags(args))
+	parsed, err := parser.Parse(args)
 	if exit >= 0 { // help or the version was asked for and printed
 		return exit
 	}
