@@ -138,6 +138,7 @@ var layers = map[string]int{
 	"node/internal/objectstore":       1,
 	"node/internal/operations":        13,
 	"node/internal/oslimit":           1,
+	"node/internal/passwordcost":      0,
 	"node/internal/pcre":              1,
 	"node/internal/peer":              8,
 	"node/internal/presence":          16,

@@ -14,11 +14,11 @@ import (
 	"golang.org/x/crypto/argon2"
 
 	"github.com/quorate/quorate/node/budget"
+	"github.com/quorate/quorate/node/internal/passwordcost"
 )
 
 // The cost of a password's hash: as RFC 9106 and OWASP have it for servers with many users.
 const (
-	hashMemory  = 19 << 10 // KiB
 	hashPasses  = 2
 	hashThreads = 1
 	hashBytes   = 32
@@ -74,9 +74,9 @@ func (h *hashes) hash(ctx context.Context, password string) (string, error) {
 	budget.Of(ctx).Charge(hashWork)
 	var salt [saltBytes]byte
 	_, _ = rand.Read(salt[:]) // never fails
-	sum := argon2.IDKey([]byte(password), salt[:], hashPasses, hashMemory, hashThreads, hashBytes)
+	sum := argon2.IDKey([]byte(password), salt[:], hashPasses, passwordcost.MemoryKiB(), hashThreads, hashBytes)
 	text := base64.RawStdEncoding.EncodeToString
-	return fmt.Sprintf("%sv=%d$m=%d,t=%d,p=%d$%s$%s", argonPrefix, argon2.Version, hashMemory, hashPasses, hashThreads, text(salt[:]), text(sum)), nil
+	return fmt.Sprintf("%sv=%d$m=%d,t=%d,p=%d$%s$%s", argonPrefix, argon2.Version, passwordcost.MemoryKiB(), hashPasses, hashThreads, text(salt[:]), text(sum)), nil
 }
 
 // is tells whether a password is the one that a hash was made of, and whether the hash is
@@ -122,7 +122,7 @@ func readArgon(stored string) (*argon, error) {
 		return nil, fmt.Errorf("%w: %w", errHash, err)
 	}
 	const most = 4 // times the present cost: what somebody has brought in must not eat the node
-	if version != argon2.Version || memory > most*hashMemory || passes == 0 || passes > most*hashPasses || threads == 0 || threads > most || len(sum) == 0 || len(sum) > 2*hashBytes {
+	if version != argon2.Version || memory > most*passwordcost.StandardKiB || passes == 0 || passes > most*hashPasses || threads == 0 || threads > most || len(sum) == 0 || len(sum) > 2*hashBytes {
 		return nil, errHash
 	}
 	return &argon{memory, passes, threads, salt, sum}, nil
@@ -134,7 +134,7 @@ func isArgon(stored, password string) (right, old bool, err error) {
 		return false, false, err
 	}
 	got := argon2.IDKey([]byte(password), a.salt, a.passes, a.memory, uint8(a.threads), uint32(len(a.sum))) //nolint:gosec // both are small
-	return subtle.ConstantTimeCompare(got, a.sum) == 1, a.memory < hashMemory || a.passes < hashPasses, nil
+	return subtle.ConstantTimeCompare(got, a.sum) == 1, a.memory < passwordcost.MemoryKiB() || a.passes < hashPasses, nil
 }
 
 // broughtHash is what is stored of a password that was brought in: LeanCloud exports a

@@ -64,6 +64,14 @@ var _ Host = (*world)(nil)
 
 func newWorld(t *testing.T, settings ...string) *world {
 	t.Helper()
+	w := newHost(t, settings...)
+	w.rest = Handler(w, people.Options{Ask: w.askServer}, upstream.New(outbound.New("127.0.0.1")))
+	return w
+}
+
+// newHost returns a world that has no handler yet.
+func newHost(t *testing.T, settings ...string) *world {
+	t.Helper()
 	w := &world{
 		t: t, st: statetest.Open(t, state.Options{}), now: began, app: cluster.App{ID: testApp, Key: testKey, MasterKey: testMaster, Settings: map[string]string{}},
 		present: map[wire.ConversationID][]wire.UserID{},
@@ -76,7 +84,6 @@ func newWorld(t *testing.T, settings ...string) *world {
 		t.Fatal(err)
 	}
 	w.objects, w.files = datatest.New(w.Millis), bytesOf{}
-	w.rest = Handler(w, people.Options{Ask: w.askServer}, upstream.New(outbound.New("127.0.0.1")))
 	return w
 }
 

@@ -18,7 +18,7 @@ import (
 
 // withShards has the world's objects on its shard, as nodes have them.
 func withShards(t *testing.T, settings ...string) *world {
-	w := newWorld(t, settings...)
+	w := newHost(t, settings...)
 	w.objects = data.New(w, w.Millis, func() bool { return true }).WithLargeObjects(func() bool { return true })
 	w.rest = Handler(w, people.Options{Ask: w.askServer}, upstream.New(outbound.New("127.0.0.1")))
 	return w

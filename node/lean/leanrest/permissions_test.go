@@ -194,7 +194,7 @@ func (w *ruleWorld) state(class string) string {
 
 // TestPermissionsOnEveryPath tries class × operation × path × kind of permission and caller.
 func TestPermissionsOnEveryPath(t *testing.T) {
-	testsize.SkipRace(t)
+	testsize.Large(t)
 	cases := []struct {
 		rule, caller string
 		allowed      bool
@@ -210,11 +210,8 @@ func TestPermissionsOnEveryPath(t *testing.T) {
 		{`{"CALLER":true}`, "user", true},
 		{`{"somebody-else":true}`, "staff", false},
 	}
-	var w *ruleWorld
-	for n, y := range ways() {
-		if n%8 == 0 {
-			w = newRuleWorld(t)
-		}
+	for _, y := range ways() {
+		w := newRuleWorld(t) // small, because every case scans its class twice
 		own := y.class == "_User" && (y.op == "update" || y.op == "delete")
 		for i, c := range cases {
 			if own && c.caller == "nobody" || c.caller == "master" && strings.Contains(y.path, "changePhone") {

@@ -25,7 +25,7 @@ import (
 // no class permissions. They can close more, and can open the listing and deletion of files and the
 // creation of roles.
 func TestPublicKeyAccess(t *testing.T) {
-	testsize.SkipRace(t)
+	testsize.Large(t)
 	open := map[string]string{"leanmessage.rest.open": "on", "users.search": "on", "push.clients": "on"}
 	rows := map[string][]string{} // the methods, by path and outcomes
 	for _, r := range routes() {

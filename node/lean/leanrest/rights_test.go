@@ -126,7 +126,7 @@ func (w *world) by(a *asker, method, path, body string) answer {
 // TestLM105_Rights lets everybody ask for everything, and wants that who may has it, and
 // that all others neither read nor change what is Ann's.
 func TestLM105_Rights(t *testing.T) {
-	testsize.SkipRace(t)
+	testsize.Large(t)
 	for _, r := range routes() {
 		t.Run(r.method+" "+r.path, func(t *testing.T) {
 			w := newRightsWorld(t)

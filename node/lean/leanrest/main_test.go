@@ -1,0 +1,12 @@
+package leanrest
+
+import (
+	"testing"
+
+	"github.com/quorate/quorate/node/internal/passwordcost"
+)
+
+func TestMain(m *testing.M) {
+	passwordcost.LowerForTests()
+	m.Run()
+}
