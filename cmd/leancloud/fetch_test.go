@@ -238,6 +238,9 @@ func TestFewerObjectsThanCounted(t *testing.T) {
 
 // TestInterrupted ends the process before changes of the disk, and starts it again.
 func TestInterrupted(t *testing.T) {
+	if testing.Short() {
+		t.Skip("many fetches")
+	}
 	for _, test := range []struct {
 		name string
 		set  func(*cloud)

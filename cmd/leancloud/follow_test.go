@@ -76,6 +76,9 @@ func TestFollow(t *testing.T) {
 
 // TestFollowForDays: the budget lasts all day, expensive lists get their turn, and the directory stays bounded.
 func TestFollowForDays(t *testing.T) {
+	if testing.Short() {
+		t.Skip("many fetches")
+	}
 	c, dir := emptyCloud(t), t.TempDir()
 	c.addChats(80)
 	c.put(userClass, object{})

@@ -73,6 +73,9 @@ func changeAtRandom(c *cloud, rng *rand.Rand) {
 }
 
 func TestEveryFetchIsRestored(t *testing.T) {
+	if testing.Short() {
+		t.Skip("many fetches")
+	}
 	for seed := range uint64(3) {
 		c, dir, rng := newCloud(t), t.TempDir(), rand.New(rand.NewPCG(seed, 0))
 		c.exportTime = 0

@@ -62,6 +62,9 @@ func dropOldest(c *cloud, by int) {
 }
 
 func TestEmptiedApp(t *testing.T) {
+	if testing.Short() {
+		t.Skip("many fetches")
+	}
 	for name, empty := range map[string]func(c *cloud, fetch func()){
 		"empty results":  func(c *cloud, _ func()) { dropOldest(c, 100) },
 		"classes vanish": func(c *cloud, _ func()) { clear(c.classes) },

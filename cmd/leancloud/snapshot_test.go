@@ -33,6 +33,9 @@ func unproven(t *testing.T, m *Manifest, dir string, since time.Time) (parts []s
 }
 
 func TestWhatASnapshotProves(t *testing.T) {
+	if testing.Short() {
+		t.Skip("many fetches")
+	}
 	for name, test := range map[string]struct {
 		set  func(*cloud, *Options)
 		want []string
