@@ -53,8 +53,8 @@ func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 	}, options...)...)
 }
 
-// onlyCommand leaves all other top-level commands out of the parser, because building them is
-// most of the work of a short command. It leaves nothing out if name is no command, or one that
+// onlyCommand leaves all other top-level commands out of the parser, because building them
+// delays the start of every command. It leaves nothing out if name is no command, or one that
 // reads the others: complete offers their words, and serve knows their variables.
 func onlyCommand(name string) kong.Option {
 	var others []string

@@ -17,6 +17,9 @@ func TestServeNotifiesSystemd(t *testing.T) {
 		"wrong configuration": {valid + "banana = 1\n", "exited"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if testing.Short() && name == "without a quorum" {
+				t.Skip("waits five seconds for the first report")
+			}
 			configureNode(t, tc.config)
 			t.Setenv("NOTIFY_SOCKET", "notify")
 			systemd, err := new(net.ListenConfig).ListenPacket(t.Context(), "unixgram", "notify")
