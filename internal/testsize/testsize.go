@@ -12,11 +12,26 @@ func SkipRace(tb testing.TB) {
 	}
 }
 
+// Slow skips a test with -short. It is for tests that take more than about two seconds of CPU time,
+// if a quicker one covers the same feature.
+func Slow(tb testing.TB) {
+	tb.Helper()
+	if testing.Short() {
+		tb.Skip("slow")
+	}
+}
+
 // Large skips a test of large inputs with -short, and under the race detector.
 func Large(tb testing.TB) {
 	tb.Helper()
 	SkipRace(tb)
+	Slow(tb)
+}
+
+// Seeds returns how many seeds a property test runs: all, or at most two with -short.
+func Seeds(all uint64) uint64 {
 	if testing.Short() {
-		tb.Skip("large inputs")
+		return min(all, 2)
 	}
+	return all
 }
