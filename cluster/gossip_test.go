@@ -7,6 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/memberlist"
+
+	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -15,14 +18,14 @@ const (
 	wrongKey = Secret("fedcba9876543210fedcba9876543210")
 )
 
-// gossiper opens a node on a free loopback port that knows one seed.
-func gossiper(t *testing.T, id wire.NodeID, key Secret, seed string) *Memberlist {
+// gossiper opens a node that knows one seed. Without a transport it takes a free loopback port.
+func gossiper(t *testing.T, over memberlist.Transport, id wire.NodeID, key Secret, seed string) *Memberlist {
 	t.Helper()
 	m, err := OpenMemberlist(
 		Presence{Node: id, Addresses: Addresses{Peer: string(id) + ":7401"}},
 		GossipSecret{ClusterID: "tea", Keys: []Secret{key}},
 		func() []string { return []string{seed} },
-		GossipOptions{Listen: "127.0.0.1:0", RejoinInterval: time.Second})
+		GossipOptions{Listen: "127.0.0.1:0", RejoinInterval: time.Second, Transport: over})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,13 +67,16 @@ func sees(want ...wire.NodeID) func([]Presence) bool {
 	return func(members []Presence) bool { return slices.Equal(ids(members), want) }
 }
 
-// TestGossip lets three nodes meet, over real sockets, and one leave; a node
-// with another key stays outside.
-func TestGossip(t *testing.T) {
-	one := gossiper(t, "n1", rightKey, "")
-	two := gossiper(t, "n2", rightKey, one.Address())
-	three := gossiper(t, "n3", rightKey, one.Address())
-	stranger := gossiper(t, "n4", wrongKey, one.Address())
+// TestGossip lets three nodes meet, and one leave; a node with another key stays outside.
+func TestGossip(t *testing.T) { virtual.Test(t, meetAndLeave) }
+
+func meetAndLeave(t *testing.T) {
+	t.Cleanup(func() { time.Sleep(time.Minute) }) // memberlist does not cancel its probes
+	var network gossipNetwork
+	one := gossiper(t, network.listen(), "n1", rightKey, "")
+	two := gossiper(t, network.listen(), "n2", rightKey, one.Address())
+	three := gossiper(t, network.listen(), "n3", rightKey, one.Address())
+	stranger := gossiper(t, network.listen(), "n4", wrongKey, one.Address())
 	for _, m := range []*Memberlist{one, two, three} {
 		until(t, m, "three nodes meet", sees("n1", "n2", "n3"))
 	}
@@ -106,7 +112,7 @@ func TestGossip(t *testing.T) {
 
 // TestGossipOtherCluster has the same key but another cluster's name.
 func TestGossipOtherCluster(t *testing.T) {
-	one := gossiper(t, "n1", rightKey, "")
+	one := gossiper(t, nil, "n1", rightKey, "")
 	other, err := OpenMemberlist(
 		Presence{Node: "m1"}, GossipSecret{ClusterID: "coffee", Keys: []Secret{rightKey}},
 		func() []string { return nil }, GossipOptions{Listen: "127.0.0.1:0"})
@@ -122,7 +128,7 @@ func TestGossipOtherCluster(t *testing.T) {
 // TestGossipKeyChange lets nodes with overlapping keys hear each other, as
 // they must while a key is being replaced.
 func TestGossipKeyChange(t *testing.T) {
-	one := gossiper(t, "n1", rightKey, "")
+	one := gossiper(t, nil, "n1", rightKey, "")
 	two, err := OpenMemberlist(
 		Presence{Node: "n2"}, GossipSecret{ClusterID: "tea", Keys: []Secret{rightKey, wrongKey}},
 		func() []string { return []string{one.Address()} }, GossipOptions{Listen: "127.0.0.1:0"})

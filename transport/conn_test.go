@@ -76,36 +76,70 @@ func TestConnCarriesFrames(t *testing.T) {
 }
 
 // TestCloseTellsWhy: what was written before a Close arrives, then the code and
-// the reason do.
+// the reason do. It needs real sockets, where unread data can reset the connection.
 func TestCloseTellsWhy(t *testing.T) {
-	forEachPair(t, func(t *testing.T, a, b Conn) {
-		mustWrite(t, b, "unread by a")
-		mustWrite(t, a, "one", "last")
-		var wg sync.WaitGroup
-		wg.Go(func() { _ = a.Close(CloseReplaced, "logged in elsewhere") })
-		wantFrame(t, b, "one")
-		wantFrame(t, b, "last")
-		_, err := b.ReadFrame()
-		var told *CloseError
-		if !errors.As(err, &told) || told.Code != CloseReplaced || told.Reason != "logged in elsewhere" {
-			t.Errorf("read %v, want the close with its reason", err)
+	for name, pair := range pairs {
+		for i, side := range []string{"dialed", "accepted"} {
+			t.Run(name+" "+side, func(t *testing.T) {
+				for try := 1; ; try++ {
+					var ends [2]Conn
+					ends[0], ends[1] = pair(t)
+					begin := time.Now()
+					err := closeWithReason(t, ends[i], ends[1-i])
+					if err == nil {
+						return
+					}
+					// Close promises nothing beyond CloseLinger, and a busy machine can pause the test for that long.
+					if time.Since(begin) < CloseLinger || try == 3 {
+						t.Fatal(err)
+					}
+				}
+			})
+			t.Run(name+" "+side+" in virtual time", func(t *testing.T) {
+				simulate(t, func(t testing.TB) {
+					var ends [2]Conn
+					ends[0], ends[1] = pair(t)
+					if err := closeWithReason(t, ends[i], ends[1-i]); err != nil {
+						t.Error(err)
+					}
+				})
+			})
 		}
-		if err := b.Close(CloseNormal, ""); err != nil {
-			t.Errorf("close after the other side: %v", err)
+	}
+}
+
+// closeWithReason closes a and then b. It returns an error if b misses a's last frames or its reason.
+func closeWithReason(t testing.TB, a, b Conn) (missed error) {
+	mustWrite(t, b, "unread by a")
+	mustWrite(t, a, "one", "last")
+	var wg sync.WaitGroup
+	wg.Go(func() { _ = a.Close(CloseReplaced, "logged in elsewhere") })
+	for _, want := range []string{"one", "last"} {
+		if got, err := b.ReadFrame(); err != nil || string(got) != want {
+			missed = errors.Join(missed, fmt.Errorf("read %q, want %q", got, want), err)
 		}
-		wg.Wait()
-		for what, err := range map[string]error{
-			"read": second(a.ReadFrame()), "write": a.WriteFrames([][]byte{{1}}),
-			"read after the other's close": second(b.ReadFrame()), "write after the other's close": b.WriteFrames([][]byte{{1}}),
-		} {
-			if err == nil {
-				t.Errorf("%s after both closed: no error", what)
-			}
+	}
+	_, err := b.ReadFrame()
+	var told *CloseError
+	if !errors.As(err, &told) || told.Code != CloseReplaced || told.Reason != "logged in elsewhere" {
+		missed = errors.Join(missed, fmt.Errorf("read %w, want the close with its reason", err))
+	}
+	if err := b.Close(CloseNormal, ""); err != nil {
+		t.Errorf("close after the other side: %v", err)
+	}
+	wg.Wait()
+	for what, err := range map[string]error{
+		"read": second(a.ReadFrame()), "write": a.WriteFrames([][]byte{{1}}),
+		"read after the other's close": second(b.ReadFrame()), "write after the other's close": b.WriteFrames([][]byte{{1}}),
+	} {
+		if err == nil {
+			t.Errorf("%s after both closed: no error", what)
 		}
-		if err := a.WriteFrames([][]byte{{1}}); !errors.Is(err, ErrClosed) {
-			t.Errorf("write after Close: %v, want ErrClosed", err)
-		}
-	})
+	}
+	if err := a.WriteFrames([][]byte{{1}}); !errors.Is(err, ErrClosed) {
+		t.Errorf("write after Close: %v, want ErrClosed", err)
+	}
+	return missed
 }
 
 func second(_ []byte, err error) error { return err }

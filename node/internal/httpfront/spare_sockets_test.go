@@ -7,23 +7,36 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/virtual"
 )
 
-func TestFullPortAnswersLiveness(t *testing.T) {
-	t.Parallel()
+// pipeListener accepts the connections that are sent to it.
+type pipeListener chan net.Conn
+
+func (l pipeListener) Accept() (net.Conn, error) {
+	if conn, ok := <-l; ok {
+		return conn, nil
+	}
+	return nil, net.ErrClosed
+}
+
+func (l pipeListener) Close() error { close(l); return nil }
+func (pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
+
+func TestFullPortAnswersLiveness(t *testing.T) { virtual.Test(t, fullPortAnswersLiveness) }
+
+func fullPortAnswersLiveness(t *testing.T) {
 	const most = 48 // and 4 spare sockets
-	server := httptest.NewUnstartedServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
-	server.Listener = LimitClients(server.Config, most, func() {}).Apply(server.Listener)
-	server.Start()
+	server := &http.Server{Handler: http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})}
+	port, limit := make(pipeListener), LimitClients(server, most, func() {})
+	go func() { _ = server.Serve(limit.Apply(port)) }()
 	defer server.Close()
 	dial := func() net.Conn {
-		conn, err := new(net.Dialer).DialContext(t.Context(), "tcp", server.Listener.Addr().String())
-		if err != nil {
-			t.Fatal(err)
-		}
+		conn, accepted := net.Pipe()
+		port <- accepted
 		t.Cleanup(func() { _ = conn.Close() })
 		_ = conn.SetDeadline(time.Now().Add(time.Minute))
 		return conn
