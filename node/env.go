@@ -77,6 +77,7 @@ type Env struct {
 	Logger *slog.Logger
 
 	public *acme.Server // of the client ports; nil unless the node runs on a machine
+	warmUp func()       // builds the process's lookup tables; nil: their first use does
 
 	bucketTransport http.RoundTripper // to the store of Config.Files; nil: the network
 }

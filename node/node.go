@@ -260,7 +260,12 @@ func (n *Node) makeDir() error {
 func (n *Node) startJobs(context.Context) error {
 	n.parts.push("push connections", n.pushes.Close)
 	n.parts.run("replicas", n.runReplicas)
-	n.parts.run("caches", n.shards.RunCaches)
+	n.parts.run("caches", func(ctx context.Context) error {
+		if n.env.warmUp != nil {
+			n.env.warmUp()
+		}
+		return n.shards.RunCaches(ctx)
+	})
 	n.parts.run("event sinks", n.sinks.Run)
 	n.parts.run("push notifications", n.pushes.Run)
 	n.runRebalancing()

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/node/internal/disk"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/node/internal/memlimit"
+	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/setup"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/transport"
@@ -36,7 +37,7 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	cache, cacheGrowth := memlimit.BlockCacheBytes(memory, cfg.SharedMachine)
 	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node), handshakes: admission.NewHandshakes(runtime.GOMAXPROCS(0))}
 	env := Env{
-		Certificates: certificates, Ports: doors.listen, Clients: doors.open, public: &doors.public,
+		Certificates: certificates, Ports: doors.listen, Clients: doors.open, public: &doors.public, warmUp: search.Prepare,
 		Web:    web,
 		Stores: raftlog.Options{CacheBytes: cache, CacheGrowthBytes: cacheGrowth}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
 		Wall: clock.System, FS: vfs.Default, Disk: disk.Space, Collect: runtime.GC, Fatal: fatal, Logger: logger,

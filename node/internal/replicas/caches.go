@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/search"
 )
 
 // cachesEvery is how often the caches are looked after when no key filter is loading.
@@ -18,7 +17,6 @@ const loadStepWork = time.Millisecond
 // RunCaches sizes the block cache and loads what the replicas have left for later when they opened, until
 // ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
 func (s *Set) RunCaches(ctx context.Context) error {
-	search.Prepare()
 	for clock.Sleep(ctx, cachesEvery) == nil {
 		storesOf(s.storage).FitCache()
 		for _, r := range s.All() {
