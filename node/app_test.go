@@ -22,7 +22,7 @@ func webAs(n *testNode, method, path, body string, as AppInfo) *httptest.Respons
 	r.Header.Set("X-Quorate-App", string(as.ID))
 	r.Header.Set("Authorization", "Bearer "+as.MasterKey)
 	rw := httptest.NewRecorder()
-	n.node.web().Plain.ServeHTTP(rw, r)
+	n.web().Plain.ServeHTTP(rw, r)
 	return rw
 }
 

@@ -41,7 +41,7 @@ func (f fileNetwork) RoundTrip(r *http.Request) (*http.Response, error) {
 	for _, n := range slices.Concat(f.c.nodes, f.c.edges) {
 		if string(n.id) == r.URL.Hostname() && n.node != nil {
 			rw := httptest.NewRecorder()
-			n.node.web().Plain.ServeHTTP(rw, r)
+			n.web().Plain.ServeHTTP(rw, r)
 			resp := rw.Result()
 			if f.cutAfter > 0 {
 				resp.Body = io.NopCloser(io.LimitReader(resp.Body, f.cutAfter))

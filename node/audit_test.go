@@ -56,7 +56,7 @@ func TestAuditLog(t *testing.T) {
 		for _, key := range []string{testMaster + ",master", "SECRET,master", testKey} {
 			r := httptest.NewRequest(http.MethodGet, "/1.1/rtm/messages/history?convid=tea", nil)
 			r.Header = http.Header{"X-Lc-Id": {string(testApp)}, "X-Lc-Key": {key}}
-			n.node.web().Plain.ServeHTTP(httptest.NewRecorder(), r)
+			n.web().Plain.ServeHTTP(httptest.NewRecorder(), r)
 		}
 		for _, as := range []func(*client.Options){nil, asAppWith(bob), asAppWith(testMaster), func(o *client.Options) { o.Agent = "quorate-cli 1" }} {
 			q := c.dial("tom", n, as)

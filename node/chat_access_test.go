@@ -140,7 +140,7 @@ var accessRows = [][2]string{
 // "reads" is a success whose response has ann's message, receipts or status. Watches and set_status have
 // no row: they concern only the caller, and a watch shows what list_chats and get_people show.
 func TestChatAccess(t *testing.T) {
-	testsize.SkipRace(t)
+	testsize.Large(t)
 	play(t, func(s *stage) {
 		var other AppInfo
 		s.ok(json.Unmarshal(s.web(s.nodes[0], http.MethodPost, "/v1/apps", `{"name":"other"}`, testMaster).Body.Bytes(), &other))

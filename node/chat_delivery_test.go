@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -27,6 +28,7 @@ func (s *stage) work() (queries, messages float64) {
 
 // Users watch their lists, and send 200 messages a second to idle direct chats. Half of them are marked as read.
 func TestWorkPerMessage(t *testing.T) {
+	testsize.Slow(t)
 	const users, reach, rate = 160, 5, 200
 	play(t, func(s *stage) {
 		all := pick(numbered("u", users), func(u wire.UserID) *actor { return s.user(string(u)) })

@@ -41,7 +41,7 @@ func play(t *testing.T, test func(s *stage)) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		ctx, cancel := context.WithTimeout(t.Context(), 1000*time.Hour)
 		defer cancel()
-		s := &stage{testCluster: c, ctx: ctx, api: c.nodes[2].node.web().Plain}
+		s := &stage{testCluster: c, ctx: ctx, api: c.nodes[2].web().Plain}
 		defer func() {
 			for _, a := range s.actors {
 				_ = a.Close()

@@ -125,7 +125,7 @@ func TestCopyComesFirst(t *testing.T) {
 // TestCopyOfANewNode: nobody has data yet. The process that the others find where the
 // node is to be founds the cluster.
 func TestCopyOfANewNode(t *testing.T) {
-	foundingBubble(t, func(t *testing.T, c *testCluster) {
+	unstartedBubble(t, 3, func(t *testing.T, c *testCluster) {
 		other := c.copyOf(c.nodes[0], Start{})
 		c.start(other)
 		c.startAll()

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/shard/state"
@@ -61,6 +62,7 @@ func wantFileTransfer(t *testing.T, v *client.Conversation) string {
 }
 
 func TestKeylessEdgeServesClients(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		c.setEdgeKeys("off")
 		c.settings(`{"rate.send":"100"}`)
@@ -309,6 +311,7 @@ func TestWillWaitsForTheClientsOfALostKeylessEdge(t *testing.T) {
 }
 
 func TestKeylessEdgeDrains(t *testing.T) {
+	testsize.Slow(t)
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		const users = 1100 // more than the other streams between two nodes
 		c.setEdgeKeys("off")

@@ -66,7 +66,7 @@ type markerRun struct {
 // TestErasureLeavesNoMarker writes a marker through every feature, lets others copy it, lets
 // things happen to it, erases the user, and searches all rows, files and responses.
 func TestErasureLeavesNoMarker(t *testing.T) {
-	testsize.SkipRace(t)
+	testsize.Large(t)
 	play(t, func(s *stage) {
 		s.phones()
 		r := &markerRun{stage: s}

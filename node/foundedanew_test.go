@@ -78,7 +78,7 @@ func (c *testCluster) takeReleased(n *testNode, dir string) {
 // TestReleasedDataStart: the data of a release from before stores had names are good, with
 // all nodes starting at once.
 func TestReleasedDataStart(t *testing.T) {
-	foundingBubble(t, func(t *testing.T, c *testCluster) {
+	unstartedBubble(t, 3, func(t *testing.T, c *testCluster) {
 		dir := unpack(t)
 		for _, n := range c.nodes {
 			n.edit = func(cfg *Config) { cfg.Cluster = releasedCluster }
@@ -100,6 +100,9 @@ func TestFoundingsStayApart(t *testing.T) {
 		"first": -5 * time.Second, "earlier": -1500 * time.Millisecond, "moment before": -100 * time.Millisecond,
 		"together": 0, "moment after": 100 * time.Millisecond, "later": 3 * time.Second,
 	} {
+		if testing.Short() && late != 0 {
+			continue
+		}
 		for kind, replaced := range map[string]bool{"named": false, "replaced": true} {
 			t.Run(name+", "+kind, func(t *testing.T) {
 				bubble(t, func(t *testing.T, c *testCluster) {
@@ -119,7 +122,7 @@ func TestFoundingsStayApart(t *testing.T) {
 		}
 		for kind, upgraded := range map[string]bool{"released": false, "upgraded": true} {
 			t.Run(name+", "+kind, func(t *testing.T) {
-				foundingBubble(t, func(t *testing.T, c *testCluster) {
+				unstartedBubble(t, 3, func(t *testing.T, c *testCluster) {
 					dir := unpack(t)
 					for _, n := range c.nodes {
 						n.edit = func(cfg *Config) { cfg.Cluster = releasedCluster }

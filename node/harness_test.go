@@ -11,7 +11,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -42,17 +44,26 @@ func bubble(t *testing.T, test func(t *testing.T, c *testCluster)) {
 	bubbleOf(t, 3, test)
 }
 
-// bubbleOf runs a test with whole nodes in a synctest bubble: virtual time, disks
-// and networks in memory. It runs in a process of its own, since pools of the
-// stores carry a bubble's channels on to the next one.
+// bubbleOf runs a test with a cluster that serves, see unstartedBubble.
 func bubbleOf(t *testing.T, nodes int, test func(t *testing.T, c *testCluster)) {
 	t.Helper()
+	unstartedBubble(t, nodes, func(t *testing.T, c *testCluster) {
+		c.startAll()
+		c.settle()
+		test(t, c)
+	})
+}
+
+// unstartedBubble runs a test with whole nodes in a synctest bubble: virtual time, disks
+// and networks in memory. The disks are empty, and the test starts the nodes. It runs in a
+// process of its own, since pools of the stores carry a bubble's channels on to the next one.
+func unstartedBubble(t *testing.T, nodes int, test func(t *testing.T, c *testCluster)) {
+	t.Helper()
 	if os.Getenv("NODE_BUBBLE") != t.Name() {
-		if testing.Short() {
-			t.Skip("a whole cluster")
-		}
 		t.Parallel()
-		child := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v", "-rewrite="+flag.Lookup("rewrite").Value.String())
+		only := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"
+		child := exec.CommandContext(t.Context(), os.Args[0], "-test.run="+only, "-test.v",
+			fmt.Sprint("-test.short=", testing.Short()), "-rewrite="+flag.Lookup("rewrite").Value.String())
 		child.Env = append(os.Environ(), "NODE_BUBBLE="+t.Name())
 		exectest.TrackInputs(t, child)
 		if out, err := child.CombinedOutput(); err != nil {
@@ -63,8 +74,6 @@ func bubbleOf(t *testing.T, nodes int, test func(t *testing.T, c *testCluster)) 
 	virtual.Test(t, func(t *testing.T) {
 		c := newTestCluster(t, nodes)
 		defer c.close()
-		c.startAll()
-		c.settle()
 		test(t, c)
 	})
 }
@@ -93,6 +102,7 @@ type testNode struct {
 	edit  func(*Config) // changes its configuration
 
 	node   *Node
+	web    func() WebHandlers // of node; building the routes costs more than most requests
 	cancel context.CancelFunc
 	ended  chan error
 	ready  chan struct{}
@@ -161,6 +171,7 @@ func (c *testCluster) env(n *testNode) Env {
 	env := Env{
 		Wall: n.wall, FS: n.fs, Logger: logger, Fatal: fatal,
 		Disk:   n.measure,
+		Stores: raftlog.Options{MemTableBytes: 4 << 20}, // each start allocates them
 		Nodes:  &testNet{MemoryDialer: c.net.Dialer(n.id), net: c.net, addr: string(n.id)},
 		Gossip: func(self cluster.Presence, _ func() []string) (cluster.Gossip, error) { return c.hub.Join(self) },
 		DiskOp: func() { time.Sleep(100 * time.Microsecond) },
@@ -173,7 +184,7 @@ func (c *testCluster) env(n *testNode) Env {
 			return d, d.edge.Serve(l)
 		},
 		Meta: func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error) {
-			stores, err := raftlog.Open(filepath.Join(dir, "log"), n.fs, raftlog.Options{Fatal: fatal})
+			stores, err := raftlog.Open(filepath.Join(dir, "log"), n.fs, raftlog.Options{Fatal: fatal, MemTableBytes: 1 << 20})
 			if err != nil {
 				return cluster.Stores{}, nil, err
 			}
@@ -207,7 +218,7 @@ func (c *testCluster) start(n *testNode) {
 			n.edit(&cfg)
 		}
 		n.ended <- Run(ctx, cfg, c.env(n), func(up *Node) {
-			n.node = up
+			n.node, n.web = up, sync.OnceValue(up.web)
 			close(n.ready)
 		})
 	}()

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/classes"
@@ -178,6 +179,7 @@ func TestUndoAfterErasure(t *testing.T) {
 
 // TestUndoDataFollowsItsApp: the deletion of the app removes it, and a backup brings it back.
 func TestUndoDataFollowsItsApp(t *testing.T) {
+	testsize.Slow(t)
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		a, archive := newEmptiedApp(c), memoryArchive(t)
 		c.bringIn(a.n, intake.Conversations, teaLine)

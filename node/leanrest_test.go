@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -27,7 +28,7 @@ func (c *testCluster) rest(n *testNode, call, body string, into any, headers ...
 		r.Header.Set(headers[i], headers[i+1])
 	}
 	rw := httptest.NewRecorder()
-	n.node.web().Plain.ServeHTTP(rw, r)
+	n.web().Plain.ServeHTTP(rw, r)
 	if into != nil {
 		if err := json.Unmarshal(rw.Body.Bytes(), into); err != nil || rw.Code >= 300 {
 			c.t.Fatalf("%s %s: %d %s", method, path, rw.Code, rw.Body)
@@ -188,6 +189,7 @@ func TestLM027_NotificationsOfTheCluster(t *testing.T) {
 
 // TestGuessesEverywhere: who guesses passwords at all nodes is locked out at all.
 func TestGuessesEverywhere(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		c.rest(c.nodes[0], "POST /1.1/users", `{"username":"ann","password":"secret"}`, &struct{}{})
 		for i := range 6 {

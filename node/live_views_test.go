@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/push/service/servicetest"
 	"github.com/quorate/quorate/wire"
 )
@@ -25,6 +26,7 @@ import (
 // TestLiveViews performs random operations, waits until things are quiet, and compares what each
 // client and phone holds with a fresh read. QUORATE_VIEW_SEEDS=FIRST-LAST selects other seeds.
 func TestLiveViews(t *testing.T) {
+	testsize.Slow(t)
 	first, last := uint64(1), uint64(2)
 	if seeds := os.Getenv("QUORATE_VIEW_SEEDS"); seeds != "" {
 		if _, err := fmt.Sscanf(seeds, "%d-%d", &first, &last); err != nil {

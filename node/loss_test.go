@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -287,6 +288,7 @@ func TestLM070_NoWill(t *testing.T) {
 // TestLM052_RoomOfALostEdge: the node of a user in a room dies. For half an hour
 // he is still in, wherever he comes back.
 func TestLM052_RoomOfALostEdge(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		tom := c.dial("tom", c.nodes[0], nil)
 		defer c.shut(tom)

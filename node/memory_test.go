@@ -53,6 +53,6 @@ func askWeb(t *testing.T, n *testNode, method, path, key string) *httptest.Respo
 	r.Header.Set("X-Quorate-App", testApp)
 	r.Header.Set("Authorization", "Bearer "+key)
 	w := httptest.NewRecorder()
-	n.node.web().Plain.ServeHTTP(w, r)
+	n.web().Plain.ServeHTTP(w, r)
 	return w
 }

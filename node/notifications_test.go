@@ -55,7 +55,7 @@ func TestNotifications(t *testing.T) {
 		all.Wait()
 		t.Logf("%d cases", len(cases))
 		run.report(filter != "")
-		if filter == "" {
+		if filter == "" && !testing.Short() {
 			run.checkComplete()
 		}
 	})
@@ -72,7 +72,8 @@ type notifyRun struct {
 }
 
 // cases returns the possible combinations. Unless all are wanted, it crosses each kind with the core places in the
-// core states, and takes every seventh of the other combinations, because all take minutes.
+// core states, and takes every seventh of the other combinations, because all take minutes. With -short it takes
+// only each kind in the first state, and the first kind in each state, in the core places.
 func (r *notifyRun) cases(filter *regexp.Regexp, all bool) (cases []*notifyCase) {
 	for k, kind := range notifyKinds() {
 		for p, place := range notifyPlaces() {
@@ -80,7 +81,7 @@ func (r *notifyRun) cases(filter *regexp.Regexp, all bool) (cases []*notifyCase)
 				name := kind.name + " / " + place.name + " / " + state.name
 				impossible := kind.call && place.thread || kind.group && place.direct || state.only != nil && !state.only(&place)
 				readsLogs := place.core && (k == 0 || s == 0 && !place.thread)
-				wanted := all || readsLogs || place.core && state.core || (k+2*p+s)%7 == 0
+				wanted := all || readsLogs || !testing.Short() && (place.core && state.core || (k+2*p+s)%7 == 0)
 				if impossible || !wanted || !kind.lasts() && (state.changes() || place.fadingRoot) || !filter.MatchString(name) {
 					continue
 				}

@@ -120,6 +120,7 @@ func TestUniqueValues(t *testing.T) {
 func TestObjectsOutlastNodes(t *testing.T) {
 	testsize.Large(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
+		const pace = 20 * time.Millisecond
 		by := data.Asker{Node: true}
 		var mu sync.Mutex
 		saved := map[string]string{} // names by their objects' ids
@@ -131,7 +132,7 @@ func TestObjectsOutlastNodes(t *testing.T) {
 					select {
 					case <-stop:
 						return
-					default:
+					case <-time.After(time.Until(time.Now().Truncate(pace).Add(pace))): // all at once
 					}
 					name := fmt.Sprintf("n%d", i) // all of them want it
 					store := c.nodes[2].objects() // the only one that stays
@@ -149,8 +150,9 @@ func TestObjectsOutlastNodes(t *testing.T) {
 				}
 			})
 		}
-		for _, n := range []*testNode{c.nodes[0], c.nodes[1], c.nodes[0]} {
-			time.Sleep(2 * time.Second) // of the bubble's clock
+		for i, n := range []*testNode{c.nodes[0], c.nodes[1], c.nodes[0]} {
+			// The power fails while saves are under way, each time at a later stage.
+			time.Sleep(time.Until(time.Now().Truncate(pace).Add(2*time.Second + time.Duration(i+1)*600*time.Microsecond)))
 			c.crash(n)
 			time.Sleep(3 * time.Second) // of the bubble's clock
 			c.start(n)

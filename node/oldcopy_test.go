@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/internal/storecheck"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -65,6 +66,7 @@ func TestOldCopy(t *testing.T) {
 // TestOldCopyStartsAlone: the old copy is started several times while its node reaches nobody,
 // for longer than the other nodes remember its marks for. It is refused as soon as one is reached.
 func TestOldCopyStartsAlone(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		n3 := c.nodes[2]
 		old := n3.fs.CrashClone(vfs.CrashCloneCfg{})
@@ -127,6 +129,7 @@ func (i *island) Dial(ctx context.Context, node wire.NodeID, addr string) (trans
 // TestOldCopyBesideItsNode: a copied machine with an old disk starts while it reaches nobody, and the
 // node itself runs. When it reaches the others it ends, and the node stays.
 func TestOldCopyBesideItsNode(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		for _, n := range c.nodes {
 			other := c.copyOf(n, Start{})
@@ -170,6 +173,7 @@ func TestReachedByOthersOnly(t *testing.T) {
 // TestCopiesOfOneMoment: all nodes go back to copies of one moment, which is how a backup is
 // restored, also when the power was cut at that moment.
 func TestCopiesOfOneMoment(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		tom := c.dial("tom", c.nodes[0], nil)
 		v := mustCreate(t, tom, "jerry")

@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
 func TestReadOnlyKeyReadsNoAnonymousVote(t *testing.T) {
+	testsize.Slow(t)
 	play(t, func(s *stage) {
 		full, readOnly := AppInfo{MasterKey: s.operatorKey(`{"name":"full"}`)}, AppInfo{MasterKey: s.operatorKey(`{"name":"support","read_only":true}`)}
 		ann := s.user("ann")
@@ -44,6 +46,7 @@ func TestReadOnlyKeyReadsNoAnonymousVote(t *testing.T) {
 }
 
 func TestFileLinksOfOperatorKeysAreShortLived(t *testing.T) {
+	testsize.Slow(t)
 	play(t, func(s *stage) {
 		ann, key := s.fileUser("ann"), s.operatorKey(`{"name":"support","read_only":true}`)
 		id := ann.group("tea", client.Work)

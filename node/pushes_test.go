@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/push/announcement"
 	"github.com/quorate/quorate/node/push/service/servicetest"
@@ -92,6 +93,7 @@ func TestPushed(t *testing.T) {
 // TestPushedThroughCrashes: the leader of a conversation dies at each step of a push, and the phone shows
 // every message once.
 func TestPushedThroughCrashes(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		apple := c.phones()
 		c.phone("jerry")

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -38,6 +39,7 @@ func (s *stage) evidence() (all []string) {
 }
 
 func TestReportsKeepTheirFiles(t *testing.T) {
+	testsize.Slow(t)
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
 		var hours atomic.Int64
 		c.close()

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -30,6 +31,7 @@ type searchWorld struct {
 }
 
 func TestSearchAgreesWithHistory(t *testing.T) {
+	testsize.Slow(t)
 	for seed := range uint64(2) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			play(t, func(s *stage) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -14,6 +15,7 @@ import (
 // What a slow search has read is in the memory of every replica: also of one that was down meanwhile,
 // after all have lost power, and of one that gets the shard by a move. An erasure clears the list of it.
 func TestSearchCacheOutlastsItsNode(t *testing.T) {
+	testsize.Slow(t)
 	bubble(t, func(t *testing.T, c *testCluster) {
 		const chats, blocks, filterBytes = 10, 13, 200 // a block takes more than that in memory
 		c.settle()

@@ -195,22 +195,10 @@ func (c *testCluster) refuses(n *testNode, want string) {
 	}
 }
 
-// foundingBubble is bubble with nodes that a test starts itself.
-func foundingBubble(t *testing.T, test func(t *testing.T, c *testCluster)) {
-	t.Helper()
-	bubble(t, func(t *testing.T, c *testCluster) {
-		c.close()
-		for _, n := range c.nodes {
-			n.fs = vfs.NewCrashableMem()
-		}
-		test(t, c)
-	})
-}
-
 // TestFoundedByAll: two of three first nodes found nothing, however long they wait;
 // and the third is one of them when it comes.
 func TestFoundedByAll(t *testing.T) {
-	foundingBubble(t, func(t *testing.T, c *testCluster) {
+	unstartedBubble(t, 3, func(t *testing.T, c *testCluster) {
 		c.start(c.nodes[0])
 		c.start(c.nodes[1])
 		time.Sleep(10 * time.Minute)
@@ -235,7 +223,7 @@ func TestFoundedByAll(t *testing.T) {
 // TestFoundedByMajority: with the operator's word two of three found the cluster,
 // and the third comes later, with nothing.
 func TestFoundedByMajority(t *testing.T) {
-	foundingBubble(t, func(t *testing.T, c *testCluster) {
+	unstartedBubble(t, 3, func(t *testing.T, c *testCluster) {
 		for _, n := range c.nodes[:2] {
 			n.start = Start{Found: true}
 			c.start(n)
@@ -263,7 +251,7 @@ func TestFoundedByMajority(t *testing.T) {
 func TestFoundedWhileTheLastOneComes(t *testing.T) {
 	for late := time.Duration(0); late < 1500*time.Millisecond; late += 100 * time.Millisecond {
 		t.Run(late.String(), func(t *testing.T) {
-			foundingBubble(t, func(t *testing.T, c *testCluster) {
+			unstartedBubble(t, 3, func(t *testing.T, c *testCluster) {
 				for i, n := range c.nodes {
 					if i == 2 {
 						time.Sleep(late)

@@ -44,7 +44,7 @@ func (s *indexScene) expect(key, call, body, want string) string {
 	r, rw := httptest.NewRequest(method, "/1.1/"+path, strings.NewReader(body)), httptest.NewRecorder()
 	r.Header.Set("X-LC-Id", testApp)
 	r.Header.Set("X-LC-Key", key)
-	if s.nextNode().node.web().Plain.ServeHTTP(rw, r); !strings.Contains(rw.Body.String(), want) {
+	if s.nextNode().web().Plain.ServeHTTP(rw, r); !strings.Contains(rw.Body.String(), want) {
 		s.t.Errorf("%s %s: got %s, want %s", call, body, rw.Body, want)
 	}
 	var saved struct {
