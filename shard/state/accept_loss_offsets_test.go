@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -18,7 +19,7 @@ import (
 // is not lost, in pages of any size, comes all that follows it; who has another one is told to
 // start over, or goes on behind what is lost if he cannot.
 func TestSkippedOffsets(t *testing.T) {
-	for seed := range uint64(8) {
+	for seed := range testsize.Seeds(8) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			rng := rand.New(rand.NewPCG(seed, 5))
 			s := newScript(t)

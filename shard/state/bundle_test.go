@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -85,7 +86,7 @@ func (k *talk) next() packed {
 // TestBundlesChangeNoAnswer applies the same commands with bundles and without. Some entries
 // between have none, as when a leader has not yet learned that all nodes know them.
 func TestBundlesChangeNoAnswer(t *testing.T) {
-	for seed := range uint64(4) {
+	for seed := range testsize.Seeds(4) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			plain, bundled := newTea(t), newTea(t)
 			k := &talk{rng: rand.New(rand.NewPCG(seed, 1)), n: map[wire.UserID]uint64{}}

@@ -3,13 +3,8 @@ package state
 import (
 	"compress/gzip"
 	"encoding/json"
-	"fmt"
 	"os"
-	"path/filepath"
-	"strings"
 	"testing"
-
-	"github.com/cockroachdb/datadriven"
 
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -26,24 +21,6 @@ func TestChainGolden(t *testing.T) {
 	if got := s.state.Record().Chain; got != want {
 		t.Errorf("the chain is %#x, want %#x", got, want)
 	}
-}
-
-// TestScriptsKeepTheirChains guards all else that is written: a replica that applies old
-// entries with a new program must write what the others have written with an old one. A
-// line changes with its script, or is a fork.
-func TestScriptsKeepTheirChains(t *testing.T) {
-	datadriven.RunTest(t, "testdata/chains.golden", func(t *testing.T, _ *datadriven.TestData) string {
-		var chains strings.Builder
-		datadriven.Walk(t, "testdata/conversations", func(t *testing.T, path string) {
-			s := newScript(t)
-			datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-				_ = s.play(t, d)
-				return d.Expected
-			})
-			fmt.Fprintf(&chains, "%s %#x\n", filepath.Base(path), s.state.Record().Chain)
-		})
-		return chains.String()
-	})
 }
 
 // TestReleasedLogKeepsItsChain applies random entries of all kinds that the release 88eceed

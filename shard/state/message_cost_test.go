@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -107,6 +108,7 @@ func tableBytes(t *testing.T, s *script) (flushed, compacted int) {
 // TestSendCost bounds the rows and bytes that a message of 256 random bytes costs when two users take
 // turns, without chat lists and cursors. With -v it prints them, beside those of level 16.
 func TestSendCost(t *testing.T) {
+	testsize.Slow(t)
 	for _, c := range []struct {
 		perInstance int
 		most        sendCost

@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -58,7 +59,7 @@ func (k *talk) nextForJournal() packed {
 // TestJournalChangesNoAnswer applies the same commands at level 16, and at a mix of 16 and 17. A third
 // replica of that mix often loses its caches, and must write the same bytes.
 func TestJournalChangesNoAnswer(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range testsize.Seeds(6) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			old, mixed, cold := newTeaAt(t, 16), newTeaAt(t, 16), newTeaAt(t, 16)
 			k := &talk{rng: rand.New(rand.NewPCG(seed, 2)), n: map[wire.UserID]uint64{}}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -407,7 +408,7 @@ func (r *notifyRun) check(user wire.UserID) {
 
 // The counts and indexes that apply keeps equal the sum of the verdicts about every message.
 func TestCountsEqualVerdicts(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range testsize.Seeds(6) {
 		r := &notifyRun{forum: newCurrentForum(t), rng: rand.New(rand.NewPCG(seed, 1)), users: []wire.UserID{"ann", "bob", "cal"}}
 		r.sent = map[wire.ConversationID][]wire.MessageID{"town": {r.post("ann", "town")}, r.topic: {r.post("ann", r.topic)}}
 		for step := range 600 {

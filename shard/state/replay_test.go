@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -20,7 +21,7 @@ import (
 // that lose what was not flushed. All must give the same answers, the same
 // chain after each batch, and at the end the same bytes.
 func TestReplay(t *testing.T) {
-	for seed := range uint64(4) {
+	for seed := range testsize.Seeds(4) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			g := newGenerator(t, seed)
 			g.generate(250)

@@ -3,6 +3,10 @@ package state
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,12 +23,26 @@ import (
 // the dashes is the answer. The clock begins at 1,000 ms and is moved only by
 // "wait". Before every entry with an odd index the state is opened anew, so all
 // scripts also run with cold caches.
+//
+// Each script's final chain guards all else that is written: a replica that applies old entries
+// with a new program must write what the others have written with an old one. A line of
+// chains.golden changes with its script, or is a fork.
 func TestScripts(t *testing.T) {
-	datadriven.Walk(t, "testdata/conversations", func(t *testing.T, path string) {
-		s := newScript(t)
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			return s.play(t, d)
-		})
+	const dir = "testdata/conversations"
+	chains := map[string]string{} // lines, by script
+	datadriven.Walk(t, dir, func(t *testing.T, path string) {
+		s, name := newScript(t), filepath.Base(path)
+		datadriven.RunTest(t, path, s.play)
+		chains[name] = fmt.Sprintf("%s %#x\n", name, s.state.Record().Chain)
+	})
+	datadriven.RunTest(t, "testdata/chains.golden", func(_ *testing.T, d *datadriven.TestData) string {
+		for line := range strings.Lines(d.Expected) {
+			name, _, _ := strings.Cut(line, " ")
+			if _, err := os.Stat(filepath.Join(dir, name)); err == nil && chains[name] == "" {
+				chains[name] = line // -run has left the script out
+			}
+		}
+		return strings.Join(slices.Sorted(maps.Values(chains)), "")
 	})
 }
 
