@@ -28,12 +28,11 @@ type ring struct {
 	hash  xxhash.Digest
 }
 
-// newRing makes a ring of a file, or without one in memory alone.
+// newRing makes a ring of a file. Without one it keeps only the hash.
 func newRing(path string) (*ring, error) {
 	r := &ring{}
 	r.hash.Reset()
 	if path == "" {
-		r.mem = make([]byte, ringBytes)
 		return r, nil
 	}
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600)
@@ -54,7 +53,7 @@ func (r *ring) add(line []byte) {
 	defer r.mu.Unlock()
 	r.lines++
 	_, _ = r.hash.Write(line)
-	for len(line) > 0 {
+	for len(line) > 0 && r.mem != nil {
 		n := copy(r.mem[r.at:], line)
 		line, r.at = line[n:], (r.at+n)%len(r.mem)
 	}
