@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -66,6 +67,7 @@ func TestCosts(t *testing.T) {
 
 // TestCostsOfThirtyNodes is its quick form.
 func TestCostsOfThirtyNodes(t *testing.T) {
+	testsize.Slow(t)
 	all := measureSizes(t, workload{usersPerNode: 3, sendFor: 4 * time.Second, restFor: 5 * time.Second, idleFor: 10 * time.Second}, baseNodes, 30)
 	if all == nil {
 		return
@@ -98,7 +100,7 @@ func measureSizes(t *testing.T, load workload, sizes ...int) (all []costs) {
 			})
 		})
 	}
-	if os.Getenv(bubbleVariable) != "" || t.Failed() || testing.Short() {
+	if os.Getenv(bubbleVariable) != "" || t.Failed() {
 		return nil
 	}
 	all = make([]costs, len(sizes))

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/wire"
 )
@@ -46,12 +47,14 @@ func TestLife(t *testing.T) {
 
 // TestSmallLife is its quick form.
 func TestSmallLife(t *testing.T) {
+	testsize.Slow(t)
 	inBubble(t, func(t *testing.T) { live(t, 6, 6, "") })
 }
 
 // TestMovesDelayNoDelivery replaces all replicas and leaders. An update that was lost on the way would reach
 // the chat list only with its stored row.
 func TestMovesDelayNoDelivery(t *testing.T) {
+	testsize.Slow(t)
 	const storeDelay = 1500 * time.Millisecond
 	inBubble(t, func(t *testing.T) {
 		w := newWorld(t, options{nodes: 6, zones: lifeZones})

@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node"
 )
 
 // TestLimitsInLargeCluster checks that limits hold although nodes do not tell all others of everything.
 func TestLimitsInLargeCluster(t *testing.T) {
+	testsize.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		const nodes, sendLimit, sessions = 20, 5, 4
 		w := newWorld(t, options{nodes: nodes, shards: 1})

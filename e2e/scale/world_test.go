@@ -42,9 +42,6 @@ func inBubble(t *testing.T, test func(t *testing.T)) {
 		virtual.Test(t, test)
 		return
 	}
-	if testing.Short() {
-		t.Skip("runs a whole cluster")
-	}
 	child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", "-test.run=^"+strings.ReplaceAll(t.Name(), "/", "$/^")+"$")
 	if deadline, ok := t.Deadline(); ok { // the child's stacks are the useful ones
 		child.Args = append(child.Args, fmt.Sprint("-test.timeout=", time.Until(deadline)*19/20))
