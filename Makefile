@@ -13,8 +13,8 @@ SEEDS    ?= 101-110
 # Like a release, the binary has no C code and no debug information: for a debugger, use plain "go build".
 # The compiler and the linker are faster if they rarely collect garbage, which tests must not inherit.
 shared_flags := -gcflags=all=-dwarf=false -ldflags=-s '-toolexec=env GOGC=off GOMEMLIMIT=1GiB'
-user_flags   := $(shell $(GO) env GOFLAGS 2>/dev/null)
-export GOFLAGS     := $(strip $(shared_flags) $(subst $(shared_flags),,$(user_flags)))
+user_flags   := $(strip $(subst $(shared_flags),,$(shell $(GO) env GOFLAGS 2>/dev/null)))
+export GOFLAGS     := $(strip $(shared_flags) $(user_flags))
 export CGO_ENABLED ?= 0
 
 # Tools are pinned here, except apidiff, a library that internal/apicheck/go.mod pins.
@@ -22,7 +22,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build env test release-check format vet lint api packages unit integration race race-all e2e e2e-quick life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
 	@GO="$(GO)" .ci/build $(BIN)/quorate
@@ -34,6 +34,9 @@ env:
 run: build
 	$(BIN)/quorate dev --dir data/dev --samples $(ARGS)
 
+# Flags are recorded in a binary, and a release has the same bytes with and without make.
+dist lab-packages: export GOFLAGS := $(user_flags)
+
 # The files of a release, in dist/. TARGETS=linux/amd64 builds only that one.
 dist:
 	GO="$(GO)" deploy/dist.sh $(TARGETS)
@@ -44,7 +47,7 @@ test:
 
 # The checks that are too long for CI, or whose input is random. Run them before a release, and after a change to the core.
 release-check:
-	$(MAKE) -j1 --keep-going mutants fuzz sim race-all SEEDS=101-150
+	$(MAKE) -j1 --keep-going mutants sim fuzz integration-all race-all SEEDS=101-150
 
 # Each tool is installed once.
 $(TOOLS)/golangci-lint:
@@ -85,6 +88,10 @@ unit:
 # Whole clusters in one process, in virtual time.
 integration:
 	GOGC=400 $(GOTEST) ./node
+
+# The same on several processors, and with every combination in the test of notifications.
+integration-all:
+	GOGC=400 GOMAXPROCS=4 NOTIFY_ALL=1 $(GOTEST) ./node
 
 # The race detector makes tests several times as slow. It runs on the packages that a message or an event
 # passes through, and on the whole clusters of a few files. RACED=./client chooses other packages.
@@ -218,7 +225,7 @@ web: build web/node_modules/.package-lock.json
 
 # The same without the formatter, the linter and the type checks of the pages. CORE=1 leaves out the browser tests of the kit's single features.
 web-test: build web/node_modules/.package-lock.json
-	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/**' --exclude 'test/demo-day*') $(ARGS)
+	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/*' --exclude 'test/demo-day*') $(ARGS)
 
 # Only the TypeScript client, in Node.
 web-client: build web/node_modules/.package-lock.json

@@ -114,7 +114,7 @@ func TestReplay(t *testing.T) {
 	build := func(name string, args ...string) func(seed uint64) string {
 		binary := filepath.Join(dir, name)
 		cmd := exec.CommandContext(t.Context(), "go", append([]string{"test", "-c", "-o", binary}, args...)...)
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOFLAGS=", "GOWORK=off")
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOWORK=off")
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("build: %v\n%s", err, out)
 		}
