@@ -12,8 +12,11 @@ import (
 
 // One push token can fail a request for many. So devices that have failed share no request with those
 // that have not, and after splitAfter failures each attempt divides them among splitInto requests.
-// The first retry is not divided, so that a webhook sees the same request id.
 const splitAfter, splitInto = 2, 8
+
+// splits reports whether retries and probes may regroup a notification's devices. A webhook's may not:
+// its request id depends on the tokens, and receivers recognise a repeat by that id.
+func (o *outlet) splits() bool { return o.kind != "webhook" }
 
 // parcel is one request: a notice, and those who get it.
 type parcel struct {
@@ -49,7 +52,10 @@ func (o *outlet) pack(e *errand, devices []*device) []*parcel {
 			continue
 		}
 		_, paused := one.health.paused(d, e.call)
-		b := batch{one, min(one.health.failedRequests(d), splitAfter)}
+		b := batch{profile: one}
+		if o.splits() {
+			b.failures = min(one.health.failedRequests(d), splitAfter)
+		}
 		c := open[b]
 		if c != nil && b.failures == splitAfter && len(c.devices)*splitInto >= len(devices) {
 			c = nil

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/internal/keyedsem"
+	"github.com/quorate/quorate/node/internal/lookahead"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -24,9 +25,6 @@ const (
 	// maxVersions is for how many versions of a message one attempt prepares a notification.
 	maxVersions = 3
 )
-
-// errUnanswered keeps a message in the log while a request for one of its devices is open.
-var errUnanswered = errors.New("the push service has not answered yet")
 
 // outlet pushes through one kind of service. It is a [telling.Outlet].
 type outlet struct {
@@ -55,10 +53,11 @@ func (o *outlet) Hurry() {
 // Tell implements [telling.Outlet].
 func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
+		at := place{conversation: id, offset: e.Offset}
 		if !o.pushes(e) {
+			o.after(at, nil)
 			continue
 		}
-		at := place{conversation: id, offset: e.Offset}
 		if had, err := o.attempt(ctx, at, e.Message, nil); err != nil {
 			if had != nil {
 				o.after(at, had)
@@ -198,7 +197,7 @@ func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why e
 		}
 	}
 	if why == nil && len(had.waiting) > 0 {
-		return errUnanswered
+		return lookahead.ErrPending
 	}
 	return why
 }
@@ -207,12 +206,13 @@ func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why e
 func (o *outlet) remaining(ctx context.Context, e *errand, had *partly) (wanted []*device, err error) {
 	var left []*device
 	inFlight := had.collect()
+	allBlocked := !o.splits() && slices.ContainsFunc(e.devices, func(d *device) bool { return e.blocked[d.row.ID] })
 	for _, d := range e.devices {
 		switch row := d.row.ID; {
 		case had.done[row] != 0:
 		case had.ahead[row] != 0:
 			had.done[row] = had.ahead[row]
-		case inFlight[row] || e.blocked[row]:
+		case inFlight[row], e.blocked[row], allBlocked:
 			had.wait(d)
 		default:
 			left = append(left, d)

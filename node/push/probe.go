@@ -39,13 +39,13 @@ func (p *partly) worthProbing() bool {
 
 // LookAhead implements [lookahead.Sink]. A device that waits for one message is sent no later one,
 // which keeps its notifications in order.
-func (o *outlet) LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) time.Duration {
+func (o *outlet) LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) (time.Duration, bool) {
 	first, delay := o.progress(place{conversation: id, offset: failed}), lookahead.Never
 	if first != nil && len(first.inFlight) > 0 {
 		delay = retryInterval
 	}
 	if !first.worthProbing() {
-		return delay
+		return delay, false
 	}
 	blocked := maps.Clone(first.waiting)
 	for entry := range later {
@@ -64,7 +64,7 @@ func (o *outlet) LookAhead(ctx context.Context, id wire.ConversationID, failed w
 			break
 		}
 	}
-	return delay
+	return delay, true
 }
 
 // waitsOnlyFor reports whether every device that waits is one of these rows.

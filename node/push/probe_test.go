@@ -26,6 +26,7 @@ import (
 	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
+	cursor "github.com/quorate/quorate/shard/outlet"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/shard/state/statetest"
 	"github.com/quorate/quorate/wire"
@@ -53,6 +54,7 @@ type faultyService struct {
 	fault  fault
 	broken []wire.UserID
 	failed atomic.Int32
+	ids    []string // the Webhook-Id of each request
 }
 
 func (s *faultyService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -60,6 +62,7 @@ func (s *faultyService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	s.mu.Lock()
 	f, broken := s.fault, s.broken
+	s.ids = append(s.ids, r.Header.Get("Webhook-Id"))
 	s.mu.Unlock()
 	named, hit := 0, false
 	for user, token := range s.tokens {
@@ -91,6 +94,10 @@ type leader struct {
 	replica  *telling.Replica
 	messages map[wire.UserID][]sentMessage
 	count    int
+
+	counts telling.Counts
+	reads  atomic.Int32  // of messages, by attempts
+	late   []cursor.Late // every row that was written
 }
 
 type sentMessage struct {
@@ -195,7 +202,7 @@ func (l *leader) addService(kind string, users []wire.UserID) {
 func (l *leader) start() {
 	logger, settings := slog.New(slog.DiscardHandler), l.app.settings.Load()
 	l.app = NewApp(app, l, l.app.vault.options, logger)
-	l.replica = telling.New(l.shard.State, telling.Options{Millis: l.Millis, Logger: logger})
+	l.replica = telling.New(l.shard.State, telling.Options{Millis: l.Millis, Logger: logger, Counts: &l.counts})
 	l.replica.Want(map[wire.AppID][]telling.Outlet{app: l.app.Outlets(settings)})
 	l.replica.Lead(true)
 	l.replica.Begin(l.propose)
@@ -210,6 +217,9 @@ func (l *leader) stop() {
 func (l *leader) propose(_ context.Context, id wire.AppID, c kernel.Command) error {
 	l.applying.Lock()
 	defer l.applying.Unlock()
+	if m, ok := c.(*cursor.Move); ok {
+		l.late = append(l.late, m.Late...)
+	}
 	result, err := l.shard.Do(l.Millis(), kernel.Header{App: id}, c)
 	if err == nil && result.Refusal != kernel.None {
 		return &kernel.RefusedError{Refusal: result.Refusal}
@@ -218,7 +228,8 @@ func (l *leader) propose(_ context.Context, id wire.AppID, c kernel.Command) err
 }
 
 // Current reads a message's recipients from its body, because the shard has no members.
-func (*leader) Current(_ wire.AppID, _ wire.ConversationID, m *state.Message) (*state.Message, string, error) {
+func (l *leader) Current(_ wire.AppID, _ wire.ConversationID, m *state.Message) (*state.Message, string, error) {
+	l.reads.Add(1)
 	now := new(*m)
 	err := json.Unmarshal(m.Body, &now.Targets)
 	return now, "", err
@@ -325,6 +336,8 @@ func TestNoDeviceDelaysAnother(t *testing.T) {
 		kinds := allServices()
 		if c.verdicts != nil {
 			kinds = slices.Sorted(maps.Keys(c.verdicts))
+		} else if !c.fault.alone {
+			kinds = slices.Sorted(maps.Keys(parts)) // a webhook's requests are not divided: see TestWebhookProbesWholeMessages
 		}
 		for load, users := range map[string][]wire.UserID{"quiet": {"eve", "fay"}, "busy": {"eve", "fay", "gus"}} {
 			t.Run(name+"/"+load, func(t *testing.T) {
@@ -384,7 +397,7 @@ func TestProbeBehindOldBacklog(t *testing.T) {
 func TestSeveralBrokenTokens(t *testing.T) {
 	users := []wire.UserID{"dan", "eve", "fay", "gus", "hal"}
 	for _, busy := range []bool{false, true} {
-		lead(t, []string{"apns", "webhook", "xiaomi"}, users, func(t *testing.T, l *leader) {
+		lead(t, []string{"apns", "xiaomi"}, users, func(t *testing.T, l *leader) {
 			l.fail(fault{status: 500}, users[:outageUsers]...)
 			stop := func() {}
 			if busy {
@@ -435,6 +448,103 @@ func TestOutageLosesNothing(t *testing.T) {
 				}
 				l.wantNotified(time.Hour, users...)
 			})
+		})
+	}
+}
+
+// While too many devices fail for a probe to help, new messages wait for their conversation's backoff.
+func TestOutageKeepsBackoff(t *testing.T) {
+	var users []wire.UserID
+	for i := range maxSuspects + 1 {
+		users = append(users, wire.UserID(fmt.Sprintf("u%03d", i)))
+	}
+	lead(t, []string{"webhook"}, users, func(t *testing.T, l *leader) {
+		l.fail(fault{status: 503}, users...)
+		l.send("tea", users...)
+		time.Sleep(70 * time.Second)
+		l.reads.Store(0)
+		for range 10 {
+			l.send("tea", users[0])
+			time.Sleep(2 * time.Second)
+		}
+		if got := l.reads.Load(); got > 2 {
+			t.Errorf("the message was read %d times, want at most the 2 of one attempt", got)
+		}
+	})
+}
+
+// A service that answers late has not failed, and waiting for it writes nothing further.
+func TestSlowServiceHasNotFailed(t *testing.T) {
+	lead(t, []string{"webhook"}, []wire.UserID{"eve"}, func(t *testing.T, l *leader) {
+		l.services["webhook"].peer.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{Delay: patience - time.Second} })
+		l.send("tea", "eve")
+		time.Sleep(patience + inTime)
+		l.wantNotified(patience+inTime, "eve")
+		if late, _ := l.replica.Behind(); late != 0 || l.counts.Failed.Load() != 0 {
+			t.Errorf("%d conversations wait after %d failures, want none", late, l.counts.Failed.Load())
+		}
+		l.applying.Lock()
+		defer l.applying.Unlock()
+		if len(l.late) > 2 || slices.ContainsFunc(l.late, func(row cursor.Late) bool { return row.Tries > 0 }) {
+			t.Errorf("the retry queue got %+v, want at most 2 rows and no tries", l.late)
+		}
+	})
+}
+
+// The progress of a message that is no longer pushed takes no room from the others.
+func TestProgressIsForgotten(t *testing.T) {
+	begin(t, "hi", func(t *testing.T, w *world) {
+		o := w.app.outlet("apns")
+		for i := range wire.Offset(mostPartly) {
+			o.after(place{conversation: "tea", offset: i}, newPartly(""))
+		}
+		w.tell(w.say(func(m *state.Message) { m.Recalled = true }))
+		w.tell(w.say(func(m *state.Message) { m.Timestamp -= worth + 1 }))
+		if got := mostPartly - len(o.partly); got != 2 {
+			t.Errorf("%d skipped messages are forgotten, want 2", got)
+		}
+		time.Sleep(worth*time.Millisecond + time.Second)
+		for i := range wire.Offset(3) {
+			o.after(place{conversation: "other", offset: i}, newPartly(""))
+		}
+		if len(o.partly) != 3 {
+			t.Errorf("a full table keeps %d records, want the 3 that have not expired", len(o.partly))
+		}
+	})
+}
+
+// A receiver recognises a repeat by its Webhook-Id, so neither a retry nor a probe changes it.
+func TestWebhookRetriesKeepTheirID(t *testing.T) {
+	users := []wire.UserID{"eve", "fay", "gus"}
+	lead(t, []string{"webhook"}, users, func(t *testing.T, l *leader) {
+		l.fail(fault{status: 500}, users...)
+		l.send("tea", users[:2]...)
+		l.send("tea", users...)
+		time.Sleep(time.Minute)
+		l.fail(fault{})
+		time.Sleep(4 * longestPause)
+		l.wantNotified(time.Hour, users...)
+		s := l.services["webhook"]
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if ids := slices.Compact(slices.Sorted(slices.Values(s.ids))); len(ids) != l.count {
+			t.Errorf("%d messages had %d ids", l.count, len(ids))
+		}
+	})
+}
+
+// A device that fails at a webhook delays no message that is only for others.
+func TestWebhookProbesWholeMessages(t *testing.T) {
+	for _, f := range []fault{{status: 500}, {status: 503, after: "3600"}, {status: 429}, {}} {
+		lead(t, []string{"webhook"}, []wire.UserID{"eve", "fay"}, func(_ *testing.T, l *leader) {
+			l.fail(f, "eve")
+			for range 4 {
+				l.send("tea", "eve")
+				l.send("tea", "fay")
+				time.Sleep(inTime)
+			}
+			time.Sleep(patience)
+			l.wantNotified(inTime+slowService, "fay")
 		})
 	}
 }

@@ -97,6 +97,11 @@ func (o *outlet) after(at place, p *partly) {
 		delete(o.partly, at)
 		return
 	}
+	if len(o.partly) >= mostPartly { // no attempt follows for a message that has left this node's logs
+		maps.DeleteFunc(o.partly, func(at place, p *partly) bool {
+			return at.announcement == "" && time.Since(p.since) > worth*time.Millisecond
+		})
+	}
 	makeRoom(o.partly, mostPartly, func(p *partly) bool { return len(p.done)+len(p.inFlight) == 0 })
 	o.partly[at] = p
 }

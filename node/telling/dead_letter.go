@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/lookahead"
 	"github.com/quorate/quorate/shard/outlet"
 )
 
@@ -62,11 +63,15 @@ func (t *teller) settleLetter(k *task, m *outlet.Move) {
 	}
 }
 
-// backOff counts a failed attempt, and begins the next backoff.
-func (l *late) backOff(err error) {
+// backOff counts a failed attempt, and begins the next backoff. One that was early, or whose request
+// is still open, does not count.
+func (l *late) backOff(k *task) {
+	if k.began.Before(l.backoffEnd) || errors.Is(k.err, lookahead.ErrPending) {
+		return
+	}
 	l.Tries++
 	wait := waitAfter(l.Tries)
-	if errors.Is(err, ErrRefused) {
+	if errors.Is(k.err, ErrRefused) {
 		// However long the other side was away before: it answers now, and a leader that counts
 		// the refusals anew comes to an end of them soon.
 		l.refused++
@@ -81,10 +86,9 @@ func (t *teller) postpone(k *task, m *outlet.Move) {
 	if l == nil || k.told > l.After || l.Since == 0 { // it is another entry than last time
 		l = &late{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.r.opts.Millis()}}}
 	}
-	l.After, l.Reason, l.running = k.told, reason(k.err), false
-	if !k.began.Before(l.backoffEnd) {
-		l.backOff(k.err)
-	}
+	saved := l.Late
+	l.After, l.Reason, l.running, l.wantsNew = k.told, reason(k.err), false, k.wantsNew
+	l.backOff(k)
 	l.next = k.nextAttempt(l.backoffEnd)
 	t.late[k.id] = l
 	letter := outlet.Letter{LetterID: outlet.LetterID{Conversation: k.id}, After: l.After, Trouble: l.Trouble}
@@ -106,5 +110,7 @@ func (t *teller) postpone(k *task, m *outlet.Move) {
 		t.proceed(k, m)
 		return
 	}
-	m.Late = append(m.Late, l.Late)
+	if l != k.late || l.Late != saved {
+		m.Late = append(m.Late, l.Late)
+	}
 }

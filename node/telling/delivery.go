@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/lookahead"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"
 	"github.com/quorate/quorate/shard/state"
@@ -33,7 +34,8 @@ type task struct {
 	next  wire.Offset // the entry that was not taken; 0: none was shown
 	err   error
 
-	retryBy time.Time // when a sink that has looked ahead wants the next attempt; zero: it has not
+	retryBy  time.Time // when a sink that has looked ahead wants the next attempt; zero: it has not
+	wantsNew bool      // that sink also wants one for each new entry
 }
 
 // tellLog tells a part of a conversation's log, or the first pages of it.
@@ -125,7 +127,7 @@ func (t *teller) passOver(ctx context.Context, k *task, refused *kernel.RefusedE
 func (t *teller) show(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	n, err := t.ask(ctx, id, entries)
 	t.r.opts.Counts.Told.Add(uint64(n))
-	if n < len(entries) && ctx.Err() == nil {
+	if n < len(entries) && ctx.Err() == nil && !errors.Is(err, lookahead.ErrPending) {
 		t.r.opts.Counts.Failed.Add(1)
 	}
 	return n, err
@@ -144,7 +146,7 @@ func (t *teller) ask(ctx context.Context, id wire.ConversationID, entries []*sta
 	start := tracer.Now()
 	n, err = t.outlet.Tell(ctx, t.key.app, id, entries)
 	tracer.Notified(log, entries[:n], start, t.key.name, nil)
-	if err != nil && n < len(entries) {
+	if err != nil && n < len(entries) && !errors.Is(err, lookahead.ErrPending) {
 		tracer.Notified(log, entries[n:n+1], start, t.key.name, err)
 	}
 	return n, err

@@ -221,7 +221,7 @@ func (t *teller) tasks(events []event) []*task {
 	for i := range events {
 		e := &events[i]
 		if l := t.late[e.id]; l != nil {
-			t.noteGrowth(l) // it is told with what it could not be told before
+			l.noteGrowth() // it is told with what it could not be told before
 			continue
 		}
 		if e.offset <= t.reached[e.id].offset {
@@ -267,7 +267,7 @@ func (t *teller) searchIn(ctx context.Context, part outlet.Part) error {
 		err := t.r.state.Grown(t.key.app, last, part.Time, func(id wire.ConversationID, behind wire.Offset) bool {
 			last = id
 			if l := t.late[id]; l != nil {
-				t.noteGrowth(l)
+				l.noteGrowth()
 			} else if isTold(id) && part.Slots.Contains(wire.SlotOf(t.key.app, string(id))) {
 				tasks = append(tasks, &task{id: id, after: max(behind, t.reached[id].offset), pages: 1})
 			}

@@ -2,6 +2,7 @@ package telling
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"runtime/debug"
 	"time"
@@ -25,8 +26,8 @@ func (t *teller) lookAhead(ctx context.Context, k *task) {
 			t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
 		}
 	}()
-	delay := sink.LookAhead(ctx, k.id, k.next, t.entriesBehind(k))
-	k.retryBy = time.Now().Add(delay)
+	delay, wantsNew := sink.LookAhead(ctx, k.id, k.next, t.entriesBehind(k))
+	k.retryBy, k.wantsNew = time.Now().Add(delay), wantsNew
 }
 
 // entriesBehind reads those entries. It ends at an error, which their regular delivery will report.
@@ -52,20 +53,23 @@ func (t *teller) entriesBehind(k *task) iter.Seq[*state.Entry] {
 	}
 }
 
-// noteGrowth records that a late conversation has new entries. A [lookahead.Sink] gets them at once.
-func (t *teller) noteGrowth(l *late) {
+// noteGrowth records that a late conversation has new entries. A [lookahead.Sink] may want them at once.
+func (l *late) noteGrowth() {
 	l.more = true
-	if _, ok := t.outlet.(lookahead.Sink); ok {
+	if l.wantsNew {
 		l.next = time.Time{}
 	}
 }
 
 // nextAttempt returns when a task that has failed is repeated, given the end of its backoff.
 func (k *task) nextAttempt(backoffEnd time.Time) time.Time {
+	if errors.Is(k.err, lookahead.ErrPending) {
+		backoffEnd = time.Now().Add(firstWait)
+	}
 	switch {
 	case k.retryBy.IsZero():
 		return backoffEnd
-	case k.late != nil && k.late.more:
+	case k.wantsNew && k.late != nil && k.late.more:
 		return time.Now()
 	case k.retryBy.Before(backoffEnd):
 		return k.retryBy

@@ -28,7 +28,8 @@ type late struct {
 	backoffEnd time.Time // only a sink that looks ahead is tried earlier, and those attempts do not count
 	refused    int       // how often the entry was refused that is next, since this replica leads
 
-	more bool // it had something since it was tried again: it is looked at once more
+	more     bool // it had something since it was tried again: it is looked at once more
+	wantsNew bool // new entries cause an attempt during the backoff
 
 	running bool // it is being told
 	hurried bool // meanwhile an operator wanted it tried at once

@@ -5,6 +5,7 @@ package lookahead
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"time"
 
@@ -15,11 +16,15 @@ import (
 // Never is the delay of a sink that needs no attempt before the conversation's backoff ends.
 const Never = 24 * time.Hour
 
-// Sink is a sink that looks past an entry which it has not accepted. Each new entry of that
-// conversation causes another attempt, even during its backoff.
+// ErrPending keeps an entry in its log while a request for it is open. It is not a failure, and
+// begins no backoff.
+var ErrPending = errors.New("the service has not answered yet")
+
+// Sink is a sink that looks past an entry which it has not accepted.
 type Sink interface {
 	// LookAhead follows each attempt that failed at an offset. It gets the newest entries behind that
 	// offset, in order, and returns the longest delay before the next attempt. The cursor does not
 	// move, so the sink gets these entries again, and must remember what it has sent.
-	LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) time.Duration
+	// With wantsNew, each new entry causes another attempt, even during the backoff.
+	LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) (delay time.Duration, wantsNew bool)
 }
