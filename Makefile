@@ -75,7 +75,8 @@ RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 
-GOTEST := $(GO) test -vet=off -timeout=30m
+# The timeout only ends a hang. At low priority beside the other suites, a package can take 20 minutes.
+GOTEST := $(GO) test -vet=off -timeout=60m
 
 # Every Go package, with whole clusters in virtual time and the seed corpora of the fuzz targets.
 packages:
@@ -94,7 +95,8 @@ integration-all:
 	GOGC=400 GOMAXPROCS=4 NOTIFY_ALL=1 $(GOTEST) ./node
 
 # The race detector makes tests several times as slow. It runs on the packages that a message or an event
-# passes through, and on the whole clusters of a few files. RACED=./client chooses other packages.
+# passes through, and on the whole clusters of a few files. Those packages' slow tests are left to race-all.
+# RACED=./client chooses other packages.
 race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel ./transport/... \
   $(addprefix ./node/,door hooks lean/leanmessage offline push route session tail telling) \
   $(addprefix ./node/internal/,admission fairqueue fanout presence sessions)
@@ -104,7 +106,7 @@ race:
 ifdef RACED
 	$(RACE) $(patsubst all,$(concurrent),$(RACED))
 else
-	$(RACE) $(race_packages)
+	$(RACE) -short $(race_packages)
 	tests=$$(sed -nE 's/^func (Test[^(]+).*/\1/p' $(race_clusters)) && $(RACE) -run="^($$(echo $$tests | tr ' ' '|'))\$$" ./node
 endif
 
