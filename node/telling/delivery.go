@@ -133,18 +133,21 @@ func (t *teller) show(ctx context.Context, id wire.ConversationID, entries []*st
 	return n, err
 }
 
-// ask has the outlet tell entries. One that panics would end the node, and the next one that
-// leads: what users write must not do that.
-func (t *teller) ask(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (n int, err error) {
-	defer func() {
-		if fault := recover(); fault != nil {
-			t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
-			n, err = 0, fmt.Errorf("%w: a fault of Quorate, see the node's log", ErrRefused)
-		}
-	}()
+// recoverSink is deferred around a call of the sink, and turns its panic into an error. A panic would
+// end the node, and the next one that leads: what users write must not do that.
+func (t *teller) recoverSink(err *error) {
+	if fault := recover(); fault != nil {
+		t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
+		*err = fmt.Errorf("%w: a fault of Quorate, see the node's log", ErrRefused)
+	}
+}
+
+// ask has the outlet tell entries.
+func (t *teller) ask(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (_ int, err error) {
+	defer t.recoverSink(&err)
 	tracer, log := t.r.opts.Tracer, state.LogKey{App: t.key.app, Conversation: id}
 	start := tracer.Now()
-	n, err = t.outlet.Tell(ctx, t.key.app, id, entries)
+	n, err := t.outlet.Tell(ctx, t.key.app, id, entries)
 	tracer.Notified(log, entries[:n], start, t.key.name, nil)
 	if err != nil && n < len(entries) && !errors.Is(err, lookahead.ErrPending) {
 		tracer.Notified(log, entries[n:n+1], start, t.key.name, err)

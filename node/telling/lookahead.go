@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"iter"
-	"runtime/debug"
 	"time"
 
 	"github.com/quorate/quorate/node/internal/lookahead"
@@ -21,11 +20,7 @@ func (t *teller) lookAhead(ctx context.Context, k *task) {
 	if !ok || k.next == 0 || k.letter != nil || ctx.Err() != nil {
 		return
 	}
-	defer func() {
-		if fault := recover(); fault != nil { // as in ask
-			t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
-		}
-	}()
+	defer t.recoverSink(new(error)) // the task has failed already
 	delay, wantsNew := sink.LookAhead(ctx, k.id, k.next, t.entriesBehind(k))
 	k.retryBy, k.wantsNew = time.Now().Add(delay), wantsNew
 }
