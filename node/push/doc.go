@@ -17,7 +17,7 @@
 // What always holds:
 //
 //   - A device that is throttled, fails or hangs pauses no other device, and does not hold up its conversation.
-//   - A message is retried only on a device that still belongs to its recipient.
+//   - A message, call or withdrawal is retried only on a device that still belongs to its recipient.
 //   - Everything that is sent for a message has the same id: what is sent again after a crash
 //     shows once, where the service can do that.
 //   - A device that is in the foreground is not pushed, and neither is one whose login has ended.

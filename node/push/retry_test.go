@@ -3,6 +3,7 @@ package push
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -86,6 +87,50 @@ func TestRetryGoesToThePresentOwner(t *testing.T) {
 				time.Sleep(time.Minute)
 				if got := len(w.apple.Taken()); (got > 0) != (owner == "dan") {
 					t.Errorf("status %d: the phone got %d of dan's notifications when its owner was %q", status, got, owner)
+				}
+			})
+		}
+	}
+}
+
+// Neither a call nor a withdrawal is retried for the next owner of its token, whatever the cache says.
+func TestCallsAndWithdrawalsGoToThePresentOwner(t *testing.T) {
+	throttle := always(servicetest.Trouble{Status: 429, Body: "TooManyRequests"})
+	for name, fail := range map[string]func(w *world){
+		"call": func(w *world) {
+			w.apple.Disturb(throttle)
+			w.call("dan")
+		},
+		"end of a call": func(w *world) {
+			cancel := w.call("dan")
+			w.apple.Disturb(throttle)
+			cancel()
+		},
+		"withdrawal": func(w *world) {
+			w.tell(w.say(nil))
+			w.apple.Disturb(throttle)
+			w.app.Read("tea", "dan", 1)
+			time.Sleep(retryWithdrawal - inTime)
+		},
+	} {
+		for _, owner := range []wire.UserID{"dan", "eve"} {
+			begin(t, `{"alert":"hi"}`, func(t *testing.T, w *world) {
+				w.members = []state.Member{{User: "dan"}}
+				w.set(func(s *Settings) { s.Withdraw = true })
+				phone := &pb.SetDevice{Id: "phone", Service: "apns", Token: "00ff"}
+				w.registerDan(phone)
+				defer w.run()()
+				fail(w)
+				time.Sleep(ringInterval / 2) // between two attempts
+				_, err := w.app.devices.of(t.Context(), []wire.UserID{"dan"})
+				if err = errors.Join(err, w.register(owner).Set(t.Context(), phone)); err != nil {
+					t.Fatal(err)
+				}
+				before := len(w.apple.Taken())
+				w.apple.Disturb(nil)
+				time.Sleep(time.Minute)
+				if got := len(w.apple.Taken()) - before; (got > 0) != (owner == "dan") {
+					t.Errorf("%s: the phone got %d of dan's pushes when its owner was %s", name, got, owner)
 				}
 			})
 		}

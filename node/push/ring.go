@@ -115,6 +115,11 @@ func (r *ring) push(ctx context.Context, now Ringing) error {
 	if devices, err = a.wakeable(ctx, devices, a.host.Millis()); err != nil || len(devices) == 0 {
 		return err
 	}
+	if r.errand != nil { // this may be a retry
+		if devices, err = a.devices.stillOwned(ctx, devices); err != nil {
+			return err
+		}
+	}
 	if err := cmp.Or(a.vault.load(ctx, s.Version), r.prepare(ctx, now.Call)); err != nil {
 		return err
 	}
@@ -190,10 +195,10 @@ func (r *ring) withdraw(ctx context.Context, ringing []wire.UserID) {
 	over := slices.DeleteFunc(slices.Collect(maps.Values(r.showing)), func(d *device) bool { return slices.Contains(ringing, d.user) })
 	withdrawn := make([]bool, len(over))
 	tasks.ForEach(len(over), withdrawers, func(i int) {
-		left, _, err := r.app.signedIn(ctx, over[i:i+1], r.app.host.Millis())
+		left, err := r.app.stillReached(ctx, over[i:i+1])
 		w := &withdrawal{notices: []shown{{id: r.errand.id, group: r.errand.group}}}
 		w.urgent = r.app.host.Millis() < r.errand.until.UnixMilli() // afterwards the device has stopped by itself
-		withdrawn[i] = err == nil && (len(left) == 0 || r.app.withdraw(ctx, w, over[i]))
+		withdrawn[i] = err == nil && (len(left) == 0 || r.app.withdraw(ctx, w, left[0]))
 	})
 	for i, d := range over {
 		if withdrawn[i] {

@@ -133,11 +133,25 @@ func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.User
 	if err != nil {
 		return nil, err
 	}
-	all, _, err = a.signedIn(ctx, all, a.host.Millis())
+	if slices.ContainsFunc(round, func(w withdrawal) bool { return w.tries > 0 }) {
+		all, err = a.stillReached(ctx, all)
+	} else {
+		all, _, err = a.signedIn(ctx, all, a.host.Millis())
+	}
 	for _, d := range all {
 		of[d.user] = append(of[d.user], d)
 	}
 	return of, err
+}
+
+// stillReached returns those of the devices that their users still own, and are signed in on.
+func (a *App) stillReached(ctx context.Context, all []*device) ([]*device, error) {
+	all, err := a.devices.stillOwned(ctx, all)
+	if err != nil {
+		return nil, err
+	}
+	all, _, err = a.signedIn(ctx, all, a.host.Millis())
+	return all, err
 }
 
 // withdraw sends one withdrawal. It returns false if that is worth a retry.
