@@ -282,6 +282,20 @@ func TestRingEndsWhileAnEndpointHangs(t *testing.T) {
 	})
 }
 
+// A ring ends on one phone while the same service has not answered for another.
+func TestRingEndsWhileAPhoneHangs(t *testing.T) {
+	lead(t, []string{"fcm"}, []wire.UserID{"dan"}, func(t *testing.T, l *leader) {
+		l.registerDan(&pb.SetDevice{Id: "tablet", Service: "fcm", Token: "tablet"})
+		time.Sleep(heldFor * time.Millisecond)
+		l.fail(fault{}, "dan")
+		defer l.run()()
+		l.call("dan")()
+		if got := pushesTo(l.services["fcm"].peer, "tablet"); got != 2 {
+			t.Errorf("the tablet got %d pushes, want the call and its withdrawal", got)
+		}
+	})
+}
+
 // An announcement goes on without a device that fails, which gets it later unless it is cancelled.
 func TestAnnouncementRetriesOneDevice(t *testing.T) {
 	begin(t, "", func(t *testing.T, w *world) {

@@ -29,7 +29,7 @@ func (q *ringRequests) start(ctx context.Context, a *App, call *errand, devices 
 	s, batches := a.settings.Load(), map[batch][]*device{}
 	for _, d := range devices {
 		b := batch{kind: s.route(d).kind}
-		if b.kind == kindWebPush {
+		if b.kind == kindWebPush || b.kind == "apns" || b.kind == "fcm" { // a request takes one token
 			b.row = d.row.ID
 		}
 		batches[b], q.rows[d.row.ID] = append(batches[b], d), true
