@@ -4,19 +4,20 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// One push token can fail a request for many. So devices that have failed share no request with those
-// that have not, and after splitAfter failures each attempt divides them among splitInto requests.
-const splitAfter, splitInto = 2, 8
+// One push token can fail a request for many. So suspects share no request with other devices, and
+// each attempt divides them among splitInto requests.
+const splitInto = 8
 
-// splits reports whether retries and probes may regroup a notification's devices. A webhook's may not:
-// its request id depends on the tokens, and receivers recognise a repeat by that id.
-func (o *outlet) splits() bool { return o.kind != "webhook" }
+// keepsRequests reports whether a service's requests are repeated unchanged while it may be down. A
+// webhook's request id depends on the tokens, and receivers recognise a repeat by that id.
+func keepsRequests(kind string) bool { return kind == "webhook" }
 
 // parcel is one request: a notice, and those who get it.
 type parcel struct {
@@ -41,8 +42,8 @@ type parcel struct {
 // is to be given back.
 func (o *outlet) pack(e *errand, devices []*device) []*parcel {
 	type batch struct {
-		profile  *profile
-		failures int
+		profile *profile
+		suspect bool
 	}
 	open := map[batch]*parcel{}
 	var all []*parcel
@@ -52,12 +53,9 @@ func (o *outlet) pack(e *errand, devices []*device) []*parcel {
 			continue
 		}
 		_, paused := one.health.paused(d, e.call)
-		b := batch{profile: one}
-		if o.splits() {
-			b.failures = min(one.health.failedRequests(d), splitAfter)
-		}
+		b := batch{one, one.health.suspects(d)}
 		c := open[b]
-		if c != nil && b.failures == splitAfter && len(c.devices)*splitInto >= len(devices) {
+		if c != nil && b.suspect && len(c.devices)*splitInto >= len(devices) {
 			c = nil
 		}
 		if c == nil || paused || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
@@ -131,11 +129,37 @@ func (c *parcel) try(ctx context.Context) []service.Answer {
 	}
 	began := time.Now()
 	answers := c.profile.service.Send(ctx, c.notice, tokens)
+	if isBadRequest(answers) {
+		c.bisect(ctx, tokens, answers)
+	}
 	if !errors.Is(context.Cause(ctx), context.Canceled) {
 		c.profile.health.recheck(hostOf(c.devices[0]), answers, c.probe)
 		c.profile.health.note(c.devices, answers, began)
 	}
 	return answers
+}
+
+// isBadRequest reports whether a service has rejected a whole request as malformed.
+func isBadRequest(answers []service.Answer) bool {
+	return !slices.ContainsFunc(answers, func(a service.Answer) bool { return a.Outcome != service.Wrong })
+}
+
+// bisect sends a bad request again in halves, and updates its answers. One malformed token would otherwise
+// cost the others every notification. It stops if both halves are rejected, as they are for a bad payload.
+func (c *parcel) bisect(ctx context.Context, tokens []service.Token, answers []service.Answer) {
+	for len(tokens) > 1 {
+		half := len(tokens) / 2
+		copy(answers[:half], c.profile.service.Send(ctx, c.notice, tokens[:half]))
+		copy(answers[half:], c.profile.service.Send(ctx, c.notice, tokens[half:]))
+		switch first, second := isBadRequest(answers[:half]), isBadRequest(answers[half:]); {
+		case first == second:
+			return
+		case first:
+			tokens, answers = tokens[:half], answers[:half]
+		default:
+			tokens, answers = tokens[half:], answers[half:]
+		}
+	}
 }
 
 // answer returns the answer for a device. If it was not sent, that is to wait.

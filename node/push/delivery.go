@@ -206,7 +206,7 @@ func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why e
 func (o *outlet) remaining(ctx context.Context, e *errand, had *partly) (wanted []*device, err error) {
 	var left []*device
 	inFlight := had.collect()
-	allBlocked := !o.splits() && slices.ContainsFunc(e.devices, func(d *device) bool { return e.blocked[d.row.ID] })
+	allBlocked := keepsRequests(o.kind) && e.touchesOutage()
 	for _, d := range e.devices {
 		switch row := d.row.ID; {
 		case had.done[row] != 0:

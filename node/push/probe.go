@@ -67,6 +67,11 @@ func (o *outlet) LookAhead(ctx context.Context, id wire.ConversationID, failed w
 	return delay, true
 }
 
+// touchesOutage reports whether several devices wait, as in an outage, and a probe is for one of them.
+func (e *errand) touchesOutage() bool {
+	return len(e.blocked) > 1 && slices.ContainsFunc(e.devices, func(d *device) bool { return e.blocked[d.row.ID] })
+}
+
 // waitsOnlyFor reports whether every device that waits is one of these rows.
 func (p *partly) waitsOnlyFor(rows map[string]bool) bool {
 	for row := range p.waiting {

@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"maps"
 	"net/http"
+	"net/http/httptest"
 	"net/http/httputil"
 	"slices"
 	"strings"
@@ -40,6 +41,7 @@ const inTime = 5 * time.Second
 type fault struct {
 	status int // 0: it never answers
 	after  string
+	dead   bool // the response names the token as a webhook's dead one
 	alone  bool // only if they name no other token, because the status is a final verdict on the request
 }
 
@@ -69,6 +71,12 @@ func (s *faultyService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(s.peer.URL+r.URL.Path+" "+string(body), token) {
 			named, hit = named+1, hit || slices.Contains(broken, user)
 		}
+	}
+	if hit && f.dead {
+		s.failed.Add(1)
+		s.next.ServeHTTP(httptest.NewRecorder(), r)
+		_, _ = fmt.Fprintf(w, `{"dead":[%q]}`, s.tokens[broken[0]])
+		return
 	}
 	if !hit || f.alone && named > 1 {
 		s.next.ServeHTTP(w, r)
@@ -319,7 +327,7 @@ func TestNoDeviceDelaysAnother(t *testing.T) {
 		"rate limit":   {fault: fault{status: 429}},
 		"no answer":    {},
 		"credentials":  {fault: fault{status: 401, alone: true}},
-		"bad request":  {fault: fault{status: 400, alone: true}},
+		"bad request":  {fault: fault{status: 400}},
 		"too large":    {fault: fault{status: 413, alone: true}},
 		"dead token": {verdicts: map[string]any{
 			"apns": servicetest.APNsRefusal(410, "Unregistered"), "fcm": servicetest.FCMRefusal(404, "NOT_FOUND", "UNREGISTERED"),
@@ -330,14 +338,15 @@ func TestNoDeviceDelaysAnother(t *testing.T) {
 			"apns": servicetest.APNsRefusal(429, "TooManyRequests"), "fcm": servicetest.FCMRefusal(429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED"),
 			"webpush": servicetest.Reply{Status: 406}, "honor": "failTokens", "meizu": "513", "oppo": "-2",
 		}},
-		"silenced phone": {verdicts: map[string]any{"meizu": "110010", "vivo": "2"}},
-		"quota":          {verdicts: map[string]any{"meizu": "110011", "oppo": "33"}},
+		"dead at a webhook": {fault: fault{dead: true}},
+		"silenced phone":    {verdicts: map[string]any{"meizu": "110010", "vivo": "2"}},
+		"quota":             {verdicts: map[string]any{"meizu": "110011", "oppo": "33"}},
 	} {
 		kinds := allServices()
 		if c.verdicts != nil {
 			kinds = slices.Sorted(maps.Keys(c.verdicts))
-		} else if !c.fault.alone {
-			kinds = slices.Sorted(maps.Keys(parts)) // a webhook's requests are not divided: see TestWebhookProbesWholeMessages
+		} else if c.fault.dead {
+			kinds = []string{"webhook"}
 		}
 		for load, users := range map[string][]wire.UserID{"quiet": {"eve", "fay"}, "busy": {"eve", "fay", "gus"}} {
 			t.Run(name+"/"+load, func(t *testing.T) {
@@ -372,6 +381,61 @@ func TestNoDeviceDelaysAnother(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+// Eve's token first fails in a request for many, at each service that takes such requests. The other
+// devices wait for one retry. At a webhook they wait for two, and another request must succeed meanwhile.
+func TestTokenBreaksInSharedRequest(t *testing.T) {
+	users := []wire.UserID{"dan", "eve", "fay", "gus", "hal"}
+	for name, f := range map[string]fault{
+		"server error": {status: 500}, "Retry-After": {status: 429, after: "3600"}, "bad request": {status: 400}, "no answer": {},
+	} {
+		makers := []string{"harmony", "honor", "huawei", "meizu", "oppo", "vivo", "xiaomi"}
+		if testing.Short() {
+			makers = makers[:1]
+		}
+		for load, kinds := range map[string][]string{"quiet": makers, "busy": makers, "busy webhook": {"webhook"}} {
+			t.Run(name+"/"+load, func(t *testing.T) {
+				lead(t, kinds, users, func(_ *testing.T, l *leader) {
+					l.fail(f, "eve")
+					stop, limit := func() {}, inTime
+					if load != "quiet" {
+						stop = l.chatter("hal")
+					}
+					if f.status == 0 {
+						limit += patience
+					}
+					if load == "busy webhook" {
+						limit *= 2
+					}
+					l.send("tea", users[:4]...)
+					time.Sleep(limit)
+					stop()
+					l.send("tea", users[:4]...)
+					time.Sleep(limit)
+					l.wantNotified(limit, "dan", "fay", "gus", "hal")
+				})
+			})
+		}
+	}
+}
+
+// The search for a broken token is short if a service rejects all tokens.
+func TestDividingIsBounded(t *testing.T) {
+	var users []wire.UserID
+	for i := range 2 * splitInto {
+		users = append(users, wire.UserID(fmt.Sprintf("u%02d", i)))
+	}
+	for f, want := range map[fault][2]int32{{status: 400}: {3, 3}, {status: 429, after: "3600"}: {1, 1 + splitInto}} {
+		lead(t, []string{"webhook", "xiaomi"}, users, func(t *testing.T, l *leader) {
+			l.fail(f, users...)
+			l.send("tea", users...)
+			time.Sleep(time.Minute)
+			if got := [2]int32{l.services["webhook"].failed.Load(), l.services["xiaomi"].failed.Load()}; got != want {
+				t.Errorf("status %d: the webhook and Xiaomi got %d requests, want %d", f.status, got, want)
+			}
+		})
 	}
 }
 
@@ -544,6 +608,21 @@ func TestWebhookProbesWholeMessages(t *testing.T) {
 				time.Sleep(inTime)
 			}
 			time.Sleep(patience)
+			l.wantNotified(inTime+slowService, "fay")
+		})
+	}
+}
+
+// In a quiet group, every message may also be for the device that fails at the webhook.
+func TestWebhookProbeLeavesOutOneDevice(t *testing.T) {
+	for _, f := range []fault{{status: 500}, {}} {
+		lead(t, []string{"webhook"}, []wire.UserID{"eve", "fay"}, func(_ *testing.T, l *leader) {
+			l.fail(f, "eve")
+			l.send("tea", "eve")
+			for range 8 {
+				l.send("tea", "eve", "fay")
+				time.Sleep(inTime + slowService)
+			}
 			l.wantNotified(inTime+slowService, "fay")
 		})
 	}

@@ -55,11 +55,14 @@ type failures struct {
 	host       string
 	count      int
 	since      time.Time      // when the first one began
+	began      time.Time      // when the latest one began
 	last       time.Time      // when the latest one ended
 	answer     service.Answer // to the latest one
 	retryAfter time.Duration  // the part of answer.After that counts
 	rechecked  time.Time      // when a probe ended one of its backoffs; zero: none has
 	outages    int            // how many have ended for other tokens since this one last worked
+	shared     bool           // the latest one failed for several tokens together
+	suspect    bool           // this token may be their cause, so requests that name it are divided
 }
 
 // host is one server of a service.
@@ -78,7 +81,7 @@ func (f *failures) add(a *service.Answer, began time.Time, obey bool) {
 	if f.count++; f.count == 1 {
 		f.since = began
 	}
-	f.last, f.answer, f.retryAfter = time.Now(), *a, 0
+	f.began, f.last, f.answer, f.retryAfter = began, time.Now(), *a, 0
 	if obey || f.count > hiccups {
 		f.retryAfter = min(a.After, maxRetryAfter)
 	}
@@ -125,7 +128,7 @@ func (h *health) paused(d *device, call bool) (string, bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	key := h.key(d)
-	if f := h.tokens[key]; f.pauses(call) {
+	if f := h.tokens[key]; f != nil && h.tokenPauses(*f, call) {
 		return describe(&f.answer), true
 	}
 	if call {
@@ -138,6 +141,22 @@ func (h *health) paused(d *device, call bool) (string, bool) {
 		return describe(&at.outage.answer), true
 	}
 	return "", false
+}
+
+// tokenPauses reports whether a token is in its backoff. The Retry-After of a shared request may be meant
+// for another of its tokens. So it does not stop the first divided retry, and ends when the host accepts
+// a request. The caller has the lock.
+func (h *health) tokenPauses(f failures, call bool) bool {
+	if f.shared && (f.suspect && f.count == 1 || h.acceptedSince(f.host, f.began)) {
+		f.retryAfter = 0
+	}
+	return f.pauses(call)
+}
+
+// acceptedSince reports whether a host has accepted a request since some time. The caller has the lock.
+func (h *health) acceptedSince(name string, since time.Time) bool {
+	at := h.hosts[name]
+	return at != nil && !at.accepted.Before(since)
 }
 
 // hangs reports whether a device gets no further request while one has been open so long. A phone
@@ -158,15 +177,13 @@ func (h *health) down(d *device) bool {
 	return at != nil && at.outage.count > hiccups && at.outage.pauses(false)
 }
 
-// failedRequests returns how many requests in a row that named a device have failed as a whole.
-func (h *health) failedRequests(d *device) int {
+// suspects reports whether a device may fail a request that it shares with others.
+func (h *health) suspects(d *device) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	key := h.key(d)
-	if f := h.tokens[key]; f != nil && !f.answer.PerToken {
-		return f.count
-	}
-	return 0
+	f := h.tokens[key]
+	return f != nil && f.suspect && !f.answer.PerToken
 }
 
 // isolated reports whether the trouble of a device, whose notification was first tried at some
@@ -235,7 +252,7 @@ func (h *health) note(devices []*device, answers []service.Answer, began time.Ti
 		case a.Outcome != service.Wait:
 			accepted = true
 			delete(h.tokens, h.key(d))
-		case h.noteToken(d, a, began) && (!a.PerToken || d.kind == kindWebPush):
+		case h.noteToken(d, a, began, len(devices) > 1) && (!a.PerToken || d.kind == kindWebPush):
 			witness = i
 		}
 	}
@@ -258,7 +275,7 @@ func (h *health) note(devices []*device, answers []service.Answer, began time.Ti
 
 // noteToken pauses a push token, and reports whether this is its first failure in a row. Only that
 // says something about the host: one token may fail for ever.
-func (h *health) noteToken(d *device, a *service.Answer, began time.Time) (first bool) {
+func (h *health) noteToken(d *device, a *service.Answer, began time.Time, shared bool) (first bool) {
 	key := h.key(d)
 	if a.PerToken && a.After >= worth*time.Millisecond && d.kind != kindWebPush {
 		return false // the phone is off or silenced, and may be back for the next notification
@@ -270,6 +287,11 @@ func (h *health) noteToken(d *device, a *service.Answer, began time.Time) (first
 		h.tokens[key] = f
 	}
 	first = f.count == 0 && f.outages < falseOutages
+	// A webhook's token needs evidence: it began to fail alone, or it fails again although the host works.
+	if !keepsRequests(d.kind) || f.count == 0 && !shared || f.count > 0 && h.acceptedSince(f.host, f.since) {
+		f.suspect = true
+	}
+	f.shared = shared && !a.PerToken
 	f.add(a, began, d.kind != "apns")
 	return first
 }
