@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -113,6 +114,9 @@ func (m *Meta) atLeader(
 		res, err := m.tryLeader(ctx, here, body)
 		if err == nil || !again(err) {
 			return res, err
+		}
+		if lost := failfast.Meta(ctx); lost != nil {
+			return Result{}, fmt.Errorf("%w: %w", err, lost)
 		}
 		select {
 		case <-time.After(retryPause):

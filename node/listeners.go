@@ -72,7 +72,7 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 	}
 	s.edge = transport.NewEdge(func(c transport.ClientConn) { (*s.serve.Load())(c) }, opts)
 	s.server = &http.Server{
-		Handler:  s.handshakes.NoteProbes(proxies.Handler(s.gate)),
+		Handler:  s.handshakes.NoteProbes(proxies.Handler(s.gate, httpfront.WriteError)),
 		ErrorLog: httpfront.ErrorLog(s.logger),
 	}
 	s.edge.GuardHTTP(s.server)

@@ -35,6 +35,7 @@ func (n *Node) openEdge(context.Context) error {
 		n.router.Close()
 		return nil
 	})
+	n.links = n.newConnectivity()
 	n.openAudit()
 	n.openFanOut()
 	incarnation := sessions.NewIncarnation(n.cfg.Node)
@@ -51,14 +52,13 @@ func (n *Node) openEdge(context.Context) error {
 	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.tables.Table}
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
-	n.links = n.newConnectivity()
 	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Status)
 	n.signIns = admission.NewSignIns(n.env.Processors)
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
-		Overloaded: n.router.Overloaded, Files: n.newAttachments(),
+		Overloaded: n.router.Overloaded, Files: n.newAttachments(), Quorums: n.links,
 	}
 	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/edges"
+	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/serverapi"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/lean/leanrest"
@@ -102,7 +103,10 @@ func (n *Node) tunnelRequests(local http.Handler, own *http.ServeMux, appRoutes 
 		tunneled[appRoutes[i].Pattern] = true
 	}
 	remote := n.tunnels.Handler(func(rw http.ResponseWriter, r *http.Request, err error) {
-		if leanrest.Serves(r.URL.Path) {
+		if httpfront.Preflight(rw, r) {
+			return
+		}
+		if !httpfront.IsNative(r.URL.Path) {
 			leanrest.WriteError(rw, r, err)
 			return
 		}
@@ -110,7 +114,7 @@ func (n *Node) tunnelRequests(local http.Handler, own *http.ServeMux, appRoutes 
 		serverapi.WriteError(rw, err)
 	})
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if n.tunneling() {
+		if n.tunneling() && !httpfront.WrongMethod(own, r) {
 			if _, pattern := own.Handler(r); tunneled[pattern] || leanrest.Serves(r.URL.Path) {
 				remote.ServeHTTP(rw, r)
 				return

@@ -70,11 +70,12 @@ func (n *Node) web() WebHandlers {
 	}
 	if n.cfg.isEdge() {
 		web.Plain = n.tunnelRequests(web.Plain, own, appRoutes)
-		return web
+	} else {
+		forEdges := http.NewServeMux()
+		access.Mount(forEdges, appRoutes)
+		web.tunneled = httpfront.ExplainErrors(n.links, httpfront.NewRouter(rest, forEdges, host.FileDomain, n.env.Logger))
 	}
-	forEdges := http.NewServeMux()
-	access.Mount(forEdges, appRoutes)
-	web.tunneled = httpfront.NewRouter(rest, forEdges, host.FileDomain, n.env.Logger)
+	web.Plain = httpfront.ExplainErrors(n.links, web.Plain)
 	return web
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/data"
@@ -289,7 +290,7 @@ func (t *taking) change(ctx context.Context, c kernel.Command) (kernel.Result, e
 		if err == nil && !busy {
 			return result, nil
 		}
-		if unfit(err) {
+		if unfit(err) || errors.Is(err, failfast.ErrIsolated) {
 			return result, err
 		}
 		if busy {

@@ -10,7 +10,7 @@
 //
 //   - Without a leader, a command is retried until its deadline. Its outcome is then unknown,
 //     and the caller may repeat it with the same idempotency key. A leader's refusal, including
-//     a full queue, is returned at once.
+//     a full queue, is returned at once. So is the node's isolation, if the context asks for that (package failfast).
 //   - The commands of one [Command.Sender] to one conversation or user are forwarded and retried in
 //     the order of their arrival. Other commands may overtake them.
 //   - Every request between nodes carries its shard and the epoch of the sender's slot map. The

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/shard"
@@ -143,6 +144,9 @@ func (r *Router) Submit(c Command) {
 
 // Propose is Submit for a caller that waits.
 func (r *Router) Propose(ctx context.Context, slot wire.Slot, key uint64, encoded []byte) (kernel.Result, error) {
+	if lost := failfast.Shard(ctx, slot); lost != nil {
+		return kernel.Result{}, lost
+	}
 	type answer struct {
 		result kernel.Result
 		err    error
@@ -415,7 +419,7 @@ func failure(err error) *wire.Error {
 		return e
 	}
 	if moved, ok := errors.AsType[*shard.NotLeaderError](err); ok {
-		return &wire.Error{Code: wire.CodeNotLeader, Text: "ask the leader", Leader: moved.Leader, Err: err}
+		return &wire.Error{Code: wire.CodeNotLeader, Text: "no leader of the shard was reached", Leader: moved.Leader, Err: err}
 	}
 	switch {
 	case errors.Is(err, shard.ErrOverloaded):

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/wire"
 )
@@ -51,6 +52,9 @@ func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 		case wire.CodeNotLeader, wire.CodeUnavailable, wire.CodeStaleRoute, wire.CodeClosed:
 		default:
 			return nil, err
+		}
+		if lost := failfast.Shard(ctx, q.Slot); lost != nil {
+			return nil, lost
 		}
 		if clock.Sleep(ctx, backoff.Jitter(r.opts.retryDelay(pauses))) != nil {
 			return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "try again: " + err.Text, Err: ctx.Err()}

@@ -13,7 +13,7 @@ import (
 // unavailable responds that the client may retry, later or at another node.
 func unavailable(rw http.ResponseWriter, err error) {
 	rw.Header().Set(adminapi.HeaderDone, "no")
-	httpjson.Write(rw, http.StatusServiceUnavailable, map[string]string{"error": err.Error(), "code": wire.CodeUnavailable.String()})
+	httpjson.Error(rw, http.StatusServiceUnavailable, err)
 }
 
 // respondIdempotent responds to a request that is safe to repeat: any error but a

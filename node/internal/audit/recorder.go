@@ -28,6 +28,8 @@ type Options struct {
 	Enabled func() bool
 	// Append commits entries to the log's shard.
 	Append func(context.Context, []state.AuditEntry) error
+	// Lost, if set, returns why no request should wait for that shard, or nil.
+	Lost   func() error
 	Spool  *Spool // nil on an edge node
 	Wall   clock.Wall
 	Logger *slog.Logger
@@ -136,6 +138,11 @@ func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
 }
 
 func (r *Recorder) await(e *Entry) {
+	if r.opts.Lost != nil {
+		if err := r.opts.Lost(); err != nil {
+			r.degrade(err)
+		}
+	}
 	if !r.degraded.Load() {
 		timeout := time.NewTimer(replicationWait)
 		defer timeout.Stop()

@@ -15,12 +15,10 @@ import (
 func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, leader func(wire.ShardID) wire.NodeID) bool {
 	var here, there int
 	for i := range shards {
-		// A live leader counts for more than the placement, which lags behind Raft's configuration.
-		known := leader(shards[i].ID)
-		switch lead := advantage(shards[i].Placement.Voters, away); {
-		case lead > 0, known != "" && !slices.Contains(away, known):
+		switch voters := shards[i].Placement.Voters; {
+		case hasQuorum(voters, away, leader(shards[i].ID)):
 			here++
-		case lead < 0:
+		case advantage(voters, away) < 0:
 			there++
 		}
 	}
@@ -31,6 +29,12 @@ func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, 
 		}
 	}
 	return there > here && (here == 0 || advantage(serving, away) < 0)
+}
+
+// hasQuorum reports whether a Raft group can work without the nodes that are away. A live leader
+// counts for more than the placement, which lags behind Raft's configuration.
+func hasQuorum(voters, away []wire.NodeID, leader wire.NodeID) bool {
+	return advantage(voters, away) > 0 || leader != "" && !slices.Contains(away, leader)
 }
 
 // advantage returns how many more of the nodes are reachable than away.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/transport/mux"
@@ -92,6 +93,26 @@ func (m *Monitor) Isolated() error {
 	return nil
 }
 
+// ShardLost implements [failfast.Quorums].
+func (m *Monitor) ShardLost(slot wire.Slot) error {
+	err := m.Isolated()
+	if err == nil {
+		return nil
+	}
+	if owner, ok := m.opts.Table().Route(slot); ok && !hasQuorum(owner.Voters, unreachable(m.Links()), m.opts.Leader(owner.Shard)) {
+		return err
+	}
+	return nil
+}
+
+// MetaLost implements [failfast.Quorums]. It is called only after no leader was reached.
+func (m *Monitor) MetaLost() error {
+	if err := m.Isolated(); err != nil && !hasQuorum(m.opts.Table().MetaVoters(), unreachable(m.Links()), "") {
+		return err
+	}
+	return nil
+}
+
 func unreachable(links []mux.Peer) (nodes []wire.NodeID) {
 	for _, link := range links {
 		if !link.Connected {
@@ -160,6 +181,7 @@ func (m *Monitor) checkIsolation(links []mux.Peer) {
 		return
 	}
 	err := wire.Errorf(wire.CodeUnavailable, "", "node %s is isolated: it cannot reach %v", m.opts.Self, away)
+	err.Err = failfast.ErrIsolated
 	if m.isolation.Swap(err) == nil {
 		m.opts.Logger.Warn("node is isolated, and sends its clients to other nodes", "unreachable", away)
 		m.opts.OnIsolated()

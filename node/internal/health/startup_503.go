@@ -5,8 +5,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/httpfront"
 	"github.com/quorate/quorate/node/internal/startup"
 	"github.com/quorate/quorate/wire"
 )
@@ -32,8 +31,6 @@ func StartupHandler(self wire.NodeID, wait *startup.Wait, meta func() *cluster.M
 		default:
 			text += "opening its shards"
 		}
-		rw.Header().Set("Retry-After", "2")
-		rw.Header().Set(adminapi.HeaderDone, "no")
-		httpjson.Write(rw, http.StatusServiceUnavailable, map[string]string{"status": text, "error": text})
+		httpfront.NotServing(rw, r, text)
 	})
 }

@@ -5,9 +5,7 @@ import (
 	"net/http"
 	"net/url"
 	"runtime/debug"
-	"strings"
 
-	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/lean/leanrest"
 	"github.com/quorate/quorate/wire"
 )
@@ -41,7 +39,7 @@ func (f *Router) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		if tracked.started {
 			panic(http.ErrAbortHandler) // the client must not take a partial response for a whole one
 		}
-		httpjson.Write(rw, http.StatusInternalServerError, map[string]any{"code": 4200, "error": "internal error"})
+		WriteError(rw, r, http.StatusInternalServerError, "internal error")
 	}()
 	f.route(tracked, r)
 }
@@ -54,28 +52,31 @@ func (f *Router) route(rw http.ResponseWriter, r *http.Request) {
 	switch fallback, pattern := f.own.Handler(r); {
 	case pattern != "":
 		f.own.ServeHTTP(rw, r)
-	case f.fileDomain((&url.URL{Host: r.Host}).Hostname()) != "":
+	case f.isFile(r):
 		f.rest.ServeHTTP(rw, r)
 	default:
-		noRoute(rw, r, fallback)
+		WriteError(rw, r, statusOf(fallback, r, rw.Header()), "there is no "+r.Method+" "+r.URL.Path+" here")
 	}
 }
 
-// noRoute responds with the status and headers of the mux's fallback, but with a JSON body. Its code is
-// a name below /v1/, as the server API promises, and elsewhere a number, as LeanCloud's SDKs expect.
-func noRoute(rw http.ResponseWriter, r *http.Request, fallback http.Handler) {
-	recorded := &statusRecorder{header: rw.Header(), status: http.StatusOK}
+// isFile reports whether a request without a route is for a file. The key of one may begin with "v1/",
+// but an app may also call the APIs under its file domain.
+func (f *Router) isFile(r *http.Request) bool {
+	reads := r.Method == http.MethodGet || r.Method == http.MethodHead || r.Method == http.MethodOptions
+	return (reads || !IsNative(r.URL.Path)) && !WrongMethod(f.own, r) && f.fileDomain((&url.URL{Host: r.Host}).Hostname()) != ""
+}
+
+// WrongMethod reports whether a request is for a path of Quorate's own APIs that takes only other methods.
+func WrongMethod(own *http.ServeMux, r *http.Request) bool {
+	fallback, pattern := own.Handler(r)
+	return pattern == "" && IsNative(r.URL.Path) && statusOf(fallback, r, http.Header{}) == http.StatusMethodNotAllowed
+}
+
+// statusOf returns the status of a mux's fallback, and lets it set headers such as Allow.
+func statusOf(fallback http.Handler, r *http.Request, header http.Header) int {
+	recorded := &statusRecorder{header: header, status: http.StatusOK}
 	fallback.ServeHTTP(recorded, r)
-	var code any
-	switch {
-	case !strings.HasPrefix(r.URL.Path, "/v1/"):
-		code = 1
-	case recorded.status == http.StatusNotFound:
-		code = wire.CodeNotFound.String()
-	default:
-		code = wire.CodeInvalid.String()
-	}
-	httpjson.Write(rw, recorded.status, map[string]any{"code": code, "error": "there is no " + r.Method + " " + r.URL.Path + " here"})
+	return recorded.status
 }
 
 // trackingWriter records whether the response has started.

@@ -6,8 +6,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/transport"
 )
 
@@ -42,9 +40,7 @@ func LimitClients(server *http.Server, most int, full func()) *transport.SocketL
 			next.ServeHTTP(rw, r)
 			return
 		}
-		const text = "this node has no socket left for another client"
-		rw.Header().Set(adminapi.HeaderDone, "no")
-		httpjson.Write(rw, http.StatusServiceUnavailable, map[string]string{"status": text, "error": text})
+		NotServing(rw, r, "this node has no socket left for another client")
 	})
 	return limit
 }

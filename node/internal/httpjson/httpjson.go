@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
@@ -22,9 +23,31 @@ func Write(rw http.ResponseWriter, status int, body any) {
 	_ = json.NewEncoder(rw).Encode(body) // fails only if the client has gone
 }
 
-// Error responds with {"error": text}.
+// Error responds with {"code": name, "error": text}.
 func Error(rw http.ResponseWriter, status int, err error) {
-	Write(rw, status, map[string]string{"error": err.Error()})
+	Write(rw, status, map[string]string{"code": Code(status).String(), "error": err.Error()})
+}
+
+// Code returns the error code that goes with a status.
+func Code(status int) wire.Code {
+	switch status {
+	case http.StatusUnauthorized:
+		return wire.CodeUnauthenticated
+	case http.StatusForbidden:
+		return wire.CodeForbidden
+	case http.StatusNotFound:
+		return wire.CodeNotFound
+	case http.StatusConflict, http.StatusPreconditionFailed:
+		return wire.CodeConflict
+	case http.StatusRequestEntityTooLarge, http.StatusTooManyRequests:
+		return wire.CodeLimit
+	case http.StatusInternalServerError:
+		return wire.CodeInternal
+	case http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+		return wire.CodeUnavailable
+	default:
+		return wire.CodeInvalid
+	}
 }
 
 // Read decodes a request body of at most 64 KiB. If it cannot, it responds with

@@ -3,6 +3,7 @@ package operations
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
@@ -60,6 +61,20 @@ func (c *call) respond(resp *pb.Response) {
 
 func (c *call) fail(err error) { c.to.Fail(c.req.GetId(), err) }
 
+// failFast keeps a call of the server API from waiting for a shard that an isolated node has lost.
+// A session's request waits, because its client would only repeat it at this node.
+func (c *call) failFast(ctx context.Context) context.Context {
+	if c.caller.Key == "" {
+		return ctx
+	}
+	return failfast.With(ctx, c.Quorums)
+}
+
+// spawn runs a part of the request in a goroutine that ends with the node.
+func (c *call) spawn(task func(context.Context)) {
+	c.Shards.Go(func(ctx context.Context) { task(c.failFast(ctx)) })
+}
+
 func done() *pb.Response { return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{}}} }
 
 // steps is a handler that waits for shards.
@@ -68,7 +83,7 @@ type steps func(context.Context, *call) (*pb.Response, error)
 // inSteps runs a handler in a goroutine of its own, within the request timeout.
 func inSteps(handler steps) func(*call) {
 	return func(c *call) {
-		c.Shards.Go(func(ctx context.Context) {
+		c.spawn(func(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 			defer cancel()
 			resp, err := handler(ctx, c)

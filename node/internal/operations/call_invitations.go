@@ -47,7 +47,7 @@ func handleStartCall(c *call) {
 		c.fail(c.Err)
 		return
 	}
-	c.Shards.Go(func(ctx context.Context) {
+	c.spawn(func(ctx context.Context) {
 		blockers, err := c.Shards.Chat(c.caller).CallBlockers(ctx, start.Conversation, start.Users)
 		if err != nil {
 			c.fail(protocol.WithOp(c.Op, err))

@@ -1,6 +1,7 @@
 package operations
 
 import (
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
@@ -45,7 +46,15 @@ func (c *call) encode(command kernel.Command, adjust func(kernel.Command)) (prot
 	return protocol.Encode(c.Op, command.Subject().Root, protocol.Header(&c.caller, req), command)
 }
 
-func (c *call) submit(change protocol.Change) { c.Shards.SubmitChange(c.caller.App, change, c.finish) }
+func (c *call) submit(change protocol.Change) { c.submitThen(change, c.finish) }
+
+func (c *call) submitThen(change protocol.Change, finish func(kernel.Result, error)) {
+	if lost := failfast.Shard(c.failFast(c.Context), change.Slot); lost != nil {
+		finish(kernel.Result{}, lost)
+		return
+	}
+	c.Shards.SubmitChange(c.caller.App, change, finish)
+}
 
 func (c *call) finish(result kernel.Result, err error) {
 	if err != nil {

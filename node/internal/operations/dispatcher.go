@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
@@ -54,6 +55,7 @@ type Dispatcher struct {
 	Sessions Sessions
 	Limits   door.LimitHost
 	Files    *attachments.Service
+	Quorums  failfast.Quorums
 	// Context ends when the node stops.
 	Context context.Context //nolint:containedctx // requests arrive without one
 	// Interceptors returns an app's chain of hooks and word filters, or nil.

@@ -52,7 +52,7 @@ func (c *call) awaitFiles() bool {
 		return false
 	}
 	before, leave := c.readingFiles.Enter(at)
-	c.Shards.Go(func(ctx context.Context) {
+	c.spawn(func(ctx context.Context) {
 		defer leave()
 		var err error
 		if len(ids) > 0 {

@@ -24,7 +24,7 @@ func runAddition(c *call) {
 		c.fail(c.Err)
 		return
 	}
-	screened, err := c.Shards.SkipBlockers(c.Context, c.caller.App, c.caller.User, command)
+	screened, err := c.Shards.SkipBlockers(c.failFast(c.Context), c.caller.App, c.caller.User, command)
 	finish := func(result kernel.Result, err error) { c.finish(screened.Result(result), err) }
 	if err != nil || screened.Command == nil {
 		finish(kernel.Result{}, err)
@@ -35,7 +35,7 @@ func runAddition(c *call) {
 		c.fail(err)
 		return
 	}
-	c.Shards.SubmitChange(c.caller.App, change, finish)
+	c.submitThen(change, finish)
 }
 
 func describeAddMembers(act *gate.Act, req *pb.Request) {

@@ -45,7 +45,7 @@ func (c *call) runQuery() {
 		c.fail(c.Err)
 		return
 	}
-	c.Shards.Go(func(ctx context.Context) {
+	c.spawn(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 		defer cancel()
 		if !c.beginPage(ctx) {

@@ -17,10 +17,10 @@ const (
 
 // Handler sets a request's RemoteAddr and Host from the headers of a trusted proxy, and removes
 // those headers from other requests. X-Forwarded-For then has only the client, or is absent if a
-// proxy has not named one.
+// proxy has not named one. refuse answers a request whose headers are malformed.
 //
 // With no trusted address it changes nothing, so that released deployments behave as before.
-func (t Trusted) Handler(next http.Handler) http.Handler {
+func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string)) http.Handler {
 	if len(t) == 0 {
 		return next
 	}
@@ -30,7 +30,7 @@ func (t Trusted) Handler(next http.Handler) http.Handler {
 			r.Header.Del(forwardedHost)
 			r.Header.Del(forwardedProto)
 		} else if err := errors.Join(t.applyClient(r), applyHost(r)); err != nil {
-			http.Error(w, err.Error(), http.StatusBadRequest)
+			refuse(w, r, http.StatusBadRequest, err.Error())
 			return
 		}
 		next.ServeHTTP(w, r)

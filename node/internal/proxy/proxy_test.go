@@ -45,7 +45,8 @@ func TestForwardedHeaders(t *testing.T) {
 	} {
 		w, r := httptest.NewRecorder(), httptest.NewRequestWithContext(t.Context(), http.MethodGet, "http://node/", nil)
 		r.RemoteAddr, r.Header = c.peer, http.Header{forwardedFor: strings.Split(c.chain, "|"), forwardedHost: {c.host}, forwardedProto: {"https"}}
-		trust(t, c.trusted).Handler(echo).ServeHTTP(w, r)
+		refuse := func(w http.ResponseWriter, _ *http.Request, status int, text string) { http.Error(w, text, status) }
+		trust(t, c.trusted).Handler(echo, refuse).ServeHTTP(w, r)
 		if got := w.Body.String(); got != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}

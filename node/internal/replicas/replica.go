@@ -32,7 +32,7 @@ var ErrReshaped = wire.Errorf(wire.CodeUnavailable, "", "the shard is being spli
 // NotLeader returns the error for a request that needs the shard's leader. It names the leader
 // if r knows one. r may be nil.
 func NotLeader(r *Replica) error {
-	e := &wire.Error{Code: wire.CodeNotLeader, Text: "ask the leader"}
+	e := &wire.Error{Code: wire.CodeNotLeader, Text: "no leader of the shard was reached"}
 	if r != nil {
 		e.Leader, _ = r.Raft.Leader()
 	}

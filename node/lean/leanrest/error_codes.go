@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -150,7 +151,11 @@ func failureOf(err error) *failure {
 	}
 	switch e.Code {
 	case wire.CodeUnavailable, wire.CodeNotLeader, wire.CodeStaleRoute, wire.CodeStorageFull, wire.CodeClosed:
-		return &failure{status: http.StatusServiceUnavailable, code: codeInternal, text: "not available: ask again", after: time.Second}
+		text := "not available: ask again"
+		if errors.Is(err, failfast.ErrIsolated) {
+			text = e.Text
+		}
+		return &failure{status: http.StatusServiceUnavailable, code: codeInternal, text: text, after: time.Second}
 	default:
 		return &failure{status: http.StatusInternalServerError, code: codeInternal, text: "internal error"}
 	}
