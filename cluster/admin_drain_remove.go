@@ -118,7 +118,7 @@ func (g granting) checkDrain() error {
 		return g.unfit()
 	}
 	if others := g.a.Table.rec.beside(g.Node); others < g.needed() {
-		advice := "let another node join first, or drain or remove it with --fewer-copies"
+		advice := "let another node join first, or drain or remove it with --fewer-replicas"
 		if g.To != "" {
 			advice = "let a new node join, and name that one with --with"
 		}
@@ -153,7 +153,7 @@ func (g granting) drained() (Progress, error) {
 		case g.a.Nodes[g.Node].Up:
 			return waiting("node %s copies files", n.ID)
 		case !g.Fewer:
-			return waiting("node %s copies files; \"node remove --fewer-copies\" gives up those that only node %s has", n.ID, g.Node)
+			return waiting("node %s copies files; \"node remove --fewer-replicas\" gives up those that only node %s has", n.ID, g.Node)
 		}
 	}
 	switch {
