@@ -3,6 +3,7 @@ package files
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"time"
@@ -13,7 +14,7 @@ import (
 // Open implements Store.
 func (c *Cluster) Open(ctx context.Context, at Place, content Content) (io.ReadSeekCloser, error) {
 	if content.Bucket != "" {
-		return nil, ErrBucket // it is not absent: this node is not configured as it was
+		return nil, fmt.Errorf("%w: %s: this node has no files.s3", ErrBucket, content.Bucket) // it is not absent: this node is not configured as it was
 	}
 	if err := c.gets.enter(at.App); err != nil {
 		return nil, err

@@ -209,7 +209,7 @@ func bucketError(ctx context.Context, bucket *objectstore.Bucket, name string, e
 			reason = ErrAbsent
 		}
 	case status == 0, status >= http.StatusInternalServerError:
-		reason = errors.Join(ErrBucket, ErrSilent)
+		reason = fmt.Errorf("%w: %w", ErrBucket, ErrSilent)
 	}
 	return fmt.Errorf("%w: %s: %w", reason, name, err)
 }

@@ -24,8 +24,8 @@ var (
 	ErrTooFew = errors.New("files: too few nodes can store it now")
 	ErrFull   = errors.New("files: the disk is full")
 	ErrBusy   = errors.New("files: too many files are on their way at once")
-	ErrBucket = errors.New("files: the store with the bucket does not answer, or this node does not know it")
-	ErrSilent = errors.New("files: it was asked in vain") // beside ErrBucket
+	ErrBucket = errors.New("files: the bucket cannot be used")
+	ErrSilent = errors.New("files: the store does not answer") // beside ErrBucket
 	ErrShare  = errors.New("files: too many files of this app are on their way at once")
 )
 

@@ -65,7 +65,7 @@ func storeFailed(err error) error {
 	case errors.Is(err, files.ErrNotOwner):
 		later.text = `another cluster owns the app's files, so this one does not delete them: the operator can change that with "quorate app claim-files"`
 	case errors.Is(err, files.ErrBucket):
-		later.text = "the store with the app's files does not answer: ask again"
+		later.text = "the store with the app's files cannot be used: ask again"
 	case errors.Is(err, files.ErrTooFew), errors.Is(err, files.ErrAbsent):
 		later.text = "too few nodes can be reached: ask again"
 	default:
