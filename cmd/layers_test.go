@@ -50,6 +50,7 @@ var layers = map[string]int{
 	"golden":                          1,
 	"histogram":                       1,
 	"internal/backoff":                1,
+	"internal/alpn":                   0,
 	"internal/bom":                    0,
 	"internal/clientgen":              3,
 	"internal/exectest":               0,

@@ -12,11 +12,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/alpn"
 	"github.com/quorate/quorate/wire"
 )
-
-// nodeProtocol is the ALPN name of connections between nodes.
-const nodeProtocol = "quorate-node/1"
 
 // Credentials are what a node shows to others and what it believes of them.
 type Credentials struct {
@@ -85,7 +83,7 @@ func (c *Credentials) config(want wire.NodeID) *tls.Config {
 	own := func() *tls.Certificate { return c.pair.Load().certificate() }
 	return &tls.Config{
 		MinVersion:           tls.VersionTLS13,
-		NextProtos:           []string{nodeProtocol},
+		NextProtos:           []string{alpn.Node},
 		Time:                 c.wall,
 		GetCertificate:       func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return own(), nil },
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return own(), nil },
@@ -106,8 +104,8 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 	if len(state.PeerCertificates) == 0 {
 		return fmt.Errorf("%w: there is none", ErrIdentity)
 	}
-	if state.NegotiatedProtocol != nodeProtocol {
-		return fmt.Errorf("%w: it does not speak %s", ErrIdentity, nodeProtocol)
+	if state.NegotiatedProtocol != alpn.Node {
+		return fmt.Errorf("%w: it does not speak %s", ErrIdentity, alpn.Node)
 	}
 	cert := state.PeerCertificates[0]
 	// A certificate that is not valid yet means that a clock is or was wrong. Nodes must connect to find out whose.
@@ -138,10 +136,14 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 }
 
 // explain says whose certificate has ended, when that is all that is wrong: who
-// it is, is believed as long as the authority has signed it.
+// it is, is believed as long as the authority has signed it. It also names another cluster.
 func (c *Credentials) explain(shown []*x509.Certificate, err error) error {
 	leaf := shown[0]
-	if id, bad := identityOf(leaf); bad == nil && c.wall().After(leaf.NotAfter) && c.signed(shown, leaf.NotAfter) == nil {
+	id, bad := identityOf(leaf)
+	if bad == nil && id.Cluster != c.cluster {
+		return fmt.Errorf("%w: of cluster %.64q, expected %q: %w", ErrIdentity, id.Cluster, c.cluster, err)
+	}
+	if bad == nil && c.wall().After(leaf.NotAfter) && c.signed(shown, leaf.NotAfter) == nil {
 		c.note(id, leaf)
 		return fmt.Errorf("the certificate of node %s has ended on %s: %w", id.Node, leaf.NotAfter.Format(time.DateOnly), err)
 	}
@@ -203,9 +205,11 @@ func (c *Credentials) Check() error {
 // this side or of the other: that does not mend itself as a node that is down
 // does.
 func Distrust(err error) bool {
-	// What the other side says of ours is an alert.
-	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "remote error" {
-		return true
-	}
-	return errors.Is(err, ErrIdentity) || errors.As(err, new(x509.UnknownAuthorityError)) || errors.As(err, new(x509.CertificateInvalidError))
+	return isAlert(err) || errors.Is(err, ErrIdentity) || errors.As(err, new(x509.UnknownAuthorityError)) || errors.As(err, new(x509.CertificateInvalidError))
+}
+
+// isAlert reports whether the other side has ended the handshake.
+func isAlert(err error) bool {
+	op, ok := errors.AsType[*net.OpError](err)
+	return ok && op.Op == "remote error"
 }

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"github.com/quorate/quorate/internal/alpn"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -82,6 +83,7 @@ func ListenNodes(ctx context.Context, addr string, credentials *Credentials, log
 		slots:   make(chan struct{}, maxHandshakes), // capacity: a counting lock
 		refused: rate.Sometimes{First: 3, Interval: 30 * time.Second},
 	}
+	l.config.NextProtos = []string{alpn.Probe, alpn.Node} // in the order of preference
 	l.running.Go(func() { l.run(serving) })
 	return l, nil
 }
@@ -138,7 +140,7 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 		conn, err = newTLSConn(secured)
 	}
 	if err != nil {
-		l.refused.Do(func() { l.logger.Warn("node connection refused", "remote", raw.RemoteAddr().String(), "error", err) })
+		l.logRefusal(secured, err)
 		_ = raw.Close()
 		return
 	}
@@ -147,6 +149,20 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	case <-ctx.Done():
 		_ = raw.Close()
 	}
+}
+
+func (l *nodeListener) logRefusal(conn *tls.Conn, err error) {
+	if conn.ConnectionState().NegotiatedProtocol == alpn.Probe {
+		return
+	}
+	l.refused.Do(func() {
+		logger := l.logger.With("remote", conn.RemoteAddr().String(), "error", err)
+		if isAlert(err) {
+			logger.Warn("node connection refused by the caller: it expects another node at this address, or rejects this node's certificate")
+		} else {
+			logger.Warn("node connection refused")
+		}
+	})
 }
 
 func (l *nodeListener) Accept(ctx context.Context) (NodeConn, error) {

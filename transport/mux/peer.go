@@ -119,7 +119,11 @@ const distrustTold = time.Minute
 func (p *peer) missed(err error) {
 	if now := time.Now(); transport.Distrust(err) && now.Sub(p.distrusted) >= distrustTold {
 		p.distrusted = now
-		p.m.opts.Logger.Warn("node not reached: one of the two does not trust the other's certificate", "peer", string(p.id), "error", err)
+		if errors.Is(err, transport.ErrIdentity) {
+			p.m.opts.Logger.Warn("node not reached: its address leads to another node, cluster or program", "peer", string(p.id), "error", err)
+		} else {
+			p.m.opts.Logger.Warn("node not reached: one of the two does not trust the other's certificate", "peer", string(p.id), "error", err)
+		}
 		return
 	}
 	p.m.opts.Logger.Debug("node not reached", "peer", string(p.id), "error", err)

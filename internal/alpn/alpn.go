@@ -1,0 +1,10 @@
+// Package alpn names the TLS application protocols of the peer port that several packages use.
+package alpn
+
+const (
+	// Node is the protocol of connections between nodes.
+	Node = "quorate-node/1"
+	// Probe says that the caller only reads the node's certificate. The handshake never succeeds, and the
+	// node does not log that. Earlier versions do not know it, so callers offer Node too.
+	Probe = "quorate-probe/1"
+)
