@@ -42,6 +42,8 @@ type profile struct {
 	Nodes []string `json:"nodes,omitempty"`
 	// PublicURL is where browsers reach the cluster, if not at Servers. "quorate up" sets it.
 	PublicURL string `json:"public_url,omitempty"`
+
+	config string // of the node on this machine, if the profile is from "quorate up"
 }
 
 // profilePath returns the profile that commands use: the user's own, or else that of this machine's node.
@@ -90,6 +92,9 @@ func readProfile(path string) (profile, error) {
 	var p profile
 	if err := json.Unmarshal(textfile.Decode(text), &p); err != nil {
 		return profile{}, fmt.Errorf("read the profile %s: %w", path, err)
+	}
+	if p.PublicURL != "" {
+		p.config = localConfig(path)
 	}
 	return p, nil
 }
@@ -174,7 +179,7 @@ func (c connection) profile() (profile, error) {
 		if p.isDev() && !shareHost(given, p.Servers) {
 			p.CA = "" // that of "quorate dev" is for its own cluster
 		}
-		p.Servers, p.Follows, p.Nodes, p.PublicURL = given, false, nil, ""
+		p.Servers, p.Follows, p.Nodes, p.PublicURL, p.config = given, false, nil, "", ""
 	}
 	if err := c.applyKeys(&p); err != nil {
 		return profile{}, err
@@ -265,7 +270,7 @@ func (p profile) tls() (*tls.Config, error) {
 		return nil, fmt.Errorf("read the servers' CA certificate: %w", err)
 	}
 	if p.SystemCAs != nil && *p.SystemCAs {
-		return transport.ClientTLS(withSystemRoots(named)), nil
+		return p.trustLocalNode(transport.ClientTLS(withSystemRoots(named))), nil
 	}
 	return transport.ClientTLS(transport.PoolOf(named...)), nil
 }

@@ -20,8 +20,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// localNode is the node on this machine. It is reached on loopback with the cluster's own CA, which
-// works whatever is wrong with DNS or the public certificate.
+// localNode is the node on this machine. It is reached on loopback with the cluster's own CA or its tls.client,
+// which works whatever is wrong with DNS or the public certificate.
 type localNode struct {
 	cfg      node.Config
 	public   *url.URL
@@ -49,7 +49,7 @@ func openLocalNode(config string) (*localNode, error) {
 	if host == "" || net.ParseIP(host).IsUnspecified() {
 		host = "127.0.0.1"
 	}
-	p := profile{Servers: []string{"https://" + net.JoinHostPort(host, port)}, PublicURL: public.String(), CA: string(ca), SystemCAs: new(true)}
+	p := profile{Servers: []string{"https://" + net.JoinHostPort(host, port)}, PublicURL: public.String(), CA: string(ca), SystemCAs: new(true), config: config}
 	return &localNode{cfg: cfg, public: public, peer: own.Peer, profile: p}, nil
 }
 
@@ -64,7 +64,7 @@ func (n *localNode) probe(ctx context.Context) (running bool, notReady error) {
 		return false, err
 	}
 	conf.ServerName = "localhost" // every node's own certificate has this name
-	hc := http.Client{Timeout: callTimeout, Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true}}
+	hc := http.Client{Timeout: callTimeout, Transport: &http.Transport{TLSClientConfig: n.profile.trustLocalNode(conf), DisableKeepAlives: true}}
 	resp, err := hc.Do(req)
 	if err != nil {
 		return false, err

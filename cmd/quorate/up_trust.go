@@ -1,0 +1,73 @@
+package main
+
+import (
+	"cmp"
+	"crypto/tls"
+	"crypto/x509"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/BurntSushi/toml"
+
+	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/textfile"
+	"github.com/quorate/quorate/transport"
+)
+
+// localConfig returns the configuration of the node for which "up" has written a profile. It is beside
+// the profile, unless "profile save" has made a copy.
+func localConfig(profileFile string) string {
+	if beside := filepath.Join(filepath.Dir(profileFile), nodeConfig); exists(beside) {
+		return beside
+	}
+	return filepath.Join(usualDir, nodeConfig)
+}
+
+// localCertificates returns what is in a node's tls.client now, or nil. It does not validate the
+// configuration, which may need variables that only the service has.
+func localCertificates(config string) []*x509.Certificate {
+	var cfg node.Config
+	if text, err := os.ReadFile(config); err != nil || toml.Unmarshal(textfile.Decode(text), &cfg) != nil {
+		return nil
+	}
+	path := cmp.Or(os.Getenv("QUORATE_TLS_CLIENT"), cfg.TLS.Client)
+	if !filepath.IsAbs(path) {
+		path = filepath.Join(filepath.Dir(config), path)
+	}
+	text, _ := os.ReadFile(path) // without it, the usual verification says what is wrong
+	all, _ := transport.ParseAuthorities(text)
+	return all
+}
+
+// trustLocalNode makes conf also accept the certificate in tls.client of this machine's node. The profile
+// of "up" connects on loopback, which an operator's own certificate does not name, and its CA may be unknown.
+func (p profile) trustLocalNode(conf *tls.Config) *tls.Config {
+	if p.config == "" || len(p.Servers) != 1 {
+		return conf
+	}
+	own := localCertificates(p.config)
+	server, err := url.Parse(p.Servers[0])
+	if err != nil || server.Hostname() == "" || len(own) == 0 {
+		return conf
+	}
+	conf.InsecureSkipVerify = true // VerifyConnection does it
+	conf.VerifyConnection = func(state tls.ConnectionState) error {
+		shown := state.PeerCertificates
+		if slices.ContainsFunc(own, shown[0].Equal) {
+			return nil
+		}
+		verify := func(name string) error {
+			_, err := shown[0].Verify(x509.VerifyOptions{DNSName: name, Roots: conf.RootCAs, Intermediates: transport.PoolOf(shown[1:]...)})
+			return err
+		}
+		err := verify(cmp.Or(state.ServerName, server.Hostname())) // an IP address is not sent as a server name
+		// For some seconds after a renewal, the node still presents the previous certificate.
+		if err == nil || state.ServerName == "" && slices.ContainsFunc(own[0].DNSNames, func(name string) bool { return name != "" && verify(name) == nil }) {
+			return nil
+		}
+		return &tls.CertificateVerificationError{UnverifiedCertificates: shown, Err: err}
+	}
+	return conf
+}
