@@ -71,5 +71,7 @@ func (n *Node) examine(ctx context.Context, fix bool) Examination {
 	refreshCtx, cancel := context.WithTimeout(ctx, doctorRefreshTimeout)
 	defer cancel()
 	_ = n.meta.Refresh(refreshCtx) // the doctor must also work without a quorum, and then names the missing nodes
-	return doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, n.env.Wall).Examine(ctx, fix)
+	d := doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, n.env.Wall)
+	d.Survey = n.survey()
+	return d.Examine(ctx, fix)
 }

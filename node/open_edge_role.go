@@ -34,6 +34,7 @@ func (n *Node) followCluster(ctx context.Context) error {
 	}
 	follower := edges.NewFollower(edges.FollowerOptions{
 		Self: n.cfg.configuredSelf(), Mirror: n.mirror, Mux: n.mux, Storage: n.peers.Others, Wait: &n.wait, Logger: n.env.Logger,
+		Certs: n.env.Certificates,
 	})
 	secrets, err := follower.Start(ctx)
 	if err != nil {

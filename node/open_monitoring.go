@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/wire"
 )
 
 // openHealth sets up status reporting, which background jobs and peers depend on.
@@ -35,8 +36,16 @@ func (n *Node) openHealth(context.Context) error {
 	return nil
 }
 
+// survey returns nil unless the node runs on a machine.
+func (n *Node) survey() *doctor.Survey {
+	if _, onMachine := n.env.Nodes.(*tlsNetwork); !onMachine {
+		return nil
+	}
+	return &doctor.Survey{BaseURL: n.baseURL}
+}
+
 // vitalsProbe returns what answers one request of a doctor.
-func (n *Node) vitalsProbe() *doctor.Probe {
+func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 	p := &doctor.Probe{
 		Version: n.env.Version, Wall: n.env.Wall, Clock: n.clock.Read(), FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs,
 		Alone: len(n.cfg.Bootstrap.Nodes) == 1 && len(peer.Members(n.table())) > 1 && filepath.Dir(n.cfg.TLS.CA) != n.cfg.Dir,
@@ -46,6 +55,7 @@ func (n *Node) vitalsProbe() *doctor.Probe {
 		p.Backup, _ = n.backupJobs.Status()
 		p.Apps, p.HasLegacyFiles = n.table().Apps(), filestore.NewObjects(n.meta, n.shards).HasLegacyFiles
 		p.ShardsAhead = n.shards.DatedInFuture()
+		p.Survey, p.Witnessed = n.survey(), doctor.Witnessed(n.table(), n.cfg.Node, examiner)
 	}
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()

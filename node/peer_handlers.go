@@ -125,8 +125,10 @@ func (n *Node) serveCheck(ctx context.Context, body []byte, stream *mux.Stream) 
 	peer.ServeStream(ctx, body, stream, n.scrubServer.Check)
 }
 
-func (n *Node) serveVitals(ctx context.Context, body []byte, stream *mux.Stream) {
-	peer.ServeStream(ctx, body, stream, n.vitalsProbe().Measure)
+func (n *Node) serveVitals(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+	n.longCall(func(ctx context.Context, body []byte, stream *mux.Stream) {
+		peer.ServeStream(ctx, body, stream, n.vitalsProbe(from).Measure)
+	})(ctx, from, body, stream)
 }
 
 func (n *Node) serveClock(_ []byte, reply func([]byte, error)) {

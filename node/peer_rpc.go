@@ -35,7 +35,7 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodMeta:         {WhileStarting: true, Handle: n.serveMeta},
 		route.MethodStore:        {WhileStarting: true, Handle: n.store.Serve},
 		route.MethodStatus:       {OnEdges: true, Handle: n.serveStatus},
-		route.MethodVitals:       {OnEdges: true, Stream: n.longCall(n.serveVitals)},
+		route.MethodVitals:       {OnEdges: true, Stream: n.serveVitals},
 		route.MethodConfirmTime:  {OnEdges: true, Handle: peer.Answer(n.serveConfirmTime)},
 		route.MethodActivity:     {OnEdges: true, Handle: peer.Answer(n.serveActivity)},
 		route.MethodAppSessions:  {OnEdges: true, Handle: peer.Answer(n.serveAppSessions)},

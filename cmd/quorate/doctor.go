@@ -19,7 +19,7 @@ type doctorCmd struct {
 
 // Help is what --help adds.
 func (doctorCmd) Help() string {
-	return "Checks nodes, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
+	return "Checks nodes, who answers at their addresses, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
 }
 
 // Run prints the findings.

@@ -1,8 +1,10 @@
 package certs
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -33,6 +35,23 @@ func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificate
 	return c, errors.Join(err1, err2)
 }
 
+// RejoinAdvice says what to do with an edge whose certificate has expired. It cannot connect to renew it.
+func RejoinAdvice(edge wire.NodeID) string {
+	return fmt.Sprintf(`run "quorate node remove %s", delete the edge's directory, and join again under a new name, with a token from "quorate cluster join-token --role edge"`, edge)
+}
+
+// EdgeExpired returns an error if the storage nodes must refuse this edge's certificate. It goes by the
+// system clock, since such an edge cannot learn the cluster's time. A nil Manager returns nil.
+func (m *Manager) EdgeExpired() error {
+	for _, c := range m.Own() {
+		if c.For == ForNodes && m.system().After(c.Ends) {
+			return fmt.Errorf("this edge's certificate expired on %s, so the storage nodes refuse it: unless this machine's clock is wrong, %s",
+				c.Ends.UTC().Format(time.DateOnly), RejoinAdvice(m.opts.Node))
+		}
+	}
+	return nil
+}
+
 // RenewEdge replaces an edge's certificates with those from fetch whenever they are due, until ctx is
 // done. [Manager.Run] then loads them. It leaves the same files alone as a node with the CA's key does.
 func (m *Manager) RenewEdge(ctx context.Context, fetch func(context.Context) (EdgeCertificates, error)) error {
@@ -60,7 +79,7 @@ func (m *Manager) renewEdge(ctx context.Context, fetch func(context.Context) (Ed
 	}
 	issued, err := fetch(ctx)
 	if err != nil {
-		return err
+		return cmp.Or(m.EdgeExpired(), err)
 	}
 	roots, err := transport.ParseAuthorities(issued.CA)
 	if err != nil {

@@ -41,5 +41,13 @@ func TestEdgeRenewsThroughAStorageNode(t *testing.T) {
 		if own := m.Own(); days(time.Until(own[0].Ends)) != 90 || !strings.Contains(own[1].Subject, "chat.example") {
 			t.Errorf("want a new certificate for nodes, and the other CA's for clients: %+v", own)
 		}
+		if err := m.EdgeExpired(); err != nil {
+			t.Error(err)
+		}
+		time.Sleep(91 * day)
+		err = m.renewEdge(t.Context(), func(context.Context) (EdgeCertificates, error) { return first, errors.New("unreachable") })
+		if err == nil || !strings.Contains(err.Error(), "join again") {
+			t.Errorf("after the expiry: %v", err)
+		}
 	})
 }

@@ -77,11 +77,15 @@ func (e *examination) checkNodes() {
 	for i := range nodes {
 		switch {
 		case e.brief && downZones[nodes[i].Zone] != "":
-			e.checkCertificates(&nodes[i])
+			if i < len(e.status.Nodes) {
+				e.checkCertificates(&nodes[i])
+			} else {
+				e.checkEdgeExpiry(&nodes[i])
+			}
 		case i < len(e.status.Nodes) || nodes[i].Up:
 			e.checkNode(&nodes[i])
 		default:
-			e.warn("nodes", nodes[i].ID, "this edge is not serving: "+nodes[i].Error, fmt.Sprintf(`start it, or run "quorate node remove %s"`, nodes[i].ID))
+			e.checkDownEdge(&nodes[i])
 		}
 		if v := e.vitals[i]; v != nil {
 			e.checkClock(nodes[i].ID, v)
@@ -98,7 +102,7 @@ func (e *examination) checkLinks() {
 		texts = health.SummarizeLinks(&e.status)
 	}
 	for _, text := range texts {
-		e.problem("nodes", "", text, "correct any changed address that is reported for them; otherwise check the network and the firewalls between their peer ports, "+
+		e.problem("nodes", "", text, "correct any wrong address that is reported for them; otherwise check the network and the firewalls between their peer ports, "+
 			"and their certificates; stop no other node meanwhile")
 	}
 }

@@ -22,6 +22,9 @@ import (
 
 // Doctor examines a cluster from one of its nodes.
 type Doctor struct {
+	// Survey is nil in a simulation, which has no sockets.
+	Survey *Survey
+
 	self   wire.NodeID
 	status func(context.Context) adminapi.Status
 	table  func() *cluster.Table
@@ -36,6 +39,8 @@ func New(self wire.NodeID, status func(context.Context) adminapi.Status, table f
 
 // Examine runs all checks. With fix, each node first repairs what is safe to repair.
 func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
+	nodes := peer.MembersAndEdges(d.table())
+	responders := d.Survey.start(ctx, nodes)
 	statusCtx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
@@ -61,6 +66,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 		}
 		return err
 	})
+	e.checkResponders(nodes, responders())
 	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
 	e.checkIDURLs(d.table().Apps())
 	return e.report()

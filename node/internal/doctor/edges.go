@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -29,6 +31,31 @@ func (e *examination) checkEdges(table *cluster.Table) {
 	}
 }
 
+func (e *examination) checkDownEdge(edge *adminapi.ProcessStatus) {
+	advice := fmt.Sprintf(`start it, or run "quorate node remove %s"`, edge.ID)
+	if e.checkEdgeExpiry(edge) {
+		advice = "see the finding about its expired certificate"
+	}
+	e.warn("nodes", edge.ID, "this edge is not serving: "+edge.Error, advice)
+}
+
+// checkEdgeExpiry checks the certificate that a down edge presented last. The edge may have renewed it
+// while that connection was open.
+func (e *examination) checkEdgeExpiry(edge *adminapi.ProcessStatus) (expired bool) {
+	for _, c := range edge.Certificates {
+		switch text := c.Warning(edge.ID, e.now); {
+		case c.For != certs.ForNodes || text == "":
+		case e.now.Before(c.Ends):
+			e.warn("certificates", edge.ID, text, "start the edge before then, and it renews the certificate")
+		default:
+			expired = true
+			e.warn("certificates", edge.ID, "the certificate that this edge presented last expired on "+c.Ends.UTC().Format(time.DateOnly),
+				"if it runs and does not connect, "+certs.RejoinAdvice(edge.ID))
+		}
+	}
+	return expired
+}
+
 func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	if !slices.ContainsFunc(table.Edges(), func(edge cluster.Edge) bool { return !table.Keyless(edge.ID) }) {
 		return
@@ -39,8 +66,10 @@ func (e *examination) checkEdgeKeys(table *cluster.Table) {
 			shared := strings.Trim(table.Setting(cluster.SettingEdgesDomains)+","+strings.Join(names, ","), ",")
 			settings = cluster.SettingEdgesDomains + "=" + shared + " " + settings
 		}
-		e.warn("keys", "", "the edges have the apps' keys in memory, so whoever takes one over can act as any user",
-			`run "quorate cluster set `+settings+`", restart the edges, and replace those keys; the storage nodes then run all sessions`)
+		e.warn("keys", "", "the edges have the apps' keys in memory, so whoever takes one over can act as any user; "+
+			"in return, only edges with keys hold their sessions through a storage node's crash",
+			`this is a trade-off: keep the keys if you protect the edges as well as the storage nodes; otherwise run "quorate cluster set `+settings+
+				`", restart the edges, and replace those keys; the storage nodes then run all sessions, and the clients of one that crashes reconnect`)
 	}
 	if table.EdgesServe(wire.AppID(table.Setting(cluster.SettingOperator))) {
 		e.warn("keys", "", "the edges serve the operator app, so they have its master key in memory",

@@ -41,6 +41,8 @@ type Vitals struct {
 
 	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
 
+	Witnessed map[wire.NodeID]*Responders `json:"witnessed,omitempty"` // who answers at the examining node's addresses
+
 	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // its replicas that are dated in the future
 
 	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps in which an id downloads one of its files
@@ -69,6 +71,9 @@ type Probe struct {
 	Alone bool
 	// Addresses are tried for [Vitals.Unreachable].
 	Addresses []Address
+	// Survey tries the addresses of Witnessed, for [Vitals.Witnessed].
+	Survey    *Survey
+	Witnessed []cluster.Node
 	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. An edge has none.
 	Apps           []cluster.App
 	HasLegacyFiles func(context.Context, wire.AppID) (bool, error)
@@ -84,11 +89,13 @@ func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
 		v.Aside = append(v.Aside, fmt.Sprintf("%s (%s)", dir, cmp.Or(identity.Damage(p.FS, dir), "its disk was declared lost")))
 	}
 	v.ShardsAhead = p.ShardsAhead
+	witnessed := p.Survey.start(ctx, p.Witnessed)
 	p.findIDURLs(ctx, &v)
+	v.Unreachable = unreachable(ctx, new(net.Dialer).DialContext, p.Addresses)
+	v.Witnessed = witnessed()
 	if p.UDP == nil {
 		return v, nil
 	}
-	v.Unreachable = unreachable(ctx, new(net.Dialer).DialContext, p.Addresses)
 	receive, send := oslimit.UDPBuffers(p.UDP)
 	v.UDPBuffer, v.OpenFiles, v.Alone = min(receive, send), oslimit.OpenFiles(), p.Alone
 	if info, err := os.Stat(p.Dir); err == nil && info.Mode().Perm()&0o007 != 0 {

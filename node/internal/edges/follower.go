@@ -44,6 +44,8 @@ type FollowerOptions struct {
 	Storage func() []wire.NodeID
 	Wait    *startup.Wait
 	Logger  *slog.Logger
+	// Certs explain a refused connection. They may be nil.
+	Certs *certs.Manager
 }
 
 // Follower keeps an edge's table current. It asks the storage nodes in turn.
@@ -70,6 +72,9 @@ func (f *Follower) Start(ctx context.Context) (Secrets, error) {
 		case time.Since(logged) >= startup.LogInterval:
 			logged = time.Now()
 			reason := fmt.Sprintf("an edge needs one of the storage nodes %v to start: %v", f.opts.Storage(), err)
+			if expired := f.opts.Certs.EdgeExpired(); expired != nil {
+				reason = fmt.Sprintf("%v (%v)", expired, err)
+			}
 			f.opts.Wait.Set(reason)
 			f.opts.Wait.Report(f.opts.Logger, reason)
 		}

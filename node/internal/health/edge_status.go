@@ -21,7 +21,7 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 	_ = tasks.All(table.Edges(), func(i int, e cluster.Edge) error {
 		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 		defer cancel()
-		said := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID)}
+		said := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID), Certificates: c.local.Certs.LastSeen(e.ID)}
 		if c.linked(e.ID) { // an edge connects by itself, and a firewall may drop a dial to it
 			said = c.Node(ctx, e.ID)
 		}
