@@ -50,6 +50,7 @@ describe.runIf(hasChromium)("what the user has written", () => {
       conversation: ann.id,
     });
     await typed(second).toBe("");
+    await second.locator(".qr-chat-row").waitFor(); // only a listed chat's draft is saved
     await offline(true, second);
     await input(second).fill("Tea");
     return { ann, bob, first, second };
