@@ -15,12 +15,13 @@ export default defineConfig({
   },
   test: {
     projects: [
-      // Unit tests share a process, since loading the client costs more than running them. They must undo their stubs.
-      project("client-unit", "test/unit", { isolate: false }),
-      project("react-unit", "test/react/unit", { isolate: false }),
+      project("client-unit", "test/unit"),
+      project("react-unit", "test/react/unit"),
       project("client", "test/client"),
       project("rest", "test", { exclude: ["**/unit/**", "test/client/**"] }),
     ],
+    // A project's files share a process, since loading the client and Playwright takes seconds. Tests must undo their stubs.
+    isolate: false,
     cache: false, // or the last run's times would decide the order of the files
     fileParallelism: false, // one cluster at a time
     // Tests wait for what they expect. These only end a test that hangs.

@@ -12,7 +12,7 @@ import { connect } from "@quorate/client";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { WebSocket } from "ws";
-import { hasChromium, launch } from "./lib/browser.js";
+import { hasChromium, launchFull } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
 import { codeBlocks, installed } from "./lib/manual.js";
 import { program, web } from "./lib/paths.js";
@@ -56,7 +56,7 @@ describe.runIf(runs)("the tutorial", () => {
       NPM_CONFIG_PREFER_OFFLINE: "true",
     });
     await reader.follow(/^[2-6]\./);
-    browser = await launch();
+    browser = await launchFull();
   }, 600_000);
 
   afterAll(async () => {

@@ -5,11 +5,22 @@ const chromiumPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 
 export const hasChromium = existsSync(chromiumPath);
 
-/** Starts the system's Chromium. Whatever it does by itself, it finds no other machine. */
+/** Starts the system's Chromium. It prefers the headless shell, which has the same engine and draws no window around a page. */
 export function launch(flags: string[] = []): Promise<Browser> {
+  const shell = `${chromiumPath}-headless-shell`;
+  return start(existsSync(shell) ? shell : chromiumPath, flags);
+}
+
+/** Starts the whole Chromium, for notifications and permissions, which the headless shell lacks. */
+export function launchFull(flags: string[] = []): Promise<Browser> {
+  return start(chromiumPath, flags);
+}
+
+/** Whatever Chromium does by itself, it finds no other machine. */
+function start(program: string, flags: string[]): Promise<Browser> {
   return chromium.launch({
     executablePath: `${import.meta.dirname}/chromium.sh`,
-    env: { ...process.env, CHROMIUM: chromiumPath },
+    env: { ...process.env, CHROMIUM: program },
     timeout: 120_000,
     args: [
       "--disable-gpu",
@@ -45,6 +56,16 @@ export function launchFirefox(): Promise<Browser> {
       "media.cubeb.force_mock_context": true,
       "media.navigator.streams.fake": true,
       "media.navigator.permission.disabled": true,
+      // Spare processes, preloaded pages and the window's animations cost CPU, and no test uses them.
+      "dom.ipc.processPrelaunch.enabled": false,
+      "browser.newtab.preload": false,
+      "browser.newtabpage.enabled": false,
+      "browser.pagethumbnails.capturing_disabled": true,
+      "browser.translations.enable": false,
+      "ui.prefersReducedMotion": 1,
+      "ui.caretBlinkTime": 0,
+      // Each frame is drawn in software.
+      "layout.frame_rate": 20,
     },
   });
 }

@@ -8,7 +8,7 @@ import {
   QuorateProvider,
   type AttachmentProps,
 } from "@quorate/react";
-import { StrictMode, useState } from "react";
+import React, { StrictMode, useState } from "react";
 import { createRoot } from "react-dom/client";
 import { ChatWithSetup, type Setup } from "./find-app.js";
 
@@ -42,6 +42,17 @@ declare global {
     clearStore(user: string): Promise<void>;
   }
 }
+
+// React's development build takes a stack trace for each element, until this counter reaches a limit.
+// No warning depends on those traces, and they are half the cost of rendering.
+Object.defineProperty(
+  Reflect.get(
+    React,
+    "__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE",
+  ),
+  "recentlyCreatedOwnerStacks",
+  { get: () => Infinity, set() {} },
+);
 
 const sockets: WebSocket[] = [];
 

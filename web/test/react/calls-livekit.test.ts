@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { Browser, Page } from "playwright-core";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { hasChromium, launch } from "../lib/browser.js";
+import { hasChromium, launchFull } from "../lib/browser.js";
 import { Cluster } from "../lib/cluster.js";
 import { LiveKit, liveKitProgram } from "../lib/livekit.js";
 import { post } from "../lib/server-api.js";
@@ -82,7 +82,7 @@ describe.runIf(hasChromium)("calls in the demo", () => {
   const cluster = Cluster.forTests({ args: ["--nodes=1"] });
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch([
+    browser = await launchFull([
       "--use-fake-device-for-media-stream=fps=5",
       "--allow-loopback-in-peer-connection",
     ]);

@@ -37,10 +37,10 @@ const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Kit</t
 <script>console.createTask = console.timeStamp = undefined</script>
 <link rel="stylesheet" href="style.css"><body style="margin: 0"><main style="height: 100vh"></main><script type="module" src="app.js"></script>`;
 
-/** A cluster and one page with the kit, for the tests of the calling suite. A test fails if React warns, or if the page loads a URL from a message. */
+/** A node and one page with the kit, for the tests of the calling suite. A test fails if React warns, or if the page loads a URL from a message. */
 export class Stage {
   page!: Page;
-  readonly #cluster = Cluster.forTests();
+  readonly #cluster = Cluster.forTests({ args: ["--nodes=1"] });
   #users = 0;
 
   /** React's development build runs each effect twice, and checks keys and nesting. */
