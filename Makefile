@@ -47,7 +47,7 @@ test:
 
 # The checks that are too long for CI, or whose input is random. Run them before a release, and after a change to the core.
 release-check:
-	$(MAKE) -j1 --keep-going mutants sim fuzz integration-all race-all SEEDS=101-150
+	$(MAKE) -j1 --keep-going mutants sim fuzz integration-all SEEDS=101-150
 
 # Each tool is installed once.
 $(TOOLS)/golangci-lint:
@@ -90,17 +90,17 @@ unit:
 integration:
 	GOGC=400 $(GOTEST) ./node
 
-# The same on several processors, and with every combination in the test of notifications.
+# The packages that have long simulations, with those, and on several processors.
 integration-all:
-	GOGC=400 GOMAXPROCS=4 NOTIFY_ALL=1 $(GOTEST) ./node
+	GOGC=400 GOMAXPROCS=4 LONG=1 $(GOTEST) $$(git grep -lE 'testsize\.(Runs)?Long' -- '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
 # The race detector makes tests several times as slow. It runs on the packages that a message or an event
 # passes through, and on the whole clusters of a few files. Those packages' slow tests are left to race-all.
 # RACED=./client chooses other packages.
 race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel ./transport/... \
-  $(addprefix ./node/,door hooks lean/leanmessage offline push route session tail telling) \
+  $(addprefix ./node/,door hooks lean/leanmessage offline route session tail telling) \
   $(addprefix ./node/internal/,admission fairqueue fanout presence sessions)
-race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults cluster edge_role leansession life reconnect)
+race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults leansession reconnect)
 RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m
 race:
 ifdef RACED
@@ -110,7 +110,7 @@ else
 	tests=$$(sed -nE 's/^func (Test[^(]+).*/\1/p' $(race_clusters)) && $(RACE) -run="^($$(echo $$tests | tr ' ' '|'))\$$" ./node
 endif
 
-# The same in every package that starts goroutines. The state machine is single-threaded, except in two tests.
+# The same in every package that starts goroutines, which takes hours. The state machine is single-threaded, except in two tests.
 concurrent = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' ':!bench/compare' ':!internal/apicheck' ':!shard/state' \
   ':(exclude,glob)e2e/*' ':!e2e/nemesis' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 race-all:

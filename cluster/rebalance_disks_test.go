@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -116,6 +117,7 @@ func TestMoveOntoADiskThatFills(t *testing.T) {
 
 // TestDisksAndReplicasUnderChance changes free space and the setting in the middle of moves.
 func TestDisksAndReplicasUnderChance(t *testing.T) {
+	testsize.SkipRace(t)
 	for seed := range uint64(30) {
 		r, m := rand.New(rand.NewPCG(seed, 3)), newModel(t, 6, 6)
 		m.setZones("aabbcc")

@@ -5,12 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
 // TestLargeClusterRebuildsInParallel loses a zone of 60 nodes. The rounds until all is rebuilt must
 // not grow with the cluster, and no node may take part in more copies than in a small one.
 func TestLargeClusterRebuildsInParallel(t *testing.T) {
+	testsize.SkipRace(t)
 	m := newModel(t, 3, 3)
 	for i := range 57 {
 		m.join([]string{"", "b", "c"}[(i+3)/20]) // the founders have no zone

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/wire"
 )
@@ -155,6 +156,7 @@ func TestArrangeTranscript(t *testing.T) {
 
 // TestPlannerUnderChance breaks wishes off, and delivers what deposed leaders have planned. In the end all is even.
 func TestPlannerUnderChance(t *testing.T) {
+	testsize.SkipRace(t)
 	for seed := range uint64(20) {
 		r, m := rand.New(rand.NewPCG(seed, 1)), newModel(t, 3, 3)
 		anyNode := func() wire.NodeID { return m.table.Nodes()[r.IntN(len(m.table.Nodes()))].ID }

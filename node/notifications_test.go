@@ -30,7 +30,7 @@ import (
 // recipient sees with notifyModel. Each case has its own users and conversation, and all share one node.
 //
 // NOTIFY_CASES is a regular expression that selects cases by "kind / place / state". A failing case then prints its
-// requests. NOTIFY_ALL=1 selects all, as "make release-check" does.
+// requests. LONG=1 selects all, as "make release-check" does.
 func TestNotifications(t *testing.T) {
 	testsize.SkipRace(t)
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
@@ -41,7 +41,7 @@ func TestNotifications(t *testing.T) {
 			"push.notice": `{"alert":"Tea?","badge":"Unread"}`, "push.withdraw": "on",
 		}}, nil)
 		filter := os.Getenv("NOTIFY_CASES")
-		cases := run.cases(regexp.MustCompile(filter), filter != "" || os.Getenv("NOTIFY_ALL") != "")
+		cases := run.cases(regexp.MustCompile(filter), filter != "" || testsize.RunsLong())
 		if len(cases) == 0 {
 			t.Fatalf("no case matches %q", filter)
 		}

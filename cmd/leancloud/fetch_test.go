@@ -18,6 +18,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // options are those of a test, in which waiting takes no time.
@@ -238,9 +240,7 @@ func TestFewerObjectsThanCounted(t *testing.T) {
 
 // TestInterrupted ends the process before changes of the disk, and starts it again.
 func TestInterrupted(t *testing.T) {
-	if testing.Short() {
-		t.Skip("many fetches")
-	}
+	testsize.Slow(t)
 	for _, test := range []struct {
 		name string
 		set  func(*cloud)

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // follow runs rounds while each returns true.
@@ -76,9 +78,7 @@ func TestFollow(t *testing.T) {
 
 // TestFollowForDays: the budget lasts all day, expensive lists get their turn, and the directory stays bounded.
 func TestFollowForDays(t *testing.T) {
-	if testing.Short() {
-		t.Skip("many fetches")
-	}
+	testsize.Slow(t)
 	c, dir := emptyCloud(t), t.TempDir()
 	c.addChats(80)
 	c.put(userClass, object{})

@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 func must(t *testing.T, err error) {
@@ -73,9 +74,7 @@ func changeAtRandom(c *cloud, rng *rand.Rand) {
 }
 
 func TestEveryFetchIsRestored(t *testing.T) {
-	if testing.Short() {
-		t.Skip("many fetches")
-	}
+	testsize.Slow(t)
 	for seed := range uint64(3) {
 		c, dir, rng := newCloud(t), t.TempDir(), rand.New(rand.NewPCG(seed, 0))
 		c.exportTime = 0

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // daily fetches once a day until the run has ended.
@@ -30,9 +32,7 @@ func daily(t *testing.T, c *cloud, o Options, each func(*Manifest)) *Manifest {
 // TestQuota: whatever status comes with code 140, requests stop, no file of the run before is
 // touched, and each day continues the last.
 func TestQuota(t *testing.T) {
-	if testing.Short() {
-		t.Skip("many fetches")
-	}
+	testsize.Slow(t)
 	for _, status := range []int{200, 400, 402, 403, 404, 429, 500} {
 		t.Run(fmt.Sprint(status), func(t *testing.T) {
 			c, dir := newCloud(t), t.TempDir()

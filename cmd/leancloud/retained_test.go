@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/quorate/quorate/internal/loss"
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // retained returns nil if nothing is.
@@ -62,9 +63,7 @@ func dropOldest(c *cloud, by int) {
 }
 
 func TestEmptiedApp(t *testing.T) {
-	if testing.Short() {
-		t.Skip("many fetches")
-	}
+	testsize.Slow(t)
 	for name, empty := range map[string]func(c *cloud, fetch func()){
 		"empty results":  func(c *cloud, _ func()) { dropOldest(c, 100) },
 		"classes vanish": func(c *cloud, _ func()) { clear(c.classes) },

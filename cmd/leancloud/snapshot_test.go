@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // unproven returns the parts whose files prove no deletion since a time.
@@ -33,9 +35,7 @@ func unproven(t *testing.T, m *Manifest, dir string, since time.Time) (parts []s
 }
 
 func TestWhatASnapshotProves(t *testing.T) {
-	if testing.Short() {
-		t.Skip("many fetches")
-	}
+	testsize.Slow(t)
 	for name, test := range map[string]struct {
 		set  func(*cloud, *Options)
 		want []string

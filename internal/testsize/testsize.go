@@ -1,10 +1,13 @@
-// Package testsize lets a slow test say which runs leave it out. A plain "go test" runs every test.
+// Package testsize lets a slow test say which runs leave it out. A plain "go test" runs all but the long simulations.
 package testsize
 
-import "testing"
+import (
+	"os"
+	"testing"
+)
 
-// SkipRace skips a test under the race detector, where it would take minutes. It is for tests that
-// go through every route, role or rule one request at a time, while other tests race the same code.
+// SkipRace skips a test under the race detector, which makes it many times as slow. It is for tests that
+// go through many inputs one at a time, while other tests race the same code.
 func SkipRace(tb testing.TB) {
 	tb.Helper()
 	if raceEnabled {
@@ -20,6 +23,17 @@ func Slow(tb testing.TB) {
 		tb.Skip("slow")
 	}
 }
+
+// Long skips a long simulation unless LONG is set, as it is by "make release-check".
+func Long(tb testing.TB) {
+	tb.Helper()
+	if !RunsLong() {
+		tb.Skip("a long simulation: set LONG=1")
+	}
+}
+
+// RunsLong reports whether long simulations run.
+func RunsLong() bool { return os.Getenv("LONG") != "" }
 
 // Large skips a test of large inputs with -short, and under the race detector.
 func Large(tb testing.TB) {

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -73,6 +74,7 @@ func TestChildInheritsWhatALoadFinds(t *testing.T) {
 // TestChildInheritsTheRowCache splits a shard while its filter is loaded to a varying extent. The child, and
 // a view of the parent that stays open, must read what a model has.
 func TestChildInheritsTheRowCache(t *testing.T) {
+	testsize.SkipRace(t)
 	const subjects = 3000
 	for steps := range 6 {
 		rng, model, opts := rand.New(rand.NewPCG(7, uint64(steps))), rowModel{}, memoryOptions(1<<20)

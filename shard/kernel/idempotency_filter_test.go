@@ -3,6 +3,8 @@ package kernel
 import (
 	"fmt"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 func tokenKey(i int) []byte { return fmt.Appendf(nil, "key of the token %d", i) }
@@ -10,6 +12,7 @@ func tokenKey(i int) []byte { return fmt.Appendf(nil, "key of the token %d", i) 
 // TestTokenFilter: of what was added it never says no, as long as it counts; of
 // the rest nearly always.
 func TestTokenFilter(t *testing.T) {
+	testsize.SkipRace(t)
 	const many = 3*largePart + 5
 	f := &tokenFilter{}
 	for i := range many {
@@ -38,6 +41,7 @@ func TestTokenFilter(t *testing.T) {
 // TestTokenFilterFull: with more than it holds it knows nothing, until what it
 // has forgotten does not count any more.
 func TestTokenFilterFull(t *testing.T) {
+	testsize.SkipRace(t)
 	f := &tokenFilter{}
 	i := 0
 	for ; f.completeFrom == 0; i++ {

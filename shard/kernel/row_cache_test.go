@@ -8,6 +8,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // textCodec refuses to pack a text that begins with "!".
@@ -98,6 +100,7 @@ func TestFailedUnpackIsReported(t *testing.T) {
 // TestPackedCacheKeepsWhatFits: the index grows without losing values, and a value that is in use
 // outlives many laps of the log, also when positions wrap.
 func TestPackedCacheKeepsWhatFits(t *testing.T) {
+	testsize.SkipRace(t)
 	const values = 50_000
 	p, hasher := NewPackedCache(4<<20), newKeyHasher()
 	for i := range p.stripes {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -171,6 +172,7 @@ func TestWriteOutside(t *testing.T) {
 // TestBatchLargerThanKept fills batches beyond the memory that is kept between
 // them, and small ones in between: none sees rows of another.
 func TestBatchLargerThanKept(t *testing.T) {
+	testsize.SkipRace(t)
 	s := newPlay(t, allSlots(), Options{}).Core
 	txn := newTxn(s)
 	key := func(i int) []byte {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // program prints what Go decides at random in a bubble.
@@ -98,9 +100,7 @@ func TestPrint(t *testing.T) {
 // TestReplay: with the overlay equal seeds do equal things, and others differ;
 // without it, equal seeds differ too, or the test tests nothing.
 func TestReplay(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds a runtime")
-	}
+	testsize.Long(t)
 	dir := t.TempDir()
 	for name, text := range map[string]string{"go.mod": "module m\n\ngo 1.26\n", "m_test.go": program} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
