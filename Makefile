@@ -218,7 +218,7 @@ move: build e2e/leanmessage-js/node_modules/.package-lock.json
 leanmessage-java: build
 	cd e2e/leanmessage-java && mvn -q -B compile dependency:copy-dependencies -DoutputDirectory=target/lib && \
 	  node ../leanmessage-js/with-cluster.js rate.send=0 rate.history=0 rate.other=0 roles=on edit=on recall=on -- \
-	  java -cp target/classes quorate.e2e.Main $(ARGS)
+	  java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -cp target/classes quorate.e2e.Main $(ARGS)
 
 # The TypeScript client, the React kit, the demo and the console: format, types and lint, and their tests in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is skipped). ARGS=demo selects files by name.
