@@ -112,6 +112,10 @@ func (l *link) serve(d message) {
 		a.reply(nil, unavailable(l.p.m.self, ErrOverloaded))
 		return
 	}
+	if d.method == methodAlive {
+		a.reply(nil, nil)
+		return
+	}
 	l.p.m.handler.Call(l.p.id, d.method, bytes.Clone(d.body), a.reply)
 	if !a.replied.Load() {
 		l.noteCall()

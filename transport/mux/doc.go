@@ -21,7 +21,7 @@
 //
 //	| length, uvarint | kind, 1 | what the kind has | length | kind | …
 //
-// and the first frame in each direction is a hello alone.
+// and the first frame in each direction is a hello alone. The second one describes the process.
 //
 // What always holds:
 //
@@ -34,6 +34,7 @@
 //     its own and those that send on its streams.
 //   - A peer that says nothing for Options.DeadAfter is taken for dead. In a large cluster idle links
 //     are pinged less often, and are probed when any node suspects their peer.
+//   - Of two processes with one identity, one is turned away ([Options.Displaced]), and only while the other answers.
 //   - A call or stream to the node itself uses no socket.
 //   - No lock is held while something is written, and none while a handler runs.
 package mux

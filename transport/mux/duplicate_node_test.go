@@ -2,11 +2,16 @@ package mux
 
 import (
 	"bytes"
+	"context"
 	"log/slog"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
 
 // TestTwoProcessesOfOneNode: the others stay with one of them, and it is said
@@ -80,7 +85,7 @@ func TestTwoProcessesOfOneNode(t *testing.T) {
 func TestGivenUpDialsAreNoRivals(t *testing.T) {
 	bubble(t, func(t *testing.T, w *world) {
 		w.start("n2", &handler{})
-		for range 2 * rivalRounds {
+		for range 6 {
 			conn, err := w.net.Dial(t.Context(), "n1", "n2")
 			if err != nil {
 				t.Fatal(err)
@@ -95,5 +100,109 @@ func TestGivenUpDialsAreNoRivals(t *testing.T) {
 		w.opts.Displaced = func(err error) { t.Error(err) }
 		w.start("n1", &handler{})
 		w.mustCall("n1", "n2")
+	})
+}
+
+// hostListener takes what follows a slash in the dialer's address for its machine, and the rest for its node.
+type hostListener struct{ transport.NodeListener }
+
+func (l hostListener) Accept(ctx context.Context) (transport.NodeConn, error) {
+	conn, err := l.NodeListener.Accept(ctx)
+	return hostConn{conn}, err
+}
+
+type hostConn struct{ transport.NodeConn }
+
+func (c hostConn) Peer() wire.NodeID {
+	id, _, _ := strings.Cut(string(c.NodeConn.Peer()), "/")
+	return wire.NodeID(id)
+}
+
+// startOn starts a process that dials from host, which is NODE/MACHINE, and listens at addr.
+func (w *world) startOn(host wire.NodeID, addr string) (_ *running, displaced *atomic.Bool) {
+	w.t.Helper()
+	l, err := w.net.Listen(addr)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	displaced = new(atomic.Bool)
+	id, _, _ := strings.Cut(string(host), "/")
+	m, err := New(wire.NodeID(id), "test", hostListener{l}, w.net.Dialer(host), addresses{}, &handler{}, Options{
+		CheckVisits: true, IsEdge: func(id wire.NodeID) bool { return id == "e1" }, Displaced: func(error) { displaced.Store(true) },
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return w.run(host, m, l), displaced
+}
+
+// TestPeersChooseTheSameEdge: one peer has met the original first and the other the copy, and they can dial neither.
+func TestPeersChooseTheSameEdge(t *testing.T) {
+	for _, lead := range []time.Duration{0, time.Millisecond, ageTolerance, time.Minute} {
+		bubble(t, func(t *testing.T, w *world) {
+			w.startOn("n1", "n1")
+			w.startOn("n2", "n2")
+			first, firstOut := w.startOn("e1/a", "a")
+			w.mustCall("e1/a", "n1")
+			time.Sleep(lead)
+			second, secondOut := w.startOn("e1/b", "b")
+			w.mustCall("e1/b", "n2")
+			first.Connect("n2")
+			second.Connect("n1")
+			time.Sleep(time.Second)
+			if firstOut.Load() == secondOut.Load() || lead > 0 && (firstOut.Load() || first.Metrics().Losses > 0) {
+				t.Errorf("lead %v: displaced %t and %t; the first has %+v", lead, firstOut.Load(), secondOut.Load(), first.Metrics())
+			}
+		})
+	}
+}
+
+// TestRestartIsNoDuplicate: the peer still has the link of a process that has lost its power.
+func TestRestartIsNoDuplicate(t *testing.T) {
+	for _, id := range []wire.NodeID{"e1", "n1"} {
+		for addr, limit := range map[string]time.Duration{string(id): 300 * time.Millisecond, "moved": 2100 * time.Millisecond} {
+			bubble(t, func(t *testing.T, w *world) {
+				w.startOn("n2", "n2")
+				old, _ := w.startOn(id+"/a", string(id))
+				w.mustCall(id+"/a", "n2")
+				w.cut(string(id)+"/a", "n2")
+				old.stop()
+				_ = old.listener.Close()
+				began := time.Now()
+				next, displaced := w.startOn(id+"/b", addr)
+				_, err := next.Visit(t.Context(), "n2", 1, nil)
+				w.mustCall(id+"/b", "n2")
+				if took := time.Since(began); err != nil || displaced.Load() || took > limit {
+					t.Errorf("%s at %s: %v after %v, displaced %t", id, addr, err, took, displaced.Load())
+				}
+			})
+		}
+	}
+}
+
+// TestReplacedStorageNodeReturns: its successor may have voted meanwhile, and stays.
+func TestReplacedStorageNodeReturns(t *testing.T) {
+	bubble(t, func(t *testing.T, w *world) {
+		w.startOn("n2", "n2")
+		_, oldOut := w.startOn("n1/a", "a")
+		w.mustCall("n1/a", "n2")
+		w.cut("n1/a", "n2")
+		time.Sleep(5 * time.Second)
+		next, _ := w.startOn("n1/b", "b")
+		w.mustCall("n1/b", "n2")
+		w.heal("n1/a", "n2")
+		time.Sleep(3 * time.Second)
+		if !oldOut.Load() || next.Metrics().Losses > 0 {
+			t.Errorf("displaced %t; the successor has %+v", oldOut.Load(), next.Metrics())
+		}
+	})
+}
+
+func FuzzProcess(f *testing.F) {
+	f.Add([]byte{1, 7, 1, 9, 3})
+	f.Fuzz(func(t *testing.T, frame []byte) {
+		if h, err := (hello{maxLevel: 5}).decodeProcess(frame, time.Now()); err == nil && (h.minLevel > h.maxLevel || h.process.olderThan(h.process)) {
+			t.Errorf("decoded %+v", h)
+		}
 	})
 }

@@ -23,6 +23,10 @@ type link struct {
 	heard   atomic.Bool  // a message has come
 	serving atomic.Int64 // calls of the other side that are being answered
 
+	process process // of the peer
+	address string  // of the peer, as known when the link began
+	began   time.Time
+
 	liveness liveness
 
 	pieces [classes][]byte // of messages that have not come whole; of the goroutine that reads
@@ -35,11 +39,9 @@ func (l *link) fail(err error) {
 		return
 	}
 	close(l.dead)
-	if !l.edge {
-		l.p.endedBy(err)
-	}
-	l.p.lost(l)
 	m := l.p.m
+	m.endedBy(l.p.id, err)
+	l.p.lost(l)
 	m.counters.losses.Add(1)
 	m.opts.Logger.Info("node connection ended", "peer", string(l.p.id), "cause", err)
 	_ = l.conn.Close(transport.CodeFor(err), "connection given up")
@@ -54,9 +56,6 @@ func (l *link) write() {
 	var batch [][]byte
 	var yield yielder
 	last := time.Now()
-	if l.dialed && p.hurried() {
-		last = last.Add(-opts.Ping)
-	}
 	for now := time.Now(); ; now = time.Now() {
 		var due time.Time
 		var ok bool

@@ -50,7 +50,8 @@ type hello struct {
 	cluster            string
 	node               wire.NodeID
 	minLevel, maxLevel uint32
-	visit              bool // it comes for one call
+	visit              bool    // it comes for one call
+	process            process // from the frame that follows
 }
 
 func (h hello) encode() []byte {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -29,6 +30,10 @@ type Mux struct {
 	began    time.Time
 	counters counters
 	edges    sync.Map // the wire.NodeID of each peer that has shown an edge's certificate
+
+	processID    uint64           // never 0
+	firstContact func() time.Time // when it was first called
+	duplicates   duplicates
 
 	receivers atomic.Pointer[map[wire.ShardID]func(wire.NodeID, []byte)] // replaced, never changed
 
@@ -61,7 +66,8 @@ func New(self wire.NodeID, cluster string, listener Listener, dialer Dialer, res
 	m := &Mux{
 		self: self, cluster: cluster, listener: listener, dialer: dialer, resolver: resolver, handler: handler,
 		opts: opts.withDefaults(), began: time.Now(), started: make(chan struct{}, 1),
-		entered: make(chan struct{}),
+		entered: make(chan struct{}), processID: rand.Uint64() | 1, firstContact: sync.OnceValue(time.Now),
+		duplicates: duplicates{cleared: map[wire.NodeID]clearance{}},
 	}
 	if !opts.Apart {
 		m.Enter()
@@ -222,19 +228,20 @@ func (m *Mux) welcome(ctx context.Context, conn transport.NodeConn) {
 		_ = conn.Close(transport.CloseGoingAway, "this process is not its node yet")
 		return
 	}
-	if err == nil {
-		err = conn.WriteFrames([][]byte{m.hello().encode()})
-	}
 	if err != nil {
 		m.opts.Logger.Warn("node connection refused", "peer", string(conn.Peer()), "error", err)
 		_ = conn.Close(transport.CloseProtocol, "hello refused")
 		return
 	}
-	if theirs.visit {
-		m.receive(ctx, conn)
+	if theirs, err = m.answerHello(conn, theirs); err != nil { // the dialer has given it up
+		_ = conn.Close(transport.CloseGoingAway, "hello not finished")
 		return
 	}
-	m.install(conn, theirs, false)
+	if theirs.visit {
+		m.receive(ctx, conn, theirs)
+		return
+	}
+	m.install(ctx, conn, theirs, false)
 }
 
 func (m *Mux) hello() hello {
@@ -265,18 +272,18 @@ func (m *Mux) readHello(conn transport.Conn) (hello, error) {
 }
 
 // install makes a connection the peer's link and starts its goroutines.
-func (m *Mux) install(conn transport.Conn, theirs hello, dialed bool) {
+func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, dialed bool) {
 	p := m.peer(theirs.node)
 	if p == nil {
 		_ = conn.Close(transport.CloseGoingAway, "node stops")
 		return
 	}
-	via := relayOf(conn)
-	if !dialed && via == "" && p.rival(conn.RemoteAddr()) {
-		_ = conn.Close(transport.CloseUnauthenticated, "another process is this node")
+	if !m.admit(ctx, &newcomer{hello: theirs, conn: conn, dialed: dialed}) {
 		return
 	}
+	via := relayOf(conn)
 	l := &link{p: p, conn: conn, dialed: dialed, via: via, edge: m.IsEdge(p.id), dead: make(chan struct{})}
+	l.process, l.address, l.began = theirs.process, m.resolver.Resolve(p.id), time.Now()
 	l.liveness = liveness{negotiable: min(m.opts.MaxLevel, theirs.maxLevel) >= IdleLevel, asked: m.opts.Ping, promised: m.opts.Ping}
 	if !p.install(l, theirs) {
 		_ = conn.Close(transport.CloseReplaced, "there is another connection, or this node was removed")

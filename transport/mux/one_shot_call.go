@@ -83,7 +83,7 @@ func (m *Mux) Linked(to wire.NodeID) bool { return m.Status(to).Connected }
 func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done func([]byte, error)) {
 	own := m.hello()
 	own.visit = true
-	conn, _, err := m.dial(ctx, to, own)
+	conn, _, err := m.dial(ctx, to, m.resolver.Resolve(to), own)
 	if err != nil {
 		done(nil, unavailable(to, err))
 		return
@@ -99,6 +99,7 @@ func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done f
 	}
 	switch {
 	case err != nil:
+		m.endedBy(to, err)
 		done(nil, unavailable(to, err))
 	case answer.kind == kindFailure:
 		done(nil, decodeError(answer.body))
@@ -110,11 +111,15 @@ func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done f
 }
 
 // receive answers a visit.
-func (m *Mux) receive(ctx context.Context, conn transport.NodeConn) {
+func (m *Mux) receive(ctx context.Context, conn transport.NodeConn, theirs hello) {
 	defer func() { _ = conn.Close(transport.CloseNormal, "") }()
 	question, err := readAlone(conn)
 	if err != nil || question.kind != kindCall {
 		return // the dialer has given it up
+	}
+	// An earlier version would not understand the refusal.
+	if m.opts.CheckVisits && theirs.process.id != 0 && !m.admit(ctx, &newcomer{hello: theirs, conn: conn}) {
+		return
 	}
 	answer := make(chan []byte, 1) // for the first reply
 	var replied atomic.Bool

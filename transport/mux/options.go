@@ -36,7 +36,7 @@ type Handler interface {
 	// Call is called for each call, in the order they were made, on the goroutine
 	// that reads from the node: it must not block. The body is the handler's. reply is called once, at any
 	// time, from any goroutine. An error that is not a *wire.Error
-	// reaches the other side as CodeInternal without its text.
+	// reaches the other side as CodeInternal without its text. Method 252 is reserved.
 	Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error))
 
 	// Stream is called for each stream in a goroutine of its own. The stream
@@ -113,6 +113,10 @@ type Options struct {
 	// [Mux.Enter] it has no links, but to nodes of earlier versions: it asks by [Mux.Visit],
 	// and answers visits. Connections of others wait.
 	Apart bool
+
+	// CheckVisits refuses the visits of a process, and not only its links, while another process
+	// is its node. Set it if visits change anything.
+	CheckVisits bool
 
 	// Relay lets two nodes that cannot connect have a link through a third one, if all three set it.
 	// It reserves the stream methods 253 to 255.

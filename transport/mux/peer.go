@@ -57,8 +57,9 @@ type peer struct {
 		accepted map[uint64]*Stream
 		tunnels  struct{ opened, accepted int } // how many of those are tunnels
 		waiting  []*Stream                      // for room in the queue
-		rivals   rivalry
 		closed   bool
+
+		turnedAway time.Time // when the peer last refused this process as a duplicate
 	}
 }
 
@@ -143,7 +144,7 @@ func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 			next = earliest
 		}
 	}
-	if earliest := p.mu.rivals.turnedAway.Add(rivalPause); next.Before(earliest) {
+	if earliest := p.mu.turnedAway.Add(rivalPause); next.Before(earliest) {
 		next = earliest
 	}
 	p.mu.Unlock()
@@ -168,16 +169,15 @@ func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 }
 
 func (p *peer) dial(ctx context.Context) error {
-	conn, theirs, err := p.m.dial(ctx, p.id, p.m.hello())
+	conn, theirs, err := p.m.dial(ctx, p.id, p.m.resolver.Resolve(p.id), p.m.hello())
 	if err == nil {
-		p.m.install(conn, theirs, true)
+		p.m.install(ctx, conn, theirs, true)
 	}
 	return err
 }
 
 // dial connects to a node and exchanges hellos.
-func (m *Mux) dial(ctx context.Context, to wire.NodeID, own hello) (transport.Conn, hello, error) {
-	addr := m.resolver.Resolve(to)
+func (m *Mux) dial(ctx context.Context, to wire.NodeID, addr string, own hello) (transport.Conn, hello, error) {
 	if addr == "" {
 		return nil, hello{}, fmt.Errorf("address of node %s is not known", to)
 	}
@@ -196,6 +196,7 @@ func (m *Mux) dial(ctx context.Context, to wire.NodeID, own hello) (transport.Co
 func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, own hello) (hello, error) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseTimeout, "no hello") })
 	defer stop()
+	own.minLevel = offerProcess
 	err := conn.WriteFrames([][]byte{own.encode()})
 	var theirs hello
 	if err == nil {
@@ -203,6 +204,11 @@ func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, ow
 	}
 	if err == nil && (theirs.node != to || theirs.visit) {
 		err = fmt.Errorf("%w: node %s at the address of %s", errMessage, theirs.node, to)
+	}
+	if err == nil && theirs.minLevel == offerProcess {
+		if theirs, err = readProcess(conn, theirs); err == nil {
+			err = conn.WriteFrames([][]byte{m.encodeProcess()})
+		}
 	}
 	if err != nil {
 		_ = conn.Close(transport.CloseProtocol, "hello refused")
@@ -218,6 +224,9 @@ func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, ow
 // two that were dialed from different sides, both sides keep the smaller id's. Of two from one side
 // they keep the newer, since that side has given the older up.
 func (l *link) replaces(old *link) bool {
+	if l.process.id != old.process.id {
+		return true // [Mux.admit] has chosen between the processes
+	}
 	if direct := l.via == ""; direct != (old.via == "") {
 		return direct
 	}
@@ -256,7 +265,6 @@ func (p *peer) lost(l *link) {
 		return
 	}
 	p.mu.link = nil
-	p.mu.rivals.lostLocked(time.Since(p.mu.since))
 	p.mu.since = time.Now()
 	if !p.mu.closed {
 		p.mu.grace.Reset(p.m.opts.Grace)

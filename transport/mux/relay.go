@@ -89,7 +89,7 @@ func (p *peer) runRelayDialer(ctx context.Context) {
 func (p *peer) lacksLink() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return !p.mu.closed && p.mu.link == nil && time.Since(p.mu.wanted) <= wantedFor && time.Since(p.mu.rivals.turnedAway) > rivalPause
+	return !p.mu.closed && p.mu.link == nil && time.Since(p.mu.wanted) <= wantedFor && time.Since(p.mu.turnedAway) > rivalPause
 }
 
 func (p *peer) tryRelays(ctx context.Context) {
@@ -119,7 +119,7 @@ func (p *peer) dialThrough(ctx context.Context, relay wire.NodeID) error {
 	conn := newRelayConn(s, p.id, relay)
 	theirs, err := p.m.greet(ctx, conn, p.id, p.m.hello())
 	if err == nil {
-		p.m.install(conn, theirs, true)
+		p.m.install(ctx, conn, theirs, true)
 	}
 	return err
 }

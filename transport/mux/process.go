@@ -1,0 +1,89 @@
+package mux
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// A hello cannot grow, because earlier versions refuse one with more fields. So a dialer offers to
+// describe its process by giving offerProcess as its lowest level, which they ignore. An acceptor that
+// understands it does the same, and each side then sends one more frame. That adds no round trip:
+//
+//	dialer    | hello |                     | process |
+//	acceptor           | hello | process |
+//
+//	process:  | lowest level | id | entered, 1 | stamp | age | later fields, which are ignored |
+const offerProcess = 0
+
+// ageTolerance is more than an age can be off, which is the time that its frame was under way.
+const ageTolerance = 2 * helloTimeout
+
+// process is one run of a node. It is zero for a peer of an earlier version.
+type process struct {
+	id      uint64    // random
+	entered bool      // see [Mux.Enter]
+	since   time.Time // when it first reached a peer, by this node's monotonic clock
+	stamp   uint64    // the same by its own wall clock, in Unix nanoseconds
+}
+
+// olderThan orders two processes. Ages decide, because a cloned machine may boot with any time. Peers
+// could disagree about ages that are close, so then the stamps decide, which are the same for all.
+func (p process) olderThan(o process) bool {
+	if p.id == 0 || o.id == 0 {
+		return false
+	}
+	if lead := o.since.Sub(p.since); lead.Abs() > ageTolerance {
+		return lead > 0
+	}
+	return cmp.Or(cmp.Compare(p.stamp, o.stamp), cmp.Compare(p.id, o.id)) < 0
+}
+
+// encodeProcess describes this process.
+func (m *Mux) encodeProcess() []byte {
+	entered := false
+	select {
+	case <-m.entered:
+		entered = true
+	default:
+	}
+	since := m.firstContact()
+	b := bin.AppendUvarint(nil, uint64(m.opts.MinLevel))
+	b = bin.AppendBool(bin.AppendUvarint(b, m.processID), entered)
+	return bin.AppendUvarint(bin.AppendUvarint(b, uint64(since.UnixNano())), uint64(time.Since(since)))
+}
+
+// decodeProcess completes a hello with the frame that follows it.
+func (h hello) decodeProcess(frame []byte, now time.Time) (hello, error) {
+	r := bin.NewReader(frame)
+	h.minLevel = uint32(min(r.Uvarint(), uint64(h.maxLevel)))
+	h.process = process{id: r.Uvarint(), entered: r.Bool(), stamp: r.Uvarint(), since: now.Add(-time.Duration(r.Uvarint()))}
+	if err := r.Err(); err != nil {
+		return hello{}, fmt.Errorf("%w: process: %w", errMessage, err)
+	}
+	return h, nil
+}
+
+func readProcess(conn transport.Conn, theirs hello) (hello, error) {
+	frame, err := conn.ReadFrame()
+	if err != nil {
+		return hello{}, fmt.Errorf("wait for the rest of the hello: %w", err)
+	}
+	return theirs.decodeProcess(frame, time.Now())
+}
+
+// answerHello is the acceptor's part of the exchange. It returns the dialer's complete hello.
+func (m *Mux) answerHello(conn transport.Conn, theirs hello) (hello, error) {
+	own := m.hello()
+	if theirs.minLevel != offerProcess {
+		return theirs, conn.WriteFrames([][]byte{own.encode()})
+	}
+	own.minLevel = offerProcess
+	if err := conn.WriteFrames([][]byte{own.encode(), m.encodeProcess()}); err != nil {
+		return hello{}, err
+	}
+	return readProcess(conn, theirs)
+}
