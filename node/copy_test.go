@@ -2,16 +2,21 @@ package node
 
 import (
 	"context"
+	"net/http"
+	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/storecheck"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
 
 // copyOf is another process with a node's configuration, on another machine with an
@@ -173,6 +178,120 @@ func TestCopiedDisk(t *testing.T) {
 		time.Sleep(10 * time.Second) // of the bubble's clock
 		if now := n.node.mux.Metrics(); now.Losses != before.Losses || now.Connects != before.Connects {
 			t.Errorf("%s lost %d connections", n.id, now.Losses-before.Losses)
+		}
+	})
+}
+
+// gatedNet is a process's network, in which it can be kept from dialing some nodes.
+type gatedNet struct {
+	PeerNetwork
+
+	blocked func(to wire.NodeID) bool
+}
+
+func (g gatedNet) Dial(ctx context.Context, to wire.NodeID, addr string) (transport.Conn, error) {
+	if g.blocked(to) {
+		return nil, transport.ErrRefused
+	}
+	return g.PeerNetwork.Dial(ctx, to, addr)
+}
+
+// cloneOf is another process with a node's configuration and disk. It announces an address of its own.
+func (c *testCluster) cloneOf(n *testNode, blocked func(to wire.NodeID) bool) *testNode {
+	other := c.copyOf(n, Start{})
+	other.fs = n.fs.CrashClone(vfs.CrashCloneCfg{})
+	elsewhere := other.tune
+	other.tune = func(env *Env) {
+		elsewhere(env)
+		env.Nodes = gatedNet{env.Nodes, blocked}
+	}
+	other.edit = func(cfg *Config) {
+		if n.edit != nil {
+			n.edit(cfg)
+		}
+		nodes := slices.Clone(cfg.Bootstrap.Nodes)
+		nodes[slices.IndexFunc(nodes, func(b BootstrapNode) bool { return b.ID == n.id })].HTTP = "clone:2"
+		cfg.Bootstrap.Nodes = nodes
+	}
+	return other
+}
+
+// stallAtListeners lets a process start up to where it would accept clients.
+func stallAtListeners(n *testNode) {
+	tune := n.tune
+	n.tune = func(env *Env) {
+		tune(env)
+		env.Clients = func(ctx context.Context, _ func(transport.ClientConn), _ WebHandlers) (ClientDoors, error) {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		}
+	}
+}
+
+// TestCloneInBothOrders: a clone meets peers that have a link to the original, and then only a
+// restarted peer, which the original cannot dial yet.
+func TestCloneInBothOrders(t *testing.T) {
+	for _, kind := range []string{"storage", "edge", "keyless"} {
+		t.Run(kind, func(t *testing.T) {
+			bubble(t, func(t *testing.T, c *testCluster) {
+				n, peer, advice := c.nodes[0], c.nodes[2], `"quorate cluster join-token"`
+				if kind != "storage" {
+					n, advice = c.addEdge(), `"quorate cluster join-token --role edge"`
+				}
+				if kind == "keyless" {
+					c.setEdgeKeys("off")
+				}
+				var late atomic.Bool
+				c.stop(n)
+				n.tune = func(env *Env) {
+					env.Nodes = gatedNet{env.Nodes, func(to wire.NodeID) bool { return to == peer.id && late.Load() }}
+				}
+				c.start(n)
+				c.awaitServing(n)
+				time.Sleep(2 * time.Second)
+				before := n.node.mux.Metrics().Losses
+				clone := c.cloneOf(n, func(wire.NodeID) bool { return false })
+				c.start(clone)
+				c.refuses(clone, advice)
+				if lost := n.node.mux.Metrics().Losses - before; lost > 0 {
+					t.Errorf("the original has lost %d links", lost)
+				}
+
+				late.Store(true)
+				c.crash(peer)
+				clone = c.cloneOf(n, func(to wire.NodeID) bool { return to != peer.id })
+				if kind != "storage" { // the peer may admit it until the original arrives
+					stallAtListeners(clone)
+				}
+				c.start(clone)
+				time.Sleep(2 * time.Second) // a storage node starts without answers after one
+				c.start(peer)
+				c.awaitServing(peer)
+				late.Store(false)
+				c.refuses(clone, advice)
+
+				time.Sleep(storecheck.MarkInterval + time.Second) // a mark of the clone's would stop the original now
+				c.wantProbe(n, "/readyz", http.StatusOK, "ok")
+				if e, _ := peer.node.table().Edge(n.id); e.Addresses.HTTP == "clone:2" {
+					t.Error("clients are sent to the clone")
+				}
+				tom := c.dial("tom", n, nil)
+				defer c.shut(tom)
+				mustSend(t, mustCreate(t, tom), "hello")
+			})
+		})
+	}
+}
+
+// TestEdgeTakesItsAddressBack: a copy got in while no storage node reached the edge.
+func TestEdgeTakesItsAddressBack(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		e, n1 := c.addEdge(), c.nodes[0].node
+		want, _ := n1.table().Edge(e.id)
+		sure(n1.meta.Propose(t.Context(), cluster.AnnounceEdge{Node: e.id, Addresses: cluster.Addresses{Peer: "clone:1", HTTP: "clone:2"}, FormatMax: want.FormatMax}))
+		time.Sleep(2 * time.Second)
+		if got, _ := n1.table().Edge(e.id); got.Addresses != want.Addresses {
+			t.Errorf("the edge is listed at %+v, want %+v", got.Addresses, want.Addresses)
 		}
 	})
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -63,6 +64,7 @@ type Node struct {
 	started     time.Time    // only its monotonic reading is used
 	serving     atomic.Bool
 	parts       *stack
+	abortOpen   context.CancelCauseFunc // ends the startup, whichever step waits
 
 	clock        *clustertime.Clock
 	clockMonitor *clustertime.Monitor
@@ -170,7 +172,10 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	n.env.Fatal = func(err error) { env.Fatal(n.recovery.Record(err)) }
 	cfg.doubtAddresses(n.env.Logger)
 	cfg.doubtPorts(n.env.Logger)
-	err := n.open(ctx)
+	opening, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	n.abortOpen = abort
+	err := n.open(opening)
 	if err == nil {
 		n.serving.Store(true)
 		n.env.Logger.Info("node serves", "cluster", cfg.Cluster)
@@ -204,7 +209,7 @@ func (n *Node) open(ctx context.Context) error {
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {
-			return err
+			return cmp.Or(context.Cause(ctx), err)
 		}
 		select {
 		case err := <-n.parts.failed: // for example, the store is not the one that the cluster expects

@@ -144,7 +144,7 @@ func TestOldCopyBesideItsNode(t *testing.T) {
 			c.start(other)
 			time.Sleep(10 * time.Second) // of the bubble's clock
 			reaches.Store(true)
-			c.refuses(other, oldCopyOf(n))
+			c.refuses(other, isRunning)
 			time.Sleep(10 * time.Second) // of the bubble's clock
 			select {
 			case err := <-n.ended:

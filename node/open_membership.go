@@ -9,6 +9,8 @@ import (
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/edges"
 	"github.com/quorate/quorate/node/internal/membership"
+	"github.com/quorate/quorate/node/internal/setup"
+	"github.com/quorate/quorate/node/internal/startup"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/transport/mux"
@@ -54,8 +56,8 @@ func (n *Node) openMux(ctx context.Context) error {
 	n.parts.push("listener for nodes", listener.Close)
 	m, err := mux.New(n.cfg.Node, n.cfg.Cluster, listener, n.env.Nodes, membership.NewResolver(n.peers, n.cfg.bootstrap().Nodes), n.peerServer(),
 		mux.Options{
-			Apart: !n.cfg.isEdge(), Relay: !mutant.On(mutant.NoRelay), TunnelMethod: route.MethodTunnel, Displaced: n.env.Fatal, Logger: n.env.Logger,
-			MaxLevel: cluster.FormatLevel, IsEdge: func(id wire.NodeID) bool { return n.table().IsEdge(id) },
+			Apart: !n.cfg.isEdge(), Relay: !mutant.On(mutant.NoRelay), TunnelMethod: route.MethodTunnel, Displaced: n.stopAsCopy, Logger: n.env.Logger,
+			CheckVisits: true, MaxLevel: cluster.FormatLevel, IsEdge: func(id wire.NodeID) bool { return n.table().IsEdge(id) },
 		})
 	if err != nil {
 		return err
@@ -65,6 +67,15 @@ func (n *Node) openMux(ctx context.Context) error {
 	n.peers.DisconnectRemoved(m.Shun)
 	n.parts.run("mux", n.marks.UntilRefused(m.Run))
 	return nil
+}
+
+// stopAsCopy ends this process, because another one is its node. The links end at once, so that it
+// cannot vote while it closes. A supervisor must not restart it: it would take over when the original restarts.
+func (n *Node) stopAsCopy(cause error) {
+	err := setup.Errorf("%w: %s", cause, startup.CopyAdvice(n.cfg.Dir, n.cfg.isEdge()))
+	n.parts.fail(err)
+	n.abortOpen(err)
+	n.marks.Disconnect()
 }
 
 // raftNetwork returns the network for the frames of Raft groups.

@@ -241,3 +241,11 @@ func TestFileVariablesOfOtherCommands(t *testing.T) {
 		t.Error("an empty file for the operator key falls back to the master key")
 	}
 }
+
+func TestUnusedJoinTokenIsReported(t *testing.T) {
+	var said strings.Builder
+	c := &serveCmd{Dir: filepath.Dir(fileWith(t, "")), Join: "token"}
+	if _, err := c.configFile(t.Context(), &env{stderr: &said}); err != nil || !strings.Contains(said.String(), "join token is not used") {
+		t.Errorf("said %q, %v", &said, err)
+	}
+}

@@ -39,6 +39,14 @@ func (c *serveCmd) join(ctx context.Context, e *env) error {
 	return c.finishJoin(e, &w, store)
 }
 
+// warnOfUnusedToken is for a directory that holds a node. That is no error, because the token that the
+// node joined with often stays in its environment.
+func warnOfUnusedToken(e *env, token, dir string) {
+	if token != "" {
+		e.say("The join token is not used, because %s holds a node already. If this machine is a copy of another one, empty that directory to join as a new node.", dir)
+	}
+}
+
 // pendingJoin is the file that keeps the name of a joining node's store. With it the same request
 // works again, if the answer is lost.
 const pendingJoin = "joining"

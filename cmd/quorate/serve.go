@@ -32,7 +32,7 @@ type serveCmd struct {
 	AdvertiseURL advertisedURL `name:"advertise-url" placeholder:"URL" help:"The URL that clients are given for this node, such as that of a load balancer."`
 
 	Seeds       []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
-	Join        string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. Ignored once DIR holds a node."`
+	Join        string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. If DIR holds a node already, that node starts, with a warning."`
 	Role        string   `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge. With --seeds, the role to join in."`
 	whereabouts `group:"Joining"`
 }
@@ -102,6 +102,9 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 		if errors.Is(err, node.ErrDamaged) {
 			fatal(err)
 		}
+		if errors.As(err, new(*node.SetupError)) {
+			return misused("node %s: %v", cfg.Node, err)
+		}
 		return fmt.Errorf("node %s: %w", cfg.Node, c.forgetRemovedEdge(err))
 	}
 	return nil
@@ -149,6 +152,7 @@ func (c *serveCmd) configFile(ctx context.Context, e *env) (string, error) {
 	case c.Join != "" && c.Dir == "":
 		return "", misused("--join needs --dir, where the configuration is written")
 	case exists(path):
+		warnOfUnusedToken(e, c.Join, c.Dir)
 		if c.whereabouts != (whereabouts{}) && c.Join == "" && len(c.Seeds) == 0 {
 			e.say("--name, --host, --port and --zone apply only to joining: this node uses the values in %s", path)
 		}

@@ -126,6 +126,9 @@ func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 		return nil, err
 	}
 	path := filepath.Join(c.Dir, nodeConfig)
+	if exists(path) {
+		warnOfUnusedToken(e, c.Join, c.Dir)
+	}
 	if _, err = os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		err = c.create(ctx, e)
 	} else if err == nil && c.upNetwork != (upNetwork{HTTPSPort: httpsPort}) {

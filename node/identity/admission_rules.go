@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/startup"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -94,8 +95,7 @@ func (v *View) other() string {
 // refuseBeside is for a process that starts while another one is the node: its configuration
 // was copied, perhaps with the data. What the operator says of the disk is not about that one's.
 func (v *View) refuseBeside() Verdict {
-	return v.refuse("another process is node %s of cluster %s already, at %s: stop that one first, or give this one an id, certificates and a dir of its own",
-		v.Self, v.Cluster, v.other())
+	return v.refuse("another process is node %s of cluster %s already, at %s: %s", v.Self, v.Cluster, v.other(), startup.CopyAdvice(v.Dir, false))
 }
 
 // refuseMixed is for data of one store under the name of another.

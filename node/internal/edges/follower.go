@@ -30,6 +30,8 @@ const (
 	// freshTimeout is how long a starting edge insists on a current table. Without a quorum it then
 	// takes what a storage node has, as that node itself does.
 	freshTimeout = 5 * time.Second
+	// announceInterval is how often an edge tries to correct its entry in the table.
+	announceInterval = 5 * time.Second
 )
 
 // ErrRemoved ends an edge that is no longer a member.
@@ -113,7 +115,7 @@ func (f *Follower) hello(ctx context.Context, to wire.NodeID) (Secrets, error) {
 
 // Run follows the table until ctx is done. It returns an error when the edge was removed.
 func (f *Follower) Run(ctx context.Context) error {
-	logged := rate.Sometimes{Interval: time.Minute}
+	logged, announced := rate.Sometimes{Interval: time.Minute}, rate.Sometimes{Interval: announceInterval}
 	for ctx.Err() == nil {
 		to := f.next()
 		linked := f.opts.Mux.Linked(to) // a call without a link holds one of the few slots for new connections
@@ -124,11 +126,20 @@ func (f *Follower) Run(ctx context.Context) error {
 		case err != nil && code != wire.CodeUnavailable && ctx.Err() == nil: // package connectivity reports lost links
 			logged.Do(func() { f.opts.Logger.Warn("the edge's apps and settings were not updated", "peer", to, "error", err) })
 		}
+		if err == nil && f.misannounced() {
+			announced.Do(func() { _, _ = f.hello(ctx, to) }) // a later round retries
+		}
 		if err != nil || !linked {
 			_ = clock.Sleep(ctx, retryDelay)
 		}
 	}
 	return nil
+}
+
+// misannounced reports whether a copy of this edge has announced other addresses, or an older version, before it was turned away.
+func (f *Follower) misannounced() bool {
+	e, ok := f.Table().Edge(f.opts.Self.ID)
+	return ok && (e.Addresses != f.opts.Self.Addresses || e.Zone != f.opts.Self.Zone || e.FormatMax < cluster.FormatLevel)
 }
 
 // Refresh is as [cluster.Meta.Refresh].

@@ -104,6 +104,9 @@ func (x *MarkExchange) UntilRefused(connect func(context.Context) error) func(co
 	}
 }
 
+// Disconnect cuts the node off from all peers for good.
+func (x *MarkExchange) Disconnect() { x.marks.refuse() }
+
 // RequestHandshake asks for a handshake with a peer, unless that is done. It does not block.
 func (x *MarkExchange) RequestHandshake(id wire.NodeID) { x.marks.requestHandshake(id) }
 

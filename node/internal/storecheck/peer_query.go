@@ -16,6 +16,8 @@ const (
 	queryTimeout = time.Second
 	// queryRetryDelay is the delay before a peer that did not answer is queried again.
 	queryRetryDelay = 50 * time.Millisecond
+	// objectionTime is how long the other peers have to report a duplicate after one peer is sure.
+	objectionTime = 250 * time.Millisecond
 )
 
 // queryAll asks all peers concurrently what they know about this node's store. While
@@ -48,8 +50,11 @@ func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer 
 			mu.Lock()
 			defer mu.Unlock()
 			answers[id] = a
-			if a.Sure && !waitForAll || a.Other != "" {
+			switch enough := a.Sure && !waitForAll; {
+			case a.Other != "", enough && request == nil:
 				cancel()
+			case enough:
+				time.AfterFunc(objectionTime, cancel)
 			}
 		})
 	}

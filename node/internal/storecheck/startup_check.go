@@ -32,6 +32,9 @@ func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 			return err
 		}
 		view.Answers = c.queryAll(ctx)
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		c.oldCopy = view.Outlived()
 		reason, err := c.act(ctx, view)
 		if err != nil || reason == "" {
