@@ -45,6 +45,7 @@
 //     spare.
 //   - The clocks of edges and of a minority of the storage nodes jump by up to 20 years. At the end of
 //     some runs, all do.
+//   - A clone of a storage node or an edge starts beside the original, in seeds above 30.
 //   - Leaderships are transferred, logs are truncated, and the number of replicas changes.
 //
 // In 70 % of the runs, an operator also splits, merges and moves shards and drains nodes. In 30 %,

@@ -101,7 +101,7 @@ func (n *nemesis) do(ctx context.Context, k kind) {
 		kill: n.kills, powerOne: n.cutsPower(1), powerTwo: n.cutsPower(2), powerAll: n.cutsPower(len(n.w.nodes)), stop: n.stops,
 		partition: n.partitions, oneWay: n.cutsOneWay, flapping: n.flaps, breaking: n.breaks, losing: n.loses, delaying: n.delays,
 		slowDisk: n.slowsDisk, hungDisk: n.hangsDisk, fullDisk: n.fillsDisk, clockJump: n.movesClock,
-		fillingDisk: n.fillsSlowly, replicaCount: n.changesReplicas,
+		fillingDisk: n.fillsSlowly, replicaCount: n.changesReplicas, runningCopy: n.startsCopies,
 		transfer: n.transfers, snapshots: n.snaps, noDoors: n.closesDoors, noClients: n.dropsClients, lostDisk: n.losesDisk, oldCopy: n.putsBack,
 	}
 	if clock.Sleep(ctx, n.dice.duration(0, 2*time.Second)) == nil {

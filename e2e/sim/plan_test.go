@@ -84,6 +84,7 @@ func drawPlan(seed uint64) plan {
 	}
 	p.lasting = d.chance(50)
 	p.edges = pick(d, 0, 0, 0, 1, 2)
+	p.drawCopies(seed)
 	p.drawCapacity(seed)
 	return p
 }

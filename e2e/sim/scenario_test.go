@@ -49,6 +49,7 @@ var scenarios = map[string]scenario{
 	"unique":         {play: unique},
 	"lost disk":      {play: lostDiskAmongLate},
 	"old copy":       {play: oldCopyAmongLate},
+	"running copies": {plan: withEdges, play: runningCopies},
 	"lonely file":    {play: lonelyFile},
 	"late notify":    {play: lateNotify},
 	"late read all":  {play: lateReadAll},
