@@ -119,6 +119,7 @@ var layers = map[string]int{
 	"node/internal/forward":           11,
 	"node/internal/clustertime":       5,
 	"node/internal/connectivity":      15,
+	"node/internal/handover":          3,
 	"node/internal/health":            16,
 	"node/internal/hookqueue":         9,
 	"node/internal/httpfront":         14,

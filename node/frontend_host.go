@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/filestore"
+	"github.com/quorate/quorate/node/internal/handover"
 	"github.com/quorate/quorate/node/internal/interceptors"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/protocol"
@@ -65,6 +66,7 @@ var (
 	_ leanmessage.Host                 = frontendHost{}
 	_ door.LimitHost                   = frontendHost{}
 	_ optional.MemoryHost[budget.Pool] = frontendHost{}
+	_ handover.Registry[door.Session]  = frontendHost{}
 	_ capability.AppURLs               = frontendHost{}
 	_ capability.BackgroundSubmitter   = frontendHost{}
 	_ capability.SlotRouter            = frontendHost{}

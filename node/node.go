@@ -185,6 +185,9 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 		select {
 		case <-ctx.Done():
 			n.env.Logger.Info("node stops")
+			if n.tunneled != nil {
+				n.tunneled.Stop()
+			}
 		case err = <-n.parts.failed:
 			n.env.Logger.Error("node stops, a part of it failed", "error", err)
 		}

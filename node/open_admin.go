@@ -40,7 +40,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
 		Usage:       admin.NewUsage(n.process()),
 		JoinTokens:  admin.NewJoinTokens(n.cfg.Node, n.env.Certificates, n.joins, host),
-		Operations:  admin.NewOperations(n.meta, n.planner, n.edges.Moving),
+		Operations:  admin.NewOperations(n.meta, n.planner, n.clientsLeft),
 		Settings:    admin.NewClusterSettings(n.meta),
 		Backups:     admin.NewBackups(n.backupSource, n.restorer, n.files.Disks, logger),
 		Apps:        apps,

@@ -22,7 +22,7 @@ import (
 func (n *Node) openHealth(context.Context) error {
 	n.local = &health.Local{
 		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Table: n.table, Replicas: n.shards,
-		Certs: n.env.Certificates, Sessions: n.connectedSessions, Links: n.links,
+		Certs: n.env.Certificates, Sessions: n.connectedSessions, Tunnels: n.tunnelsLeft, Links: n.links,
 	}
 	if !n.cfg.isEdge() {
 		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward

@@ -3,27 +3,86 @@ package node
 import (
 	"context"
 	"net/http"
+	"slices"
+	"time"
 
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/tunnel"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
+
+// tunnelDrainInterval is how often a draining node looks for tunnels that it has not moved.
+const tunnelDrainInterval = time.Second
 
 // openTunnels has a storage node serve the clients of keyless edges.
 func (n *Node) openTunnels(newSession func(transport.ClientConn) *session.Session, web http.Handler) {
 	n.tunneled = tunnel.NewServer(tunnel.ServerOptions{
 		Table: n.table, BaseURL: n.baseURL, Isolated: n.links.Isolated, Grace: presence.Lease, Logger: n.env.Logger,
-		Lean: n.lean.ServeTunnel, HTTP: web,
+		Lean: n.lean.ServeTunnel, HTTP: web, Draining: n.drainsTunnels,
 		Native: func(ctx context.Context, conn *tunnel.NativeConn) {
 			s := newSession(conn)
 			conn.OnMove(func() { n.sessions.MoveFrom(conn.Edge(), s) })
 			conn.OnAdvertise(func() { n.sessions.AdvertiseAt(conn.Edge(), s) })
+			conn.SetIdle(s.Idle)
+			conn.SetOtherEdge(func() bool {
+				_, exists := n.edges.Other(conn.Edge(), s.Identity.App)
+				return exists
+			})
 			n.serveSession(ctx, conn, s)
 		},
 	})
 	n.parts.push("tunnels of edges", n.tunneled.Close)
 	n.parts.run("apps of edges", eachTable(n.tables, n.tunneled.Follow))
+	n.parts.run("drain of tunnels", n.drainTunnels)
+}
+
+func (n *Node) draining() bool {
+	own, _ := n.table().Node(n.cfg.Node)
+	return own.State == cluster.NodeDraining
+}
+
+// drainsTunnels is false for a draining node that is the edges' last resort.
+func (n *Node) drainsTunnels() bool {
+	return n.draining() && slices.ContainsFunc(n.table().Nodes(), func(other cluster.Node) bool {
+		return other.State == cluster.NodeJoined && n.mux.Connect(other.ID).Connected
+	})
+}
+
+func (n *Node) drainTunnels(ctx context.Context) error {
+	return eachTable(n.tables, func(*cluster.Table) {
+		for n.draining() && ctx.Err() == nil {
+			n.tunneled.Move(ctx)
+			_ = clock.Sleep(ctx, tunnelDrainInterval) // the loop checks ctx
+		}
+	})(ctx)
+}
+
+// tunnelsLeft counts the tunnels of a draining storage node. It is 0 for any other.
+func (n *Node) tunnelsLeft() int {
+	if !n.serving.Load() || !n.draining() {
+		return 0
+	}
+	return n.tunneled.Len()
+}
+
+// clientsLeft returns how many clients the drain of an edge or a storage node waits for.
+func (n *Node) clientsLeft(ctx context.Context, id wire.NodeID) int {
+	if n.table().IsEdge(id) {
+		return n.edges.Moving(id)
+	}
+	if len(n.table().Edges()) == 0 {
+		return 0
+	}
+	for _, status := range n.status.Nodes(ctx) {
+		if status.ID == id {
+			return status.TunnelsLeft
+		}
+	}
+	return 0
 }
 
 // connectedSessions counts the native sessions whose clients are connected to this node, wherever they run.

@@ -24,6 +24,14 @@ func (s *Session) request(req *pb.Request) {
 	s.backend.Do(s, req)
 }
 
+// Idle reports whether every request is answered, and the answers are written.
+func (s *Session) Idle() bool {
+	s.q.Lock()
+	answered := s.inFlight == 0
+	s.q.Unlock()
+	return answered && s.q.Unsent() == 0
+}
+
 // Answer sends the answer to a request.
 func (s *Session) Answer(r *pb.Response) { s.AnswerFrame(encodeResponse(r)) }
 

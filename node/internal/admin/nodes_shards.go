@@ -3,7 +3,9 @@ package admin
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
+	"slices"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/httpjson"
@@ -25,11 +27,12 @@ type Planner interface {
 type Operations struct {
 	meta    *cluster.Meta
 	planner Planner
-	moving  func(edge wire.NodeID) int
+	moving  func(context.Context, wire.NodeID) int
 }
 
-// NewOperations returns the handler. moving returns how many clients a draining edge has left.
-func NewOperations(meta *cluster.Meta, planner Planner, moving func(edge wire.NodeID) int) *Operations {
+// NewOperations returns the handler. moving returns how many clients a draining edge has left, or how many
+// tunnels a draining storage node has.
+func NewOperations(meta *cluster.Meta, planner Planner, moving func(context.Context, wire.NodeID) int) *Operations {
 	return &Operations{meta: meta, planner: planner, moving: moving}
 }
 
@@ -64,11 +67,24 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 
 func (h *Operations) next(ctx context.Context, op cluster.Wish) (cluster.Progress, error) {
 	if table := h.meta.Table(); table.IsEdge(op.Node) || table.IsEdge(op.To) {
-		return op.NextForEdge(table, h.moving(op.Node))
+		return op.NextForEdge(table, h.moving(ctx, op.Node))
 	}
 	progress, err := op.Next(h.planner.World(ctx))
+	if endsDrain(op, progress) {
+		if left := h.moving(ctx, op.Node); left > 0 {
+			return cluster.Progress{Begun: true, Doing: fmt.Sprintf("node %s is moving the clients of keyless edges: %d left", op.Node, left)}, nil
+		}
+	}
 	if progress.Done && op.Do == cluster.Remove && !op.Cancel {
 		progress.Commands = []cluster.Command{membership.RotateGossipKey()} // the removed node knows the old key
 	}
 	return progress, err
+}
+
+// endsDrain reports whether a step declares a storage node drained, or removes it.
+func endsDrain(op cluster.Wish, progress cluster.Progress) bool {
+	return op.Do == cluster.Drain && !op.Cancel && progress.Done || slices.ContainsFunc(progress.Commands, func(c cluster.Command) bool {
+		change, ok := c.(cluster.SetNodeState)
+		return ok && change.To == cluster.NodeRemoved
+	})
 }

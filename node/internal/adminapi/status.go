@@ -51,6 +51,7 @@ type ProcessStatus struct {
 	URL         string      `json:"url,omitempty"` // HTTP with its scheme
 	QUIC        string      `json:"quic,omitempty"`
 	Sessions    int         `json:"sessions"`
+	TunnelsLeft int         `json:"tunnels_left,omitempty"`
 	Leads       int         `json:"leads"` // number of shards that it leads
 	StorageFull bool        `json:"storage_full"`
 	DiskFree    uint64      `json:"disk_free_bytes"`

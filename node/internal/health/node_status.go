@@ -42,6 +42,7 @@ type Local struct {
 	Certs    *certs.Manager // may be nil
 	Links    *connectivity.Monitor
 	Sessions func() int
+	Tunnels  func() int // that its drain waits for; may be nil
 
 	// These are nil on an edge.
 	Meta    Meta
@@ -57,6 +58,9 @@ func (l *Local) Status() adminapi.ProcessStatus {
 	s := adminapi.ProcessStatus{
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
 		UptimeMS: time.Since(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(),
+	}
+	if l.Tunnels != nil {
+		s.TunnelsLeft = l.Tunnels()
 	}
 	if l.Meta == nil {
 		return s

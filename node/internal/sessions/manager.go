@@ -163,6 +163,15 @@ func (m *Manager) Closed(s door.Session, clean bool) {
 	}
 }
 
+// MovedIn implements [handover.Registry].
+func (m *Manager) MovedIn(s door.Session) {
+	m.registry.open(s)
+	m.collectIfDue()
+}
+
+// MovedOut implements [handover.Registry].
+func (m *Manager) MovedOut(s door.Session) { m.registry.end(s) }
+
 func (m *Manager) collectIfDue() {
 	if m.opts.CollectGarbage != nil && m.registry.collectionDue() {
 		m.opts.Tasks.Go(func(context.Context) { m.opts.CollectGarbage() })

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/apps"
+	"github.com/quorate/quorate/node/internal/handover"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
@@ -19,7 +20,9 @@ const lossRetryDelay = time.Second
 
 // release gives up what an ended session held on its user's shard. Clean says that it signed out.
 func (m *Manager) release(s door.Session, clean bool) {
-	m.opts.Engine(s.App).ClientOffline(s, clean, m.opts.Shards.Go)
+	announced := s
+	announced.Name = handover.FirstName(s.Name) // as in the hook for its start
+	m.opts.Engine(s.App).ClientOffline(announced, clean, m.opts.Shards.Go)
 	holds := s.Tag != "" || s.HasWill || s.InRoom
 	switch {
 	case s.User == "":

@@ -124,7 +124,7 @@ func (c *Client) Shed(n int, force bool) (asked int) {
 			s.hint(kindMove)
 			s.asked, asked = time.Now(), asked+1
 		case force && !s.asked.IsZero() && closed < n && time.Since(s.asked) > moveTimeout:
-			_ = s.stream.Close()
+			_ = s.stream.Load().Close()
 			closed++
 		}
 	}
@@ -151,7 +151,7 @@ func (c *Client) Close() error {
 	c.mu.Lock()
 	c.closed = true
 	for _, s := range c.sessions {
-		streams = append(streams, s.stream)
+		streams = append(streams, s.stream.Load())
 	}
 	c.mu.Unlock()
 	for _, stream := range streams {

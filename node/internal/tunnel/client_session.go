@@ -55,11 +55,16 @@ type session struct {
 
 	id       uint64
 	node     wire.NodeID
-	stream   *mux.Stream
-	wanted   chan struct{} // the storage node waits for a frame
+	opening  opening
+	stream   atomic.Pointer[mux.Stream] // a handover replaces it
+	wanted   chan struct{}              // the storage node waits for a frame
 	signedIn atomic.Bool
 	asked    time.Time // to move, by [Client.Shed]
 	helpers  sync.WaitGroup
+
+	sending  chan struct{} // full while a frame is being forwarded, and from kindPaused to kindState
+	next     chan attempt  // the next node's tunnel, during that pause
+	previous *mux.Stream   // from kindState to kindResumed; the delivering goroutine's own
 }
 
 // ServeNative tunnels a native connection until it ends.
@@ -70,27 +75,30 @@ func (c *Client) ServeNative(conn transport.ClientConn) {
 // ServeLean tunnels a LeanMessage connection until it ends.
 func (c *Client) ServeLean(conn leanmessage.Conn) {
 	c.serve(&session{socket: leanSocket{conn}, lean: conn},
-		opening{Protocol: protocolLean, Remote: conn.RemoteAddr(), Subprotocol: conn.Subprotocol(), Origin: conn.Origin()})
+		opening{Protocol: protocolLean, Remote: conn.RemoteAddr(), Subprotocol: conn.Subprotocol(), Origin: conn.Origin(), Handover: true})
 }
 
 func (c *Client) serve(s *session, o opening) {
 	ctx, cancel := context.WithCancel(c.opts.Tasks.Context())
 	defer cancel()
-	var err error
-	if s.stream, s.node, err = c.open(ctx, o); err != nil {
+	stream, node, err := c.open(ctx, o)
+	if err != nil {
 		s.close(transport.CloseGoingAway, statusGoingAway, errNoStorage.Text)
 		return
 	}
-	s.wanted = make(chan struct{}, 1)
+	s.stream.Store(stream)
+	s.node, s.opening = node, o
+	s.wanted, s.sending, s.next = make(chan struct{}, 1), make(chan struct{}, 1), make(chan attempt, 1)
 	if c.add(s) {
 		s.helpers.Go(func() { c.forward(ctx, s) })
 		c.deliver(ctx, s)
 	}
 	c.remove(s)
 	cancel()
-	_ = s.stream.Close()
+	_ = s.stream.Load().Close()
 	s.close(transport.CloseGoingAway, statusGoingAway, "the session has lost its node: connect again") // unless it is closed already
 	s.helpers.Wait()
+	s.abandonHandover()
 }
 
 // close closes the connection with the code or the status, whichever its protocol has.
@@ -103,7 +111,7 @@ func (s *session) close(code transport.CloseCode, status int, reason string) {
 }
 
 // hint sends a message without a body, unless that would block.
-func (s *session) hint(kind byte) { _, _ = s.stream.TrySend([]byte{kind}) }
+func (s *session) hint(kind byte) { _, _ = s.stream.Load().TrySend([]byte{kind}) }
 
 // forward passes the client's frames on. The storage node decides how to close a client that cannot be read.
 func (c *Client) forward(ctx context.Context, s *session) {
@@ -116,14 +124,21 @@ func (c *Client) forward(ctx context.Context, s *session) {
 			}
 		}
 		frame, err := s.ReadFrame()
-		switch {
-		case err != nil && c.isStopping():
-			_ = s.stream.Close()
+		select {
+		case s.sending <- struct{}{}:
+		case <-ctx.Done():
 			return
-		case err != nil:
-			_ = s.stream.Send(encodeEnded(err)) // if it fails, so does deliver
-			return
-		case s.stream.Send(append([]byte{kindFrame}, frame...)) != nil:
+		}
+		switch stream := s.stream.Load(); {
+		case err == nil:
+			err = stream.Send(append([]byte{kindFrame}, frame...))
+		case c.isStopping():
+			_ = stream.Close()
+		default:
+			_ = stream.Send(encodeEnded(err)) // if it fails, so does deliver
+		}
+		<-s.sending
+		if err != nil {
 			return
 		}
 	}
@@ -132,7 +147,7 @@ func (c *Client) forward(ctx context.Context, s *session) {
 // deliver does what the storage node says, until the tunnel or the connection ends.
 func (c *Client) deliver(ctx context.Context, s *session) {
 	for {
-		message, err := s.stream.Recv()
+		message, err := s.stream.Load().Recv()
 		if err != nil || len(message) == 0 {
 			return
 		}
@@ -140,19 +155,26 @@ func (c *Client) deliver(ctx context.Context, s *session) {
 		case kind == kindFrames:
 			if s.write(body) != nil {
 				s.close(transport.CloseSlow, statusSlow, "too much waited to be read")
-				_, _ = s.stream.TrySend(encodeEnded(transport.ErrLost)) // otherwise the session gets the grace of a lost edge
+				_, _ = s.stream.Load().TrySend(encodeEnded(transport.ErrLost)) // otherwise the session gets the grace of a lost edge
 				return
 			}
 		case kind == kindRead:
 			tasks.Signal(s.wanted)
 		case kind == kindSignedIn:
-			s.SignedIn()
+			if s.previous == nil {
+				s.SignedIn()
+			}
+			s.confirmHandover()
 			c.markSignedIn(s)
 			tasks.Signal(s.wanted)
 		case kind == kindClose:
 			code, reason := decodeClose(body)
 			s.close(transport.CloseCode(code), code, reason)
 			return
+		case kind == kindPause:
+			s.helpers.Go(func() { c.pause(ctx, s) })
+		case kind == kindState:
+			c.switchNode(s, message)
 		case s.lean != nil:
 			s.keepAlive(ctx, kind, body)
 		}

@@ -12,4 +12,5 @@
 //   - Until a client has signed in, the edge reads a frame only when the server wants one. Its limits
 //     on strangers therefore work as they do without a tunnel.
 //   - A slow client holds up only its own stream.
+//   - A storage node that stops or drains first moves its connections, and finishes its requests; see [Server.Move].
 package tunnel

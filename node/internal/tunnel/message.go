@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire/bin"
@@ -16,6 +17,8 @@ const (
 	protocolNative = "native"
 	protocolLean   = "leanmessage"
 	protocolHTTP   = "http"
+	// protocolResume is LeanMessage that begins with kindState. A node that cannot resume refuses it as unknown.
+	protocolResume = "leanmessage-resume"
 )
 
 // maxRemoteBytes bounds a client's address, which ends up in logs and hooks.
@@ -27,6 +30,7 @@ type opening struct {
 	Remote      string `json:"remote"`
 	Subprotocol string `json:"subprotocol,omitempty"` // of LeanMessage
 	Origin      string `json:"origin,omitempty"`      // of LeanMessage
+	Handover    bool   `json:"handover,omitempty"`    // of LeanMessage: the edge knows kindPause
 	TLS         bool   `json:"tls,omitempty"`         // of HTTP
 }
 
@@ -34,7 +38,7 @@ func decodeOpening(body []byte) (o opening, _ error) {
 	if err := json.Unmarshal(body, &o); err != nil {
 		return o, err
 	}
-	if o.Protocol != protocolNative && o.Protocol != protocolLean && o.Protocol != protocolHTTP || len(o.Remote) > maxRemoteBytes {
+	if !slices.Contains([]string{protocolNative, protocolLean, protocolResume, protocolHTTP}, o.Protocol) || len(o.Remote) > maxRemoteBytes {
 		return o, fmt.Errorf("the protocol %.20q is not known, or the client's address is too long", o.Protocol)
 	}
 	return o, nil
@@ -58,6 +62,13 @@ const (
 	kindPong      byte = 10 // the client has answered a ping
 	kindMove      byte = 11 // ask the client to move to another edge
 	kindAdvertise byte = 12 // send the client the list of edges
+
+	// The steps of a handover, in order.
+	kindPause   byte = 13 // to the edge: open a tunnel to another node
+	kindNoNode  byte = 14 // from the edge: none accepts, and nothing changes
+	kindPaused  byte = 15 // from the edge: one has accepted, and gets all later frames
+	kindState   byte = 16 // | state | behind the last frames for the client; the edge passes it to the next node
+	kindResumed byte = 17 // from the edge: the next node has sent kindSignedIn
 )
 
 // batchBytes is the size from which frames go into another message.

@@ -26,6 +26,8 @@ type ServerOptions struct {
 	BaseURL func(address string) string
 	// Isolated returns why clients should use another node, or nil.
 	Isolated func() error
+	// Draining reports whether the node is draining, and another one can take its tunnels.
+	Draining func() bool
 	// Grace is how long a session outlives a tunnel that ends before its client does. That is the
 	// client's time to connect again before its will is sent.
 	Grace time.Duration
@@ -46,10 +48,11 @@ type Server struct {
 	warning rate.Sometimes
 	running sync.WaitGroup
 
+	stopping atomic.Bool // set before the tunnels are listed for the last time
+
 	mu     sync.Mutex
 	conns  map[uint64]*conn // by id
 	lastID uint64
-	closed bool
 }
 
 // NewServer returns a server, which must be closed.
@@ -61,7 +64,7 @@ func NewServer(opts ServerOptions) *Server {
 func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 	edge, isEdge := s.opts.Table().Edge(from)
 	o, err := decodeOpening(body)
-	if err != nil || !isEdge || s.opts.Isolated() != nil {
+	if err != nil || !isEdge || s.opts.Isolated() != nil || s.opts.Draining() {
 		s.opts.Logger.Debug("tunnel refused", "peer", from, "error", err)
 		return
 	}
@@ -79,6 +82,7 @@ func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 		return
 	}
 	defer s.remove(id)
+	defer c.ended.Store(true)
 	if stream.Send([]byte{kindAccepted}) != nil {
 		return
 	}
@@ -89,10 +93,10 @@ func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 	case protocolHTTP:
 		s.web.serve(c, scope)
 		return
-	case protocolLean:
+	case protocolLean, protocolResume:
 		frontend.Go(func() {
 			defer c.abort()
-			s.opts.Lean(newLeanConn(c))
+			s.opts.Lean(newLeanConn(c, s.leaving))
 		})
 	default:
 		native := newNativeConn(c, &s.native)
@@ -104,7 +108,7 @@ func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 func (s *Server) add(c *conn) (id uint64, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed {
+	if s.stopping.Load() {
 		return 0, false
 	}
 	s.running.Add(1)
@@ -140,9 +144,7 @@ func (s *Server) Follow(t *cluster.Table) {
 
 // Close gives HTTP requests a moment to finish, ends all tunnels, and waits for their frontends.
 func (s *Server) Close() error {
-	s.mu.Lock()
-	s.closed = true
-	s.mu.Unlock()
+	s.stopping.Store(true)
 	for _, c := range s.all() {
 		if c.opening.Protocol != protocolHTTP {
 			c.abort()

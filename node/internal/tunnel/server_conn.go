@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/handover"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
@@ -20,6 +21,7 @@ type conn struct {
 	stream   *mux.Stream
 	edge     wire.NodeID
 	opening  opening
+	opened   time.Time
 	table    func() *cluster.Table
 	onSignIn func() // set before the tunnel is accepted
 
@@ -36,11 +38,17 @@ type conn struct {
 
 	// The reading goroutine calls these. They may be nil.
 	onMove, onAdvertise func()
+
+	// These are for [conn.move], which calls the functions only after the sign-in.
+	idle, otherEdge func() bool // otherEdge may be nil
+	moving          atomic.Bool
+	noNode          atomic.Bool // the edge has sent kindNoNode
+	ended           atomic.Bool // the stream has, although the session may be in its grace
 }
 
 func newConn(stream *mux.Stream, edge wire.NodeID, o opening, table func() *cluster.Table) *conn {
 	c := &conn{
-		stream: stream, edge: edge, opening: o, table: table, readBy: time.NewTimer(time.Hour),
+		stream: stream, edge: edge, opening: o, opened: time.Now(), table: table, readBy: time.NewTimer(time.Hour),
 		incoming: make(chan []byte), closing: make(chan struct{}), aborted: make(chan struct{}),
 	}
 	c.readBy.Stop()
@@ -97,6 +105,7 @@ func (c *conn) receive(grace time.Duration) {
 			return
 		}
 	}
+	c.ended.Store(true)
 	if c.signedIn.Load() && !isClosed(c.closing) {
 		select {
 		case <-time.After(grace):
@@ -123,11 +132,23 @@ func (c *conn) read() ([]byte, error) {
 		case kind == kindEnded:
 			return nil, decodeEnded(body)
 		case !c.signedIn.Load():
-		case kind == kindMove && c.onMove != nil:
-			c.onMove()
-		case kind == kindAdvertise && c.onAdvertise != nil:
-			c.onAdvertise()
+		case kind == kindPaused && c.moving.Load():
+			return nil, handover.ErrPaused
+		default:
+			c.takeHint(kind)
 		}
+	}
+}
+
+// takeHint handles a message without a body.
+func (c *conn) takeHint(kind byte) {
+	switch {
+	case kind == kindMove && c.onMove != nil:
+		c.onMove()
+	case kind == kindAdvertise && c.onAdvertise != nil:
+		c.onAdvertise()
+	case kind == kindNoNode:
+		c.noNode.Store(true)
 	}
 }
 
@@ -278,11 +299,15 @@ func (c *NativeConn) Close(code transport.CloseCode, reason string) error {
 }
 
 // leanConn is the [leanmessage.Tunnel] of a LeanMessage client of an edge.
-type leanConn struct{ *conn }
+type leanConn struct {
+	*conn
 
-func newLeanConn(c *conn) leanConn {
+	leaving func() bool
+}
+
+func newLeanConn(c *conn, leaving func() bool) leanConn {
 	c.limit.Store(transport.LeanHelloBytes)
-	return leanConn{c}
+	return leanConn{c, leaving}
 }
 
 // Subprotocol implements [leanmessage.Conn].

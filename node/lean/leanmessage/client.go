@@ -45,6 +45,7 @@ type client struct {
 
 	errands errandLists
 	tasks   sync.WaitGroup // what the client has asked for: commands and errands, begun by the reading goroutine
+	running atomic.Int32   // tasks of [client.run]
 	leaving atomic.Bool    // the client has logged out
 	will    chan struct{}  // closed when the last will is left or refused; of the reading goroutine
 
@@ -70,6 +71,7 @@ type session struct {
 	signer      cluster.KeyID   // of the master key that signed it in; 0: none had to
 	through     []cluster.KeyID // the master keys that signed the tokens that it came back with, where they count
 	linked      string          // the device that gets what the user is pushed; empty: none
+	willBody    []byte          // for a handover, because the user's shard does not return it
 	hasWill     bool
 	inRoom      bool
 	back        bool // the client says that it comes back
@@ -136,7 +138,9 @@ func (c *client) session() door.Session {
 
 // run runs a task of the session. ctx ends with the session.
 func (c *client) run(task func(ctx context.Context)) {
+	c.running.Add(1)
 	c.host().Go(func(node context.Context) {
+		defer c.running.Add(-1)
 		ctx, cancel := context.WithCancel(node)
 		defer cancel()
 		defer context.AfterFunc(c.life, cancel)()

@@ -44,7 +44,7 @@ func (c *client) isOwnEntry(id wire.ConversationID, e *state.Entry) bool {
 	if e.Kind != state.EntryMessage && !isChange(e.Kind) {
 		return false
 	}
-	return c.isFrom(e.Origin) || e.Origin.Node == "" && c.feed.isOwn(id, e.Offset)
+	return c.isFrom(e.Origin) || e.Origin.Node == "" && c.feed.isOwn(id, e.Offset) || slices.Contains(c.feed.inherited[id], e.Offset)
 }
 
 // skipsEntry tells whether the session is not pushed an entry because it is its own. Of

@@ -17,6 +17,8 @@ type feed struct {
 	turn     sync.Mutex
 	removals []ownMove // the user's latest blocks and removals that were pushed; guarded by turn
 
+	inherited map[wire.ConversationID][]wire.Offset // its own entries whose origin is its previous node; constant
+
 	mu    sync.Mutex
 	byID  map[wire.ConversationID]*followed // guarded by mu; the empty id is the user's own log
 	owned []ownEntry                        // guarded by mu: a ring, once it is full
@@ -124,6 +126,15 @@ func (f *feed) put(l *followed) (fresh, ending bool) {
 	}
 	f.putLocked(l)
 	return true, false
+}
+
+// started records where a log that is followed from its end has begun.
+func (f *feed) started(l *followed, after wire.Offset) {
+	if l.fromEnd {
+		f.turn.Lock()
+		defer f.turn.Unlock()
+		l.upto = max(l.upto, after)
+	}
 }
 
 // end says that a log is not followed any more, once what was missed is read.

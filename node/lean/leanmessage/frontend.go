@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/cursors"
+	"github.com/quorate/quorate/node/internal/handover"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -142,6 +143,9 @@ func (d *Door) ServeTunnel(t Tunnel) {
 	s := newSocket(d, t)
 	s.tunnel = t
 	t.OnMove(s.goaway)
+	if s.movable, _ = t.(handover.Conn); s.movable != nil {
+		s.movable.SetIdle(s.idle)
+	}
 	d.serve(s)
 }
 
@@ -171,12 +175,14 @@ func (d *Door) Len() int {
 
 // Goaway asks all clients to go to another node, spread over the time given: they
 // do it at once, and all together would be a crowd there. It returns when the
-// time is over.
+// time is over. It skips tunneled clients whose sessions are being handed over.
 func (d *Door) Goaway(within time.Duration) {
 	all, began := d.all(), time.Now()
 	for i, s := range all {
 		time.Sleep(time.Until(began.Add(within * time.Duration(i) / time.Duration(len(all)))))
-		s.goaway()
+		if s.movable == nil || !s.movable.Leaving() {
+			s.goaway()
+		}
 	}
 	time.Sleep(time.Until(began.Add(within)))
 }

@@ -326,6 +326,7 @@ func (c *client) followAll(ctx context.Context, all []*followed) error {
 				if err != nil {
 					c.feed.drop(l)
 				} else {
+					c.feed.started(l, at.After)
 					c.readMeanwhile(l, at.Read)
 				}
 				started <- err

@@ -190,15 +190,20 @@ func (c *client) linkDevice(m *leanpb.SessionCommand) {
 // newClient makes a session, to which nothing is pushed before the request is
 // answered.
 func (s *socket) newClient(in *leanpb.GenericCommand, who credentials) (*client, *request) {
-	c := &client{
-		id: s.door.nextID(), name: newName(), socket: s, app: s.tenant.Load().ID, user: who.user, tag: who.tag,
-		peer: appendPeer(nil, who.user), resumption: newResumption(),
-	}
-	c.life, c.end = context.WithCancel(s.life)
+	c := s.blankClient(newName(), who.user, who.tag)
 	c.state = session{device: who.device, renamed: who.renamed, issued: who.issued, signer: who.signer, through: who.through}
 	c.state.say(in.GetSessionMessage(), who)
-	c.out.requests = &s.requests
 	return c, &request{number: c.out.begin(c.user, true), in: in}
+}
+
+func (s *socket) blankClient(name string, user wire.UserID, tag string) *client {
+	c := &client{
+		id: s.door.nextID(), name: name, socket: s, app: s.tenant.Load().ID, user: user, tag: tag,
+		peer: appendPeer(nil, user), resumption: newResumption(),
+	}
+	c.life, c.end = context.WithCancel(s.life)
+	c.out.requests = &s.requests
+	return c
 }
 
 // say takes what a client says of itself when it opens.

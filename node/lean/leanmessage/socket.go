@@ -12,6 +12,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/node/internal/handover"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -23,6 +24,7 @@ type socket struct {
 
 	door     *Door
 	tunnel   Tunnel                 // nil if the client is connected to this node
+	movable  handover.Conn          // the same tunnel, or nil
 	offline  bool                   // it wants the messages it has missed, not how many they are
 	places   chan struct{}          // one for each command that is being done
 	pages    chan struct{}          // one for each of them whose reply may be large
@@ -61,6 +63,9 @@ func newSocket(d *Door, conn Conn) *socket {
 // serve reads the socket until it ends, and ends its sessions.
 func (s *socket) serve() error {
 	err := s.read()
+	if errors.Is(err, handover.ErrPaused) {
+		s.handOver()
+	}
 	s.close(s.statusOf(err), "")
 	s.steps.Wait()
 	s.q.Wait()
@@ -74,6 +79,9 @@ func (s *socket) serve() error {
 func (s *socket) read() error {
 	if err := s.conn.SetReadDeadline(time.Now().Add(s.door.opts.LoginTimeout)); err != nil {
 		return fmt.Errorf("bound the sign-in: %w", err)
+	}
+	if err := s.inherit(); err != nil {
+		return fmt.Errorf("resume the sessions of another node: %w", err)
 	}
 	for s.awaitRoom() {
 		b, err := s.conn.ReadMessage()
@@ -121,6 +129,8 @@ func (s *socket) statusOf(err error) int {
 		return CodeReadTimeout
 	case errors.Is(err, os.ErrDeadlineExceeded):
 		return CodeLoginTimeout
+	case errors.Is(err, handover.ErrPaused):
+		return statusGoingAway
 	default:
 		return statusNormal
 	}

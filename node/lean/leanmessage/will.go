@@ -30,7 +30,7 @@ func (c *client) leaveWill(ctx context.Context, m *leanpb.DirectCommand, done fu
 			done(refusedAck(e), nil)
 			return
 		}
-		c.change(func(s *session) { s.hasWill = true })
+		c.change(func(s *session) { s.hasWill, s.willBody = true, will.Body })
 		done(ack(will.ID, r.Timestamp), nil)
 	})
 }

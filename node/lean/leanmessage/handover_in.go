@@ -1,0 +1,149 @@
+package leanmessage
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/handover"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/leanpb"
+)
+
+// stateLife is how long a [socketState] can be resumed.
+const stateLife = time.Minute
+
+// inherit resumes the sessions that another node has run for this socket, if any. After a failure the client
+// connects again, and so learns in the usual way if it may no longer sign in.
+func (s *socket) inherit() error {
+	if s.movable == nil {
+		return nil
+	}
+	encoded, err := s.movable.Inherited()
+	if err == nil && encoded != nil {
+		s.wait(func(ctx context.Context) { err = s.resumeAll(ctx, handover.Decode(encoded)) })
+	}
+	if err != nil {
+		s.close(statusGoingAway, "the session could not move to another node: connect again")
+	}
+	return err
+}
+
+func (s *socket) resumeAll(ctx context.Context, signed handover.Signed) error {
+	if err := s.bind(ctx, &leanpb.GenericCommand{AppId: new(string(signed.App))}); err != nil {
+		return err
+	}
+	body, ok := signed.Verify(s.tenant.Load().keys().MasterKeys())
+	if !ok {
+		return auth.ErrRefused
+	}
+	var all socketState
+	if err := json.Unmarshal(body, &all); err != nil {
+		return fmt.Errorf("decode the state: %w", err)
+	}
+	if s.door.host.Millis()-all.Millis > stateLife.Milliseconds() {
+		return auth.ErrExpired
+	}
+	if len(all.Sessions) > s.door.opts.MaxSessions {
+		return errorf(CodeAppQuotaExceeded, "the socket has %d sessions", len(all.Sessions))
+	}
+	failures := make([]error, len(all.Sessions))
+	var resuming sync.WaitGroup
+	for i := range all.Sessions {
+		c := s.inheritedClient(&all.Sessions[i])
+		s.add(c) // in order, because a command without a peer is for the first
+		resuming.Go(func() { failures[i] = c.takeOver(ctx, &all.Sessions[i]) })
+	}
+	resuming.Wait()
+	if err := errors.Join(failures...); err != nil {
+		return err
+	}
+	s.welcome()
+	return nil
+}
+
+func (s *socket) inheritedClient(from *sessionState) *client {
+	c := s.blankClient(handover.NextName(from.Name), from.User, from.Tag)
+	c.state = session{
+		device: from.Device, renamed: from.Renamed, linked: from.Linked,
+		bitmap: from.Bitmap, unreadSince: from.UnreadSince, patchSince: from.PatchSince,
+		issued: from.Issued, validAfter: from.ValidAfter, deviceLogin: from.DeviceLogin, signer: from.Signer, through: from.Through,
+		willBody: from.WillBody, hasWill: from.HasWill, inRoom: from.InRoom, back: from.Back,
+	}
+	c.moves.recent, c.moves.expires = from.Recent, from.Expires
+	c.moves.begin(from.UserLog)
+	c.feed.inherited = from.Own
+	for id, offsets := range from.Own {
+		for _, offset := range offsets {
+			c.feed.own(id, offset)
+		}
+	}
+	return c
+}
+
+// takeOver is the sign-in of an inherited session. It counts against no limit, because the client has not caused it.
+func (c *client) takeOver(ctx context.Context, from *sessionState) error {
+	held, err := heldBy(ctx, c)
+	if err != nil {
+		return err
+	}
+	if now := c.now(); held.Banned || held.ValidAfter > now.validAfter || now.loginEnded(held) != wire.NotEnded {
+		return errorf(CodeKickedByApp, "the user was logged out")
+	}
+	err = c.claim(ctx, held, from)
+	if registry, ok := c.host().(handover.Registry[door.Session]); ok {
+		registry.MovedIn(c.session()) // after a failure too, so that its end releases what it has claimed
+	}
+	c.reportToNode()
+	if err != nil {
+		return err
+	}
+	c.checkSigner()
+
+	logs := make([]*followed, len(from.Logs))
+	for i, l := range from.Logs {
+		logs[i] = &followed{id: l.ID, preset: l.Preset, fromEnd: l.FromEnd, upto: l.Upto, overtaken: l.Overtaken, seq: l.Seq, read: l.Read, time: l.Time}
+	}
+	following, cancel := context.WithTimeout(ctx, maxSettle)
+	defer cancel()
+	if c.followAll(following, logs) != nil || from.Unsettled {
+		c.run(c.resume)
+	}
+	// The user's log comes last, because its entries change which logs are followed.
+	return c.followAndWait(ctx, tail.Request{Log: state.LogKey{App: c.app, User: c.user}, After: from.UserLog})
+}
+
+// claim moves the will, the chat room and the tag to this session and node.
+func (c *client) claim(ctx context.Context, held *state.Sessions, from *sessionState) error {
+	var commands []kernel.Command
+	if w := held.Will; w != nil && from.HasWill && w.Session == from.Name {
+		commands = append(commands, &state.SetWill{
+			User: c.user, Session: c.name, Node: c.host().Place(), Conversation: w.Conversation,
+			ContentType: w.ContentType, Body: from.WillBody, ID: w.ID, Mentions: w.Mentions, MentionAll: w.MentionAll,
+		})
+	}
+	if r := held.Room; r != nil && r.Session == from.Name {
+		commands = append(commands, &state.EnterRoom{User: c.user, Conversation: r.Conversation, Session: c.name, Node: c.host().Place()})
+	}
+	if c.tag != "" && from.Device == "" { // only a named device can take its own tag over
+		commands = append(commands, &state.Logout{User: c.user, Tag: c.tag, Session: from.Name})
+	}
+	for _, command := range commands {
+		result, err := c.host().Change(ctx, c.header(ctx), command)
+		if err != nil {
+			return err
+		}
+		if result.Refusal != kernel.None {
+			return sessionCodes.refused(result.Refusal, result.Text)
+		}
+	}
+	return takeTag(ctx, c, credentials{tag: c.tag, device: from.Device, reconnect: true})
+}

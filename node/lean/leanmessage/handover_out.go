@@ -1,0 +1,156 @@
+package leanmessage
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/handover"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// A handover waits up to settleTimeout for the sessions' background tasks, and checks every settleInterval.
+const settleTimeout, settleInterval = time.Second, 5 * time.Millisecond
+
+// socketState is what another node needs to go on with a tunneled socket. A goaway would be simpler, but
+// the SDKs then drop the socket at once, repeat no command, and refuse sends until they have a new one.
+//
+// Each log goes on from the offset that was pushed last, so no entry is lost or repeated. Transient
+// messages and receipts are in no log, and the client misses those that come during the move.
+//
+// Nodes of different versions exchange it as JSON: add fields, and rename none.
+type socketState struct {
+	Millis   int64 // when it was taken
+	Sessions []sessionState
+}
+
+// sessionState has the fields of a [client] and its [session] that outlive a move.
+type sessionState struct {
+	Name, Tag                       string
+	User                            wire.UserID
+	Device, Renamed, Linked         string
+	Bitmap, UnreadSince, PatchSince int64
+	Issued, ValidAfter, DeviceLogin int64
+	Signer                          cluster.KeyID
+	Through                         []cluster.KeyID
+	WillBody                        []byte
+	HasWill, InRoom, Back           bool
+
+	UserLog   wire.Offset
+	Logs      []logState
+	Own       map[wire.ConversationID][]wire.Offset // its own entries that those logs have not reached
+	Recent    []wire.ConversationID
+	Expires   map[wire.ConversationID]int64
+	Unsettled bool // a background task was cut off, so it catches up as after a reconnect
+}
+
+// logState is the same for a [followed].
+type logState struct {
+	ID              wire.ConversationID
+	Preset          state.Preset
+	FromEnd         bool
+	Upto, Overtaken wire.Offset
+	Seq, Read       wire.Seq
+	Time            int64
+}
+
+// idle reports whether every command is answered, and the answers are written.
+func (s *socket) idle() bool {
+	s.requests.mu.Lock()
+	defer s.requests.mu.Unlock()
+	return len(s.requests.open) == 0 && s.q.Unsent() == 0
+}
+
+// handOver answers the commands that were read, and passes the sessions on. They follow their users' logs
+// until the next node does, so the users stay online. If it fails, they count as lost.
+func (s *socket) handOver() {
+	s.wait(func(ctx context.Context) { s.requests.await(ctx, func(uint64, pending) bool { return true }) })
+	if s.signedOff { // the client waits for the close
+		return
+	}
+	settling, cancel := context.WithTimeout(s.life, settleTimeout)
+	defer cancel()
+	var frozen []*client
+	var all socketState
+	for _, c := range s.sessions() {
+		if one, ok := c.freeze(settling); ok {
+			frozen, all.Sessions = append(frozen, c), append(all.Sessions, one)
+		}
+	}
+	all.Millis = s.door.host.Millis()
+	body, err := json.Marshal(all)
+	app := s.tenant.Load()
+	moved := err == nil && s.q.AwaitRoom(0) && s.movable.HandOver(handover.Sign(app.ID, app.keys().MasterKey, body))
+	s.close(statusGoingAway, "")
+	for _, c := range frozen {
+		c.logs.Close()
+		if registry, ok := s.door.host.(handover.Registry[door.Session]); ok && moved {
+			registry.MovedOut(c.session())
+		} else {
+			s.door.host.Closed(c.session(), false)
+		}
+	}
+}
+
+// freeze ends the session's pushes, at a moment without background tasks unless ctx ends first. It takes
+// the place of finish, and returns false if that has come before.
+func (c *client) freeze(ctx context.Context) (sessionState, bool) {
+	c.feed.turn.Lock()
+	for c.running.Load() > 0 && ctx.Err() == nil {
+		c.feed.turn.Unlock()
+		_ = clock.Sleep(ctx, settleInterval) // the loop checks ctx
+		c.feed.turn.Lock()
+	}
+	defer c.feed.turn.Unlock()
+	unsettled := c.running.Load() > 0
+	c.out.sendLast(c.socket, outgoing{})
+	c.mu.Lock()
+	now, ended := c.state, c.ended
+	c.ended = true
+	c.mu.Unlock()
+	one := sessionState{
+		Name: c.name, Tag: c.tag, User: c.user, Device: now.device, Renamed: now.renamed, Linked: now.linked,
+		Bitmap: now.bitmap, UnreadSince: now.unreadSince, PatchSince: now.patchSince,
+		Issued: now.issued, ValidAfter: now.validAfter, DeviceLogin: now.deviceLogin, Signer: now.signer, Through: now.through,
+		WillBody: now.willBody, HasWill: now.hasWill, InRoom: now.inRoom, Back: now.back, Unsettled: unsettled,
+	}
+	c.moves.save(&one)
+	c.feed.save(&one)
+	return one, !ended
+}
+
+func (m *moves) save(into *sessionState) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	into.Recent, into.Expires = slices.Clone(m.recent), maps.Clone(m.expires)
+	if m.since != nil {
+		into.UserLog = *m.since
+	}
+}
+
+// save needs the feed's turn.
+func (f *feed) save(into *sessionState) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for id, l := range f.byID {
+		if id == "" {
+			into.UserLog = max(into.UserLog, l.upto)
+			continue
+		}
+		into.Logs = append(into.Logs, logState{
+			ID: id, Preset: l.preset, FromEnd: l.fromEnd && l.upto == 0, Upto: l.upto, Overtaken: l.overtaken, Seq: l.seq, Read: l.read, Time: l.time,
+		})
+	}
+	into.Own = map[wire.ConversationID][]wire.Offset{}
+	for _, e := range f.owned {
+		if l := f.byID[e.id]; l == nil || e.offset > l.upto {
+			into.Own[e.id] = append(into.Own[e.id], e.offset)
+		}
+	}
+}
