@@ -51,6 +51,7 @@
 // In 70 % of the runs, an operator also splits, merges and moves shards and drains nodes. In 30 %,
 // another cluster's backup is restored. Two runs in five have edges, which get faults of their own and
 // stay connected to both sides of a random partition. Their disks must never hold a key or a message.
+// Above seed 30, the edges of odd seeds are keyless.
 //
 // # The end of a run
 //

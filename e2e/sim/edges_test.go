@@ -24,6 +24,9 @@ func (w *world) found() {
 	}
 	ctx, cancel := context.WithTimeout(w.ctx, servesWithin)
 	defer cancel()
+	if w.plan.keyless {
+		w.withholdKeys(ctx)
+	}
 	for _, e := range w.edges {
 		for err := e.join(ctx); err != nil; err = e.join(ctx) {
 			if clock.Sleep(ctx, 200*time.Millisecond) != nil {

@@ -30,6 +30,9 @@ func (m *machine) serve(app wire.AppID, r *http.Request) *load.Answer {
 	r.Header.Set("X-Quorate-App", string(app))
 	r.Header.Set("Authorization", "Bearer "+theMaster)
 	r.RemoteAddr = "192.0.2.1:1"
+	if m.w.plan.keyless && r.ContentLength == 0 && r.Body != nil && r.Body != http.NoBody {
+		r.ContentLength = -1 // as a server marks an unknown length; the edge's proxy takes 0 for no body
+	}
 	rw, done := httptest.NewRecorder(), make(chan struct{})
 	go func() {
 		defer close(done)

@@ -13,6 +13,7 @@ import (
 type plan struct {
 	nodes, shards int
 	edges         int
+	keyless       bool          // the edges tunnel their clients
 	trouble       time.Duration // how long the nemesis is at work
 	kinds         []kind        // the faults there are
 	replicas      shard.Options
@@ -85,6 +86,7 @@ func drawPlan(seed uint64) plan {
 	p.lasting = d.chance(50)
 	p.edges = pick(d, 0, 0, 0, 1, 2)
 	p.drawCopies(seed)
+	p.drawKeyless(seed)
 	p.drawCapacity(seed)
 	return p
 }

@@ -63,6 +63,7 @@ var scenarios = map[string]scenario{
 	"readiness":      {plan: func(p *plan) { p.nodes, p.shards = 5, 5 }, play: readiness},
 	"wrong clock":    {plan: withEdges, play: wrongClock},
 	"all clocks":     {plan: withEdges, play: allClocks},
+	"keyless edges":  {plan: withKeylessEdges, play: keylessEdges},
 	"edge links":     {plan: withEdges, play: edgeLinks},
 	"edge table":     {plan: withEdges, play: edgeTable},
 	"edge leaves":    {plan: withEdges, play: edgeLeaves},

@@ -305,6 +305,9 @@ func (p plan) String() string {
 	if p.operated {
 		kinds = append(kinds, "an operator")
 	}
+	if p.keyless {
+		kinds = append(kinds, "keyless edges")
+	}
 	if p.restored {
 		kinds = append(kinds, "a restore")
 	}
