@@ -82,14 +82,25 @@ func (s *Stores) statePacing() *pacing {
 			m := s.state.Metrics()
 			return level0{sublevels: int(m.Levels[0].Sublevels), waiting: int(m.Levels[0].FillFactor * stateL0Depth), flushes: m.Flush.Count}
 		},
-		urgent: func() bool {
-			select {
-			case <-s.closing:
-				return true
-			default:
-				return s.stateSide.space.awaited()
-			}
-		},
+		urgent: func() bool { return s.hurries(&s.stateSide) },
+	}
+}
+
+// logPacing slows the log's compactions only during [Stores.CompactLog].
+func (s *Stores) logPacing() *pacing {
+	return &pacing{
+		reserve: s.pacer.Reserve,
+		level0:  func() level0 { return level0{waiting: int(s.log.Metrics().Levels[0].FillFactor * stateL0Depth)} },
+		urgent:  func() bool { return !s.logSide.space.pacing() || s.hurries(&s.logSide) },
+	}
+}
+
+func (s *Stores) hurries(side *side) bool {
+	select {
+	case <-s.closing:
+		return true
+	default:
+		return side.space.awaited()
 	}
 }
 

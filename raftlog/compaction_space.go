@@ -33,6 +33,7 @@ type spaceGuard struct {
 		sync.Mutex
 		pausedUntil time.Time // zero while compactions may start
 		waiting     map[context.Context]context.CancelCauseFunc
+		paced       int // how many of those are calls of compactPaced
 	}
 }
 
@@ -60,7 +61,14 @@ func (g *spaceGuard) paused() bool {
 func (g *spaceGuard) awaited() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return len(g.mu.waiting) > 0
+	return len(g.mu.waiting) > g.mu.paced
+}
+
+// pacing reports whether a call of compactPaced is waiting.
+func (g *spaceGuard) pacing() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.mu.paced > 0
 }
 
 // resume ends the pause if it is time to, and reports whether it did.
@@ -96,6 +104,21 @@ func (g *spaceGuard) compact(ctx context.Context, db *pebble.DB, first, last []b
 		return context.Cause(ctx)
 	}
 	return err
+}
+
+// compactPaced is compact for a caller that is in no hurry.
+func (g *spaceGuard) compactPaced(ctx context.Context, db *pebble.DB, first, last []byte) error {
+	if g.room() < roomCheckBytes { // it begins with a flush, which cannot be cancelled
+		return ErrNoRoom
+	}
+	count := func(delta int) {
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		g.mu.paced += delta
+	}
+	count(1)
+	defer count(-1)
+	return g.compact(ctx, db, first, last)
 }
 
 // guardedFS puts the writes of compactions under a spaceGuard.

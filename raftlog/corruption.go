@@ -90,7 +90,7 @@ func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error 
 			if err != nil {
 				continue // it was compacted meanwhile
 			}
-			if err := checkTable(ctx, s, f); err != nil {
+			if err := readTable(ctx, s, f, (*sstable.Reader).ValidateBlockChecksums); err != nil {
 				return &DamageError{Path: path, Err: err, keys: KeyRange{t.Smallest.UserKey, t.Largest.UserKey}}
 			}
 			if err := pace(t.Size); err != nil {
@@ -101,7 +101,8 @@ func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error 
 	return nil
 }
 
-func checkTable(ctx context.Context, s *Stores, f vfs.File) error {
+// readTable reads a table past the block cache, and closes f.
+func readTable(ctx context.Context, s *Stores, f vfs.File, read func(*sstable.Reader) error) error {
 	readable, err := sstable.NewSimpleReadable(f)
 	if err != nil {
 		return errors.Join(err, f.Close())
@@ -110,5 +111,5 @@ func checkTable(ctx context.Context, s *Stores, f vfs.File) error {
 	if err != nil {
 		return errors.Join(err, readable.Close())
 	}
-	return errors.Join(table.ValidateBlockChecksums(), table.Close())
+	return errors.Join(read(table), table.Close())
 }

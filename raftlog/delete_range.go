@@ -19,6 +19,8 @@ func indexOf(key []byte) uint64 { return binary.BigEndian.Uint64(key[5:]) }
 // Old entries stay while the state on the disk has not reached them. The end of
 // the log is on the disk as deleted when it returns.
 func (g *Group) DeleteRange(first, last uint64) error {
+	g.deleting <- struct{}{}
+	defer func() { <-g.deleting }()
 	cut, sync, err := g.plan(span{first, last})
 	if err != nil {
 		return g.stores.fate.fail(err)

@@ -57,4 +57,5 @@
 //     (TestOpenWaitsForNoCompaction).
 //   - Pebble requests a compaction only once (TestRefusedCompactionIsNotForgotten).
 //   - Deleted entries keep their space until more is written: see [Stores.Reclaim] (TestReclaim).
+//   - Pebble's estimates miss many deletions, so [Stores.StateUsage] reads its tables (TestStateUsage).
 package raftlog

@@ -30,6 +30,8 @@ type Group struct {
 	stores  *Stores
 	shard   uint32
 	backlog atomic.Pointer[func() int64]
+	// deleting is held during DeleteRange, which reclaiming calls beside Raft.
+	deleting chan struct{}
 
 	mu struct {
 		sync.Mutex
@@ -60,7 +62,7 @@ var (
 )
 
 func openGroup(s *Stores, shard uint32) (*Group, error) {
-	g := &Group{Votes: GuardVotes(&stable{stores: s, shard: shard}), stores: s, shard: shard}
+	g := &Group{Votes: GuardVotes(&stable{stores: s, shard: shard}), stores: s, shard: shard, deleting: make(chan struct{}, 1)}
 	err := s.watched(opRead, func() (err error) {
 		g.mu.span, err = g.loadSpan()
 		return err

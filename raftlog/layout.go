@@ -29,10 +29,11 @@ import (
 // In an entry, form and type are bytes, term and len are uvarints, at is a
 // varint: nanoseconds since 1970, or 0 for none. Data reaches to the end.
 const (
-	formatTag = 'F'
-	entryTag  = 'L'
-	stableTag = 'S'
-	ledgerTag = 'H' // the key of the one row that is not ours: see Stores.Ledger
+	formatTag  = 'F'
+	entryTag   = 'L'
+	stableTag  = 'S'
+	ledgerTag  = 'H' // the key of a row that is not ours: see Stores.Ledger
+	reclaimTag = 'R' // likewise: see Stores.ReclaimNote. Older versions never read it
 
 	formatVersion = 1
 	entryForm     = 1

@@ -22,7 +22,7 @@ const logShare = 4
 // logOptions are those of the log store: short-lived rows that are read back
 // from memory, so nothing is spent on compressing them.
 func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(newTableFS(fs, true), &s.logSide, nil)
+	o := s.commonOptions(newTableFS(fs, true), &s.logSide, s.logPacing())
 	// Entries are deleted in ranges once a snapshot covers them, and read from
 	// memory until then. So tables wait in level 0 for their end: merging them
 	// before would cost more writing than all else together.

@@ -2,6 +2,7 @@ package raftlog
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -16,15 +17,10 @@ const reclaimWorth = 16 << 20
 // refuses all writes. What is kept is written anew for it: if that is more than
 // room bytes, nothing is done. It must return before Close is called.
 func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
-	all, err := s.log.EstimateDiskUsage([]byte{0}, []byte{0xff})
+	live, deleted, err := s.LogUsage(nil)
 	if err != nil {
-		return fmt.Errorf("measure the log store: %w", err)
+		return err
 	}
-	live, err := liveBytes(s)
-	if err != nil {
-		return fmt.Errorf("measure the entries that are kept: %w", err)
-	}
-	deleted := all - min(all, live)
 	if deleted < reclaimWorth || live > room {
 		return nil
 	}
@@ -35,22 +31,29 @@ func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	return nil
 }
 
-// liveBytes estimates what the logs' entries take. The rest was truncated, or belonged to replicas that have left.
-func liveBytes(s *Stores) (uint64, error) {
-	var sum uint64
+// LogUsage estimates what the logs' entries would take, if those of some shards began at the given
+// indexes. The rest counts as deleted, with what was truncated or belonged to replicas that have left.
+func (s *Stores) LogUsage(from map[uint32]uint64) (live, deleted uint64, _ error) {
+	all, err := s.log.EstimateDiskUsage([]byte{0}, []byte{0xff})
+	if err != nil {
+		return 0, 0, fmt.Errorf("measure the log store: %w", err)
+	}
 	for _, g := range s.allGroups() {
 		first, _ := g.FirstIndex()
 		if first == 0 {
 			continue
 		}
 		_, upper := entryBounds(g.shard)
-		bytes, err := s.log.EstimateDiskUsage(entryKey(g.shard, first), upper)
-		if err != nil {
-			return 0, err
+		// The estimate of a range has a whole block of each table, even if the range is empty. With many
+		// shards, that would hide all deleted entries. In a difference, those blocks cancel out.
+		start, errStart := s.log.EstimateDiskUsage([]byte{0}, entryKey(g.shard, max(first, from[g.shard])-1))
+		end, errEnd := s.log.EstimateDiskUsage([]byte{0}, upper)
+		if err := errors.Join(errStart, errEnd); err != nil {
+			return 0, 0, fmt.Errorf("measure the entries that are kept: %w", err)
 		}
-		sum += bytes
+		live += end - min(start, end)
 	}
-	return sum, nil
+	return live, all - min(all, live), nil
 }
 
 // CanFlush reports whether the stores can afford a flush that is not necessary. It needs room, and
@@ -101,5 +104,7 @@ func pieceEnds(level []pebble.SSTableInfo, size uint64) (ends [][]byte) {
 		}
 		sum += level[i].Size
 	}
-	return append(ends, []byte{0xff, 0xff, 0xff, 0xff, 0xff})
+	return append(ends, aboveAllKeys())
 }
+
+func aboveAllKeys() []byte { return []byte{0xff, 0xff, 0xff, 0xff, 0xff} }

@@ -65,3 +65,20 @@ func TestReclaimState(t *testing.T) {
 		}
 	}
 }
+
+func TestLogUsageCountsSharedBlocksOnce(t *testing.T) {
+	s := openStores(t, vfs.NewMem(), Options{})
+	defer closeStores(t, s)
+	var err error
+	from := map[uint32]uint64{}
+	for shard := uint32(1); shard <= 8; shard++ {
+		from[shard] = 2
+		err = errors.Join(err, mustOpenToy(t, s, shard).group.StoreLog(&raft.Log{Index: 1, Term: 1, Data: make([]byte, 4<<10)}))
+	}
+	if err := errors.Join(err, s.log.Flush()); err != nil {
+		t.Fatal(err)
+	}
+	if live, deleted, err := s.LogUsage(from); err != nil || deleted < 32<<10 {
+		t.Errorf("LogUsage() = %d, %d, %v, want all entries deleted", live, deleted, err)
+	}
+}

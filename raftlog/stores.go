@@ -62,9 +62,10 @@ const slowFactor = 6
 // better: a leader with a hung disk keeps sending heartbeats, and is never voted out (TestHungDisk,
 // TestWatchdog).
 type Stores struct {
-	opts  Options
-	fs    *recycling
-	stage string // the directory of snapshots on their way in
+	opts    Options
+	fs      *recycling
+	stage   string // the directory of snapshots on their way in
+	created bool
 
 	log, state         *pebble.DB
 	stateOpts          *pebble.Options
@@ -185,6 +186,7 @@ func (s *Stores) checkFormat(stateDir string) error {
 	if names, err := s.fs.List(stateDir); err == nil && len(names) > 0 || s.opts.ReadOnly {
 		return ErrLogMissing
 	}
+	s.created = true
 	// The flush ends the first write-ahead log, whose older form cannot show damage.
 	return errors.Join(s.log.Set(formatKey(), []byte{formatVersion}, pebble.Sync), s.log.Flush())
 }

@@ -1,0 +1,188 @@
+package raftlog
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/sstable"
+	"github.com/cockroachdb/pebble/v2/sstable/block"
+	"github.com/cockroachdb/pebble/v2/sstable/block/blockkind"
+	"github.com/cockroachdb/pebble/v2/sstable/colblk"
+)
+
+const (
+	// usageSamples gives a standard error of at most 3% of the store's size.
+	usageSamples = 256
+	// minSampleStride is the least number of bytes that one sample stands for.
+	minSampleStride = 128 << 10
+	// sampleWork is what a sample counts for as bulk work.
+	sampleWork = 200 * time.Microsecond
+)
+
+// StateUsage estimates what the tables of the state store hold, in bytes.
+type StateUsage struct {
+	Disk    uint64
+	Deleted uint64 // the part of Disk that rows have lost by being deleted or shortened
+	Live    uint64 // the current rows, before compression
+}
+
+// StateUsage reads a sample of the rows on the disk, and looks up what has become of each. It writes
+// nothing, and must return before Close is called.
+//
+// Pebble's own estimates do not serve here. They miss deletions that are still in memory, rows in
+// level 0, and rows that were emptied, as a recalled message is.
+func (s *Stores) StateUsage(ctx context.Context) (StateUsage, error) {
+	return s.usageOf(ctx, []byte{0}, aboveAllKeys())
+}
+
+func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage, err error) {
+	current, err := s.state.NewIter(nil) // it also keeps the tables from being deleted
+	if err != nil {
+		return StateUsage{}, err
+	}
+	defer func() { err = errors.Join(err, current.Close()) }()
+	levels, err := s.state.SSTables(pebble.WithKeyRangeFilter(first, last), pebble.WithApproximateSpanBytes())
+	if err != nil {
+		return StateUsage{}, fmt.Errorf("list the tables of the state store: %w", err)
+	}
+	tables := slices.Concat(levels...)
+	p := sampler{
+		current: current, first: first, last: last, pace: s.pacer.Wait,
+		random: rand.New(rand.NewPCG(1, 1)), //nolint:gosec // the same store must give the same estimate
+	}
+	for i := range tables {
+		p.usage.Disk += tables[i].ApproximateSpanBytes
+	}
+	p.stride = max(p.usage.Disk/usageSamples, minSampleStride)
+	var unsampled uint64
+	for i := range tables {
+		t := &tables[i]
+		if unsampled += t.ApproximateSpanBytes; unsampled < p.stride {
+			continue
+		}
+		path := s.fs.PathJoin(s.fs.PathDir(s.stage), s.stateSide.name, t.BackingSSTNum.String()+".sst")
+		f, err := s.fs.Open(path)
+		if err == nil {
+			err = readTable(ctx, s, f, func(r *sstable.Reader) error { return p.sampleTable(ctx, r, t, unsampled/p.stride) })
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // a table that is newer than the iterator may be gone
+			return StateUsage{}, fmt.Errorf("sample %s: %w", path, err)
+		}
+		unsampled %= p.stride
+	}
+	return p.usage, nil
+}
+
+// sampler picks rows with a probability in proportion to their size on the disk.
+type sampler struct {
+	current     *pebble.Iterator
+	first, last []byte
+	pace        func(context.Context, time.Duration) error
+	random      *rand.Rand
+	stride      uint64 // the bytes that each sample stands for
+	usage       StateUsage
+}
+
+// dataBlock holds the keys in (after, last].
+type dataBlock struct {
+	after, last []byte
+	size        uint64
+}
+
+func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.SSTableInfo, samples uint64) error {
+	properties, err := r.ReadPropertiesBlock(ctx, nil)
+	if err != nil {
+		return err
+	}
+	expansion := float64(properties.RawKeySize+properties.RawValueSize) / float64(max(properties.DataSize, 1))
+	blocks, err := dataBlocks(ctx, r)
+	if err != nil {
+		return err
+	}
+	outside := func(b dataBlock, first, last []byte) bool {
+		return bytes.Compare(b.last, first) < 0 || bytes.Compare(b.after, last) >= 0
+	}
+	blocks = slices.DeleteFunc(blocks, func(b dataBlock) bool { // after an install, a table may be only part of its file
+		return outside(b, p.first, p.last) || outside(b, t.Smallest.UserKey, t.Largest.UserKey)
+	})
+	var total, passed uint64
+	for _, b := range blocks {
+		total += b.size
+	}
+	rows, err := r.NewIter(sstable.NoTransforms, nil, nil, sstable.AssertNoBlobHandles)
+	if err != nil {
+		return err
+	}
+	for i := uint64(0); i < samples && total > 0 && err == nil; i++ {
+		for at := (i*total + p.random.Uint64N(total)) / samples; passed+blocks[0].size <= at; {
+			passed, blocks = passed+blocks[0].size, blocks[1:]
+		}
+		err = errors.Join(p.sampleBlock(rows, blocks[0], expansion), p.pace(ctx, sampleWork))
+	}
+	return errors.Join(err, rows.Close())
+}
+
+// sampleBlock counts one row of a block. Tombstones and replaced rows are neither deleted nor live:
+// every busy store has many, and its ordinary compactions remove them.
+func (p *sampler) sampleBlock(rows sstable.Iterator, b dataBlock, expansion float64) error {
+	var key, value []byte
+	seen, isRow := 0, false
+	for kv := rows.SeekGE(slices.Concat(b.after, []byte{0}), 0); kv != nil && bytes.Compare(kv.K.UserKey, b.last) <= 0; kv = rows.Next() {
+		v, _, err := kv.Value(nil)
+		if err != nil {
+			return err
+		}
+		size := len(kv.K.UserKey) + len(v)
+		if seen += size; p.random.IntN(seen) < size {
+			key, value = append(key[:0], kv.K.UserKey...), append(value[:0], v...)
+			isRow = kv.Kind() == pebble.InternalKeyKindSet || kv.Kind() == pebble.InternalKeyKindSetWithDelete
+		}
+	}
+	if !isRow {
+		return rows.Error()
+	}
+	if !p.current.SeekPrefixGE(key) {
+		p.usage.Deleted += p.stride
+		return p.current.Error()
+	}
+	now, err := p.current.ValueAndErr()
+	if bytes.Equal(now, value) {
+		p.usage.Live += uint64(float64(p.stride) * expansion)
+	} else if len(now) < len(value)/2 {
+		p.usage.Deleted += uint64(float64(p.stride) * float64(len(value)-len(now)) / float64(len(key)+len(value)))
+	}
+	return err
+}
+
+// dataBlocks reads the index of a table, which is columnar at [pebbleFormat].
+func dataBlocks(ctx context.Context, r *sstable.Reader) (blocks []dataBlock, _ error) {
+	layout, err := r.Layout()
+	if err != nil || !layout.Format.BlockColumnar() {
+		return nil, err
+	}
+	var after []byte
+	for _, handle := range layout.Index {
+		buffer, err := r.BlockReader().Read(ctx, block.NoReadEnv, nil, handle, blockkind.Index, func(*block.Metadata, []byte) error { return nil })
+		if err != nil {
+			return nil, err
+		}
+		var index colblk.IndexIter
+		err = index.Init(r.Comparer, buffer.BlockData(), sstable.NoTransforms)
+		for ok := err == nil && index.First(); ok; ok = index.Next() {
+			last := bytes.Clone(index.Separator())
+			blocks, after = append(blocks, dataBlock{after, last, layout.Data[len(blocks)].Length}), last
+		}
+		buffer.Release()
+		if err != nil {
+			return nil, err
+		}
+	}
+	return blocks, nil
+}
