@@ -151,6 +151,7 @@ var layers = map[string]int{
 	"node/internal/pushes":            17,
 	"node/internal/query":             8,
 	"node/internal/rebalance":         17,
+	"node/internal/reclaim":           16,
 	"node/internal/recovery":          9,
 	"node/internal/replicas":          15,
 	"node/internal/scheduled":         15,

@@ -36,6 +36,7 @@ import (
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/pushes"
 	"github.com/quorate/quorate/node/internal/rebalance"
+	"github.com/quorate/quorate/node/internal/reclaim"
 	"github.com/quorate/quorate/node/internal/recovery"
 	"github.com/quorate/quorate/node/internal/replicas"
 	"github.com/quorate/quorate/node/internal/scheduled"
@@ -132,6 +133,7 @@ type Node struct {
 
 	backupSource *backups.Source
 	backupJobs   *backups.Jobs
+	reclaimer    *reclaim.Reclaimer
 	activity     activity.History
 	appDeleter   *appdelete.Deleter
 	appDeletion  *appdelete.Server
@@ -204,7 +206,7 @@ func (n *Node) open(ctx context.Context) error {
 	steps := []func(context.Context) error{
 		n.checkFormatLevel, n.takePorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
 		n.admitStore, n.recovery.Finish, n.openStores, n.openMeta, n.awaitCluster,
-		n.compareClocks, n.openShards, n.clockMonitor.Await, n.openEdge, n.openFiles, n.openHealth, n.startJobs,
+		n.compareClocks, n.openShards, n.clockMonitor.Await, n.openEdge, n.openFiles, n.openReclaimer, n.openHealth, n.startJobs,
 		n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins,
 	}
 	if n.cfg.isEdge() {

@@ -38,6 +38,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		ConfirmTime: n.confirmTime,
 		ACME:        admin.NewACME(n.meta),
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
+		Reclaim:     admin.NewReclaim(n.reclaimer),
 		Usage:       admin.NewUsage(n.process()),
 		JoinTokens:  admin.NewJoinTokens(n.cfg.Node, n.env.Certificates, n.joins, host),
 		Operations:  admin.NewOperations(n.meta, n.planner, n.clientsLeft),

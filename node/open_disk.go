@@ -3,8 +3,12 @@ package node
 import (
 	"context"
 
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/internal/rebalance"
+	"github.com/quorate/quorate/node/internal/reclaim"
 	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -20,9 +24,28 @@ func (n *Node) runDiskJobs() {
 		},
 	})
 	n.parts.run("disk watch", n.diskWatch.Run)
+	n.parts.run("reclaiming after deletions", n.reclaimer.Run)
 	n.parts.run("disk space reclamation", func(ctx context.Context) error {
 		return n.disk.RunReclaim(ctx, n.stores, func(ctx context.Context) error {
 			return n.shards.TruncateLogs(ctx, statuses.AppliedByAll(ctx, n.meta.Table()))
 		})
 	})
+}
+
+func (n *Node) openReclaimer(context.Context) (err error) {
+	n.reclaimer, err = reclaim.New(reclaim.Options{
+		Self: n.cfg.Node, Stores: n.stores, Replicas: n.shards, Table: n.table, Mux: n.mux, DiskFull: n.disk.Full, Logger: n.env.Logger,
+		AppliedByAll: func(ctx context.Context, table *cluster.Table) map[cluster.Life]uint64 {
+			return rebalance.StatusFunc(n.status.Neighbours).AppliedByAll(ctx, table)
+		},
+	})
+	return err
+}
+
+func (n *Node) serveReclaim(ctx context.Context, body []byte, stream *mux.Stream) {
+	peer.ServeStream(ctx, body, stream, n.reclaimer.Reclaim)
+}
+
+func (n *Node) serveKnownBackups(ctx context.Context, news reclaim.Backups) reclaim.Backups {
+	return n.reclaimer.Exchange(ctx, news)
 }

@@ -17,7 +17,7 @@ func (n *Node) newDataJobs() {
 	shards, logger := n.shardClient, n.env.Logger
 	n.memberReplay = memberreplay.New(n.table, shards.AskSlot, n.router, logger)
 
-	n.backupSource = &backups.Source{Meta: n.meta, Nodes: n.planner, Mux: n.mux, Files: n.files.Disks, Wall: n.env.Wall}
+	n.backupSource = &backups.Source{Meta: n.meta, Nodes: n.planner, Mux: n.mux, Files: n.files.Disks, Wall: n.env.Wall, Logs: n.reclaimer}
 	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
 	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
 	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)

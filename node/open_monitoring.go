@@ -27,6 +27,7 @@ func (n *Node) openHealth(context.Context) error {
 	if !n.cfg.isEdge() {
 		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward
 		n.local.Latency, n.local.Skewed = disk.NewLatencyMonitor(n.stores, n.env.Logger), n.clock.Skewed
+		n.local.Reclaimable = n.reclaimer.Space
 		n.parts.run("disk latency", n.local.Latency.Run)
 	}
 	n.writeCheck = health.NewWriteCheck(n.local, n.mux, n.serving.Load)
@@ -110,6 +111,8 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectBackups(v, lastBackup, interval)
 	monitor.CollectEdges(v, n.table(), n.edges)
 	monitor.CollectDisk(v, n.disk, n.local.Latency.Slow(), len(identity.Aside(n.env.FS, n.cfg.Dir)))
+	reclaimable, held := n.reclaimer.Space()
+	monitor.CollectReclaimable(v, reclaimable, held)
 	monitor.CollectFiles(v, n.local.Files.Health())
 	logs, rows := n.storeMetrics()
 	monitor.CollectStores(v, logs, rows, n.syncs.Counts())

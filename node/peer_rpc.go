@@ -47,6 +47,8 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodChatUpdates:  {Handle: n.serveChatUpdates},
 		route.MethodChatRecovery: {Handle: n.serveChatRecovery},
 		route.MethodWorkingSet:   {Handle: n.serveWorkingSet},
+		route.MethodKnownBackups: {Handle: peer.Answer(n.serveKnownBackups)},
+		route.MethodReclaim:      {Stream: n.longCall(n.serveReclaim)},
 		route.MethodCopy:         {Stream: n.longCall(n.serveCopy)},
 		route.MethodErase:        {Stream: n.longCall(n.serveErase)},
 		route.MethodPurge:        {Stream: n.longCall(n.servePurge)},

@@ -31,6 +31,16 @@ func (r *Replica) Forget(ctx context.Context, before uint64) error {
 	}
 }
 
+// TruncateLog deletes the entries before an applied one, as far as the state on the disk has reached
+// them. Unlike [Replica.Forget], which counts back from the end of a growing log, it never deletes more.
+func TruncateLog(r *Replica, before uint64) error {
+	if _, ok := r.group.enter(); !ok {
+		return ErrClosed
+	}
+	defer r.group.leave()
+	return r.group.stores.Log.DeleteRange(0, max(before, 1)-1)
+}
+
 func (r *Replica) takeSnapshot(before uint64) error {
 	instance, ok := r.group.enter()
 	if !ok {

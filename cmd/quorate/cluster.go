@@ -22,6 +22,7 @@ type clusterCmd struct {
 	Status      clusterStatusCmd      `cmd:"" help:"Show nodes, shards, leaders, replication lag and whether replicas agree."`
 	ConfirmTime clusterConfirmTimeCmd `cmd:"" help:"Confirm the time after a jump of the clocks, so that retention continues."`
 	Scrub       clusterScrubCmd       `cmd:"" help:"Read all data back from every replica's disk and compare the replicas."`
+	Reclaim     clusterReclaimCmd     `cmd:"" help:"Free the disk space of deleted data now."`
 	Rebalance   clusterRebalanceCmd   `cmd:"" help:"Spread replicas and leaders evenly, and wait until that is done."`
 	Set         clusterSetCmd         `cmd:"" help:"Show or change the cluster settings for automatic maintenance."`
 	RotateKey   clusterRotateKeyCmd   `cmd:"" help:"Rotate the key that encrypts gossip between nodes."`
@@ -134,6 +135,7 @@ func inReadingOrder(s *node.Status, nodes []node.ProcessStatus) []node.ProcessSt
 }
 
 func printNotes(w io.Writer, s *node.Status) {
+	printReclaimable(w, s)
 	if s.UpgradeHeld {
 		fmt.Fprintf(w, "\nThe format level is held at %d. When you no longer need to roll back, run %s.\n", s.FormatLevel, release.EndHoldCommand)
 	}

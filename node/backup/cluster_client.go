@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"net/url"
+	"time"
 
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/wire"
@@ -21,6 +22,7 @@ type Remote func(ctx context.Context, path string, body func(io.Writer) error) (
 const (
 	PathCopy  = "/v1/cluster/backup"
 	PathFile  = "/v1/cluster/backup/file" // answers | 1 | content |, or | 0 | if no node has it
+	PathDone  = "/v1/cluster/backup/done"
 	PathStep  = "/v1/cluster/restore"
 	PathRows  = "/v1/cluster/restore/rows"
 	PathStore = "/v1/cluster/restore/file"
@@ -54,6 +56,13 @@ func (r Remote) File(ctx context.Context, f File) (io.ReadCloser, error) {
 		return nil, errors.Join(cmp.Or(err, files.ErrAbsent), answer.Close())
 	}
 	return answer, nil
+}
+
+var _ Finisher = Remote(nil)
+
+// Finish implements Finisher. If it fails, as on an older node, the cluster only keeps its logs longer.
+func (r Remote) Finish(ctx context.Context, at, previous time.Time) {
+	_ = done(r(ctx, PathDone, asJSON(map[string]time.Time{"time": at, "previous": previous})))
 }
 
 // Step implements Target.

@@ -27,6 +27,12 @@ type Source interface {
 	File(ctx context.Context, f File) (io.ReadCloser, error)
 }
 
+// Finisher is a [Source] that keeps log entries until a backup has stored them.
+type Finisher interface {
+	// Finish reports the time of a complete backup, and that of the one before it in its location, if any.
+	Finish(ctx context.Context, at, previous time.Time)
+}
+
 const (
 	// chunkBytes is how large chunks of rows are on average, and partBytes those of files.
 	chunkBytes, partBytes = 256 << 10, 2 << 20
@@ -78,7 +84,11 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 		}
 	}
 	a.warnIfIncomplete(&c.m)
-	return &c.m, c.commit(ctx, lease)
+	err = c.commit(ctx, lease)
+	if source, ok := from.(Finisher); ok && err == nil {
+		source.Finish(ctx, c.m.Time, before.Time)
+	}
+	return &c.m, err
 }
 
 // commit writes the manifest. It checks the lease afterwards, because any later prune sees the manifest.

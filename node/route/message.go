@@ -189,3 +189,9 @@ func readSlot(r *bin.Reader) wire.Slot {
 	}
 	return wire.Slot(v)
 }
+
+// The RPCs for reclaiming disk space. An older node refuses them, and its shards then keep their logs.
+const (
+	MethodReclaim      uint8 = 56 // a stream: free the space of deleted data
+	MethodKnownBackups uint8 = 57 // which backups need log entries
+)

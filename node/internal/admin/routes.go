@@ -50,6 +50,7 @@ type Handlers struct {
 	ConfirmTime ConfirmTime
 	ACME        *ACME
 	Scrub       *Scrub
+	Reclaim     *Reclaim
 	Usage       *Usage
 	JoinTokens  *JoinTokens
 	Operations  *Operations
@@ -97,11 +98,13 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/cluster/gossip-key", Access: Operator, Handle: h.Operations.rotateGossipKey, AfterUpgrade: true},
 		{Pattern: "GET /v1/cluster/settings", Access: Operator, Effect: audit.Reads, Handle: h.Settings.list},
 		{Pattern: "PATCH /v1/cluster/settings", Access: Operator, Describe: describeClusterSettings, Handle: h.Settings.update},
+		{Pattern: "POST /v1/cluster/reclaim", Access: Operator, Describe: fields("ignore_backups"), Handle: h.Reclaim.run},
 		{Pattern: "GET /v1/cluster/acme", Access: Operator, Effect: audit.Reads, Handle: h.ACME.get},
 		{Pattern: "PATCH /v1/cluster/acme", Access: Operator, Describe: describeACME, Handle: h.ACME.update},
 
 		{Pattern: "POST " + backup.PathCopy, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyShards, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathFile, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyFile, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathDone, Access: Operator, Handle: h.Reclaim.backupStored},
 		{Pattern: "POST " + backup.PathStep, Access: Operator, Describe: describeRestore, Handle: h.Backups.restoreStep, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathRows, Access: Operator, Repeated: true, Handle: h.Backups.restoreRows, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathStore, Access: Operator, Repeated: true, Handle: h.Backups.restoreFile, AfterUpgrade: true},

@@ -62,6 +62,11 @@ type ProcessStatus struct {
 	LacksFiles bool         `json:"lacks_files,omitempty"`
 	Files      files.Health `json:"files"`
 
+	// DiskReclaimable estimates the space that deleted data still uses. DiskHeld is further Raft log
+	// that is freed after the next backup.
+	DiskReclaimable uint64 `json:"disk_reclaimable_bytes,omitempty"`
+	DiskHeld        uint64 `json:"disk_held_for_backup_bytes,omitempty"`
+
 	// Certificates are the node's own. For a node that does not respond, they are
 	// the last ones that it presented.
 	Certificates []certs.Certificate `json:"certificates,omitempty"`

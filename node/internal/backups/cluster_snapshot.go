@@ -41,6 +41,12 @@ type Poller interface {
 	Statuses(ctx context.Context) []adminapi.ProcessStatus
 }
 
+// LogKeeper keeps the log entries that the next backup needs.
+type LogKeeper interface {
+	BackupBegun(ctx context.Context, catalog *backup.Catalog)
+	BackupStored(ctx context.Context, at, previous time.Time)
+}
+
 // Source implements [backup.Source] for the running cluster.
 //
 // It streams rows and not store files, so a backup can be restored into any number of shards. Package
@@ -53,6 +59,14 @@ type Source struct {
 	Mux   *mux.Mux
 	Files *files.Cluster
 	Wall  clock.Wall
+	Logs  LogKeeper
+}
+
+var _ backup.Finisher = (*Source)(nil)
+
+// Finish implements [backup.Finisher].
+func (s *Source) Finish(ctx context.Context, at, previous time.Time) {
+	s.Logs.BackupStored(ctx, at, previous)
 }
 
 // Catalog implements [Cluster].
@@ -102,6 +116,7 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 	if err := s.addChanges(&catalog, after); err != nil {
 		return err
 	}
+	s.Logs.BackupBegun(ctx, &catalog)
 	text, err := json.Marshal(catalog)
 	return errors.Join(err, backup.WriteFrame(&snap.unread, append([]byte{backup.FrameCatalog}, text...)))
 }

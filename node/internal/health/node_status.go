@@ -50,6 +50,8 @@ type Local struct {
 	Files   Files
 	Latency *disk.LatencyMonitor
 	Skewed  func() bool
+
+	Reclaimable func() (now, afterBackup uint64) // nil on an edge
 }
 
 // Status returns the status of this node.
@@ -67,6 +69,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 	}
 	s.StorageFull, s.DiskFree, s.DiskSize, s.DiskReserve = l.Disk.Full(), l.Disk.Free(), l.Disk.Size(), l.Disk.Space().Reserve
 	s.SyncLatency, s.SlowDisk, s.ClockSkewed = l.Latency.Latency(), l.Latency.Slow(), l.Skewed()
+	s.DiskReclaimable, s.DiskHeld = l.Reclaimable()
 	s.LacksFiles, s.Files = l.Files.Lacks(), l.Files.Health()
 	for _, r := range l.Replicas.All() {
 		if r.Leads() {

@@ -17,6 +17,12 @@ func CollectDisk(v *metrics.Values, guard *disk.Guard, slow bool, quarantined in
 	v.Gauge("stores_put_aside", "Directories that were set aside because their data were corrupt or declared lost.", float64(quarantined))
 }
 
+// CollectReclaimable writes the estimated space of deleted data.
+func CollectReclaimable(v *metrics.Values, reclaimable, held uint64) {
+	v.Gauge("disk_reclaimable_bytes", "Estimated disk space that deleted rows and Raft log entries still use.", float64(reclaimable))
+	v.Gauge("disk_held_for_backup_bytes", "Estimated Raft log that will be freed after the next backup.", float64(held))
+}
+
 // CollectFiles writes the health of uploaded files.
 func CollectFiles(v *metrics.Values, h files.Health) {
 	v.Gauge("files_missing", "Uploaded files that are known to be missing from this disk.", float64(h.Missing))

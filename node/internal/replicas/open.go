@@ -60,6 +60,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 		return fmt.Errorf("open the state of shard %d: %w", r.ID, err)
 	}
 	r.stable = group
+	r.firstIndex = group.FirstIndex
 	if err := r.restoreWorkingSet(ended); err != nil {
 		return err
 	}

@@ -62,13 +62,14 @@ type Replica struct {
 	Hooks     *hookqueue.Replica // the queue of after-hooks
 	Scrubber  *shard.Scrubber
 
-	tracer   *tracing.Tracer
-	observer Observer
-	storage  storage
-	stable   stableStore
-	saving   sync.Mutex // held while the search working set is saved
-	wall     clock.Wall
-	logger   *slog.Logger
+	tracer     *tracing.Tracer
+	observer   Observer
+	storage    storage
+	stable     stableStore
+	firstIndex func() (uint64, error)
+	saving     sync.Mutex // held while the search working set is saved
+	wall       clock.Wall
+	logger     *slog.Logger
 
 	leads            atomic.Bool
 	ended            atomic.Bool

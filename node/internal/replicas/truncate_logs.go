@@ -23,3 +23,9 @@ func (s *Set) TruncateLogs(ctx context.Context, before map[cluster.Life]uint64) 
 		return nil
 	})
 }
+
+// FirstIndex returns the index of the oldest entry in the replica's Raft log, or 0 if it is empty.
+func (r *Replica) FirstIndex() uint64 {
+	first, _ := r.firstIndex() // it reads only memory
+	return first
+}

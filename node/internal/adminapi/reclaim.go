@@ -1,0 +1,18 @@
+package adminapi
+
+import "github.com/quorate/quorate/wire"
+
+// ReclaimRequest asks nodes to free the space of deleted data.
+type ReclaimRequest struct {
+	// IgnoreBackups also drops the log entries that a point-in-time restore needs.
+	IgnoreBackups bool `json:"ignore_backups,omitempty"`
+}
+
+// Reclaimed is what one node has freed, and what is left.
+type Reclaimed struct {
+	Node        wire.NodeID `json:"node"`
+	Freed       uint64      `json:"freed_bytes"`
+	Reclaimable uint64      `json:"reclaimable_bytes"`
+	Held        uint64      `json:"held_for_backup_bytes"`
+	Error       string      `json:"error,omitempty"`
+}
