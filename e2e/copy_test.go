@@ -120,6 +120,9 @@ func (c *Cluster) refusesCopy(i int, p *exec.Cmd, or ...string) {
 	if err == nil || !there && !slices.ContainsFunc(or, func(line string) bool { return strings.Contains(last, line) }) {
 		c.t.Errorf("%v ended with %v:\n%s", p.Args, err, log)
 	}
+	if status := p.ProcessState.ExitCode(); there && status != 2 {
+		c.t.Errorf("%v ended with status %d, after which systemd starts it again", p.Args, status)
+	}
 	if !c.alive(i) {
 		c.t.Fatalf("%s has ended: %s", n.Name, c.lastLine(i))
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/setup"
 	"github.com/quorate/quorate/node/internal/startup"
 )
 
@@ -60,7 +61,7 @@ func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, err error) {
 	switch verdict := view.Decide(); verdict.Do {
 	case identity.Refuse:
-		return "", errors.New(verdict.Why)
+		return "", refusal(view, verdict)
 	case identity.Wait:
 		return verdict.Why, nil
 	case identity.Claim:
@@ -73,6 +74,17 @@ func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, 
 	default:
 		return "", c.recordVerdict(view.Directory.Identity, verdict)
 	}
+}
+
+// refusal returns the error that ends the process. A supervisor must not restart a copy of a running
+// node, which would take over when the original restarts.
+func refusal(view *identity.View, verdict identity.Verdict) error {
+	for _, answer := range view.Answers {
+		if answer.Other != "" {
+			return setup.Errorf("%s", verdict.Why)
+		}
+	}
+	return errors.New(verdict.Why)
 }
 
 // localView returns what this node knows without its peers.
