@@ -260,7 +260,16 @@ func TestTunnelsOutliveStorageNodes(t *testing.T) {
 		e := c.addEdge()
 		end := c.chatThrough(e, e)
 		defer end()
-		for _, leave := range []func(*testNode){c.stop, c.crash} {
+		crash := func(n *testNode) { // with a link to the edge, it would move its tunnels
+			a, b := string(n.id), string(e.id)
+			c.net.Break(a, b)
+			c.net.Cut(a, b)
+			c.net.Cut(b, a)
+			c.crash(n)
+			c.net.Heal(a, b)
+			c.net.Heal(b, a)
+		}
+		for _, leave := range []func(*testNode){c.stop, crash} {
 			for _, user := range []wire.UserID{"tom", "jerry"} {
 				n := c.tunneledAt(user)[0]
 				leave(n)

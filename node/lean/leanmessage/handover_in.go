@@ -107,14 +107,29 @@ func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 		return err
 	}
 	c.checkSigner()
+	return c.followInherited(ctx, from)
+}
 
+// followInherited goes on with each log where the previous node has stopped. If that fails for one, the
+// session catches up as after a reconnect.
+func (c *client) followInherited(ctx context.Context, from *sessionState) error {
 	logs := make([]*followed, len(from.Logs))
 	for i, l := range from.Logs {
 		logs[i] = &followed{id: l.ID, preset: l.Preset, fromEnd: l.FromEnd, upto: l.Upto, overtaken: l.Overtaken, seq: l.Seq, read: l.Read, time: l.Time}
 	}
 	following, cancel := context.WithTimeout(ctx, maxSettle)
 	defer cancel()
-	if c.followAll(following, logs) != nil || from.Unsettled {
+	incomplete := c.followAll(following, logs) != nil || from.Unsettled
+	for _, l := range logs {
+		if c.feed.of(l.id) != nil {
+			continue
+		}
+		incomplete = true // for example, the log no longer has that offset
+		if l.preset == state.PresetRoom {
+			c.change(func(s *session) { s.inRoom, s.back = false, true }) // for [client.rejoinRoom]
+		}
+	}
+	if incomplete {
 		c.run(c.resume)
 	}
 	// The user's log comes last, because its entries change which logs are followed.

@@ -95,16 +95,22 @@ func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
 	case !ok && ended != wire.NotEnded:
 		c.lostTag("")
 	case !ok:
-		// This node was taken for dead, and its sessions for lost: it takes the tag
-		// back, from nobody.
-		err := takeTag(ctx, c, credentials{tag: c.tag, device: now.device, reconnect: true})
-		switch {
-		case c.hasEnded():
-			c.reportToNode() // it may have taken the tag after it gave it back
-		case err != nil:
-			c.expel(CodeSessionConflict, Reason(CodeSessionConflict))
-		}
+		c.retakeTag(ctx, now.device)
 	case holder.Session != c.name:
 		c.lostTag(holder.Device)
+	}
+}
+
+// retakeTag takes back a tag that nobody holds, because this node was taken for dead.
+func (c *client) retakeTag(ctx context.Context, device string) {
+	if c.hasEnded() { // a handover has freed the tag for the next node
+		return
+	}
+	err := takeTag(ctx, c, credentials{tag: c.tag, device: device, reconnect: true})
+	switch {
+	case c.hasEnded():
+		c.reportToNode() // it may have taken the tag after it gave it back
+	case err != nil:
+		c.expel(CodeSessionConflict, Reason(CodeSessionConflict))
 	}
 }
