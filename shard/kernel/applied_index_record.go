@@ -14,7 +14,7 @@ import (
 //	| version, 1 | applied | term | configuration index | chain, 8 | stamp | n | configuration, n |
 //
 // Numbers without a width are uvarints. Version 2 is of a sealed shard, and ends with | sealed |.
-// Version 3 ends with | sealed | [TimeJumps] |.
+// Version 3 ends with | sealed | [TimeJumps] |, and version 4 adds | [BackfillProgress] | to that.
 type Record struct {
 	Applied            uint64 // index of the last applied entry
 	Term               uint64 // and its term
@@ -24,10 +24,11 @@ type Record struct {
 	Stamp              int64  // the last entry's time, milliseconds since 1970; only a [Rewind] sets it back
 	Sealed             uint64 // index of the entry with the [Seal], since which Chain and Stamp stand still; 0: none
 
-	Jumps TimeJumps `json:",omitzero"`
+	Jumps    TimeJumps        `json:",omitzero"`
+	Backfill BackfillProgress `json:",omitzero"`
 }
 
-const recordVersion, recordSealed, recordJumps = 1, 2, 3
+const recordVersion, recordSealed, recordJumps, recordBackfill = 1, 2, 3, 4
 
 // AppendRecord appends the durable form.
 func AppendRecord(b []byte, r Record) []byte {
@@ -39,6 +40,10 @@ func AppendRecord(b []byte, r Record) []byte {
 	b = binary.BigEndian.AppendUint64(b, r.Chain)
 	b = bin.AppendUvarint(b, uint64(r.Stamp))
 	b = bin.AppendString(b, r.Configuration)
+	if r.Backfill != (BackfillProgress{}) {
+		b[version] = recordBackfill
+		return r.Backfill.append(r.Jumps.append(bin.AppendUvarint(b, r.Sealed)))
+	}
 	if r.Jumps != (TimeJumps{}) {
 		b[version] = recordJumps
 		return r.Jumps.append(bin.AppendUvarint(b, r.Sealed))
@@ -53,7 +58,7 @@ func AppendRecord(b []byte, r Record) []byte {
 // DecodeRecord reads what AppendRecord wrote. The result shares nothing with b.
 func DecodeRecord(b []byte) (Record, error) {
 	in := bin.NewReader(b)
-	version := ReadVersion(in, recordJumps)
+	version := ReadVersion(in, recordBackfill)
 	r := Record{
 		Applied:            in.Uvarint(),
 		Term:               in.Uvarint(),
@@ -65,8 +70,11 @@ func DecodeRecord(b []byte) (Record, error) {
 	if version >= recordSealed {
 		r.Sealed = in.Uvarint()
 	}
-	if version == recordJumps {
+	if version >= recordJumps {
 		r.Jumps = readTimeJumps(in)
+	}
+	if version >= recordBackfill {
+		r.Backfill = readBackfillProgress(in)
 	}
 	if err := in.Close(); err != nil {
 		return Record{}, fmt.Errorf("decode the shard's record: %w", err)

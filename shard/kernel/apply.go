@@ -81,6 +81,7 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 		t.level = EntryLevel(e.Data)
 	}
 	t.noteLeap()
+	t.noteNewShard()
 	c.subjects.Begin()
 	results := make([]Result, len(commands))
 	for i, encoded := range commands {
@@ -183,7 +184,7 @@ func (t *Txn) command(h *Header, c Command) Result {
 // own is a command of the kernel itself.
 type own interface{ apply(t *Txn) Result }
 
-var _ = []own{(*AckOutbox)(nil), (*DeliverOutbox)(nil), (*Rewind)(nil), (*Scrub)(nil), (*Seal)(nil), (*Sweep)(nil)}
+var _ = []own{(*AckOutbox)(nil), (*Backfill)(nil), (*DeliverOutbox)(nil), (*Rewind)(nil), (*Scrub)(nil), (*Seal)(nil), (*Sweep)(nil)}
 
 func (t *Txn) apply(c Command, h *Header) Result {
 	if c, ok := c.(own); ok {

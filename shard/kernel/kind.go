@@ -8,4 +8,5 @@ const (
 	KindSweep         Kind = 52
 	KindSeal          Kind = 55
 	KindRewind        Kind = 58
+	KindBackfill      Kind = 59
 )

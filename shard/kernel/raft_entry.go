@@ -23,7 +23,7 @@ const (
 	firstMarkedLevel = 11
 
 	// MaxLevel is the newest level whose rules this build can apply. It equals cluster.FormatLevel.
-	MaxLevel = 21
+	MaxLevel = 22
 )
 
 // AppendEntry packs commands, as [EncodeCommand] wrote them, into one entry:

@@ -69,7 +69,8 @@ func (c *Rewind) apply(t *Txn) Result {
 	}
 	jumps := &t.core.record.Jumps
 	if jumps.Repairing() {
-		jumps.Cursor = string(t.repair([]byte(jumps.Cursor)))
+		step := repairStep{repairs: t.rowRepairs(), slots: repairSlots, rows: repairRows}
+		jumps.Cursor = string(step.run(t, []byte(jumps.Cursor), t.rng.Last))
 		// The filter has dropped keys by the wrong time, and their rows count again.
 		if !mutant.On(mutant.RewindKeepsFilter) { // a planted bug, see package mutant
 			t.core.tokens.completeFrom = max(t.core.tokens.completeFrom, t.Stamp+tokenMillis)

@@ -14,7 +14,7 @@ const (
 	repairRows  = 1000
 )
 
-// RowRepair corrects the future times of one row. It returns how many other rows it has visited.
+// RowRepair corrects one row, after a [Rewind] or in a [Backfill]. It returns how many other rows it has visited.
 type RowRepair func(key, value []byte) int
 
 // Repairer is implemented by [Subjects] whose rows need a repair after a [Rewind].
@@ -25,12 +25,22 @@ type Repairer interface {
 	RepairTimer(w Timer) (due int64)
 }
 
-// repair visits the rows from a cursor on, and returns the next cursor, or nil at the shard's end.
-func (t *Txn) repair(cursor []byte) []byte {
-	repairs, budget := t.rowRepairs(), repairRows
+// repairStep is a bounded part of a pass over some tables of the shard.
+type repairStep struct {
+	repairs map[byte]RowRepair
+	slots   wire.Slot
+	rows    int
+}
+
+// run visits the rows from a cursor on, and returns the next cursor, or nil after the slot end.
+func (s repairStep) run(t *Txn, cursor []byte, end wire.Slot) []byte {
+	repairs, budget := s.repairs, s.rows
 	tables := slices.Sorted(maps.Keys(repairs))
 	first := max(KeySlot(cursor), t.rng.First)
-	last := first + min(repairSlots-1, t.rng.Last-first)
+	if first > end {
+		return nil
+	}
+	last := first + min(s.slots-1, end-first)
 	for _, slot := range t.Filled(wire.SlotRange{First: first, Last: last}) {
 		for _, table := range tables {
 			for _, key := range t.keysFrom(AppendTable(nil, slot, table), cursor, budget) {
@@ -43,7 +53,7 @@ func (t *Txn) repair(cursor []byte) []byte {
 			}
 		}
 	}
-	if last == t.rng.Last {
+	if last == end {
 		return nil
 	}
 	return AppendTable(nil, last+1, 0)

@@ -40,7 +40,7 @@ const HeirTerm = 1
 // Heir returns the record of a shard that begins with the rows of sealed ones, as if from a
 // snapshot. Its indexes and its time go on above theirs, and a fork of theirs stays one.
 func Heir(configuration []byte, parents ...Record) Record {
-	r := Record{Term: HeirTerm, Configuration: configuration, Jumps: inheritJumps(parents)}
+	r := Record{Term: HeirTerm, Configuration: configuration, Jumps: inheritJumps(parents), Backfill: inheritBackfill(parents)}
 	var chains []byte
 	for i := range parents {
 		p := &parents[i]

@@ -29,20 +29,28 @@ func (c listing) updateCommunity(users []wire.UserID) {
 	h := &community.head
 	if h.nested&headHasTopics == 0 {
 		if !t.AtLevel(notificationsLevel) {
+			t.BackfillSlot(c.scope.Slot)
 			return
 		}
 		h.nested, users = h.nested|headHasTopics, nil
 		community.touch(t)
 	}
-	switch {
-	case len(users) > 0:
+	if len(users) > 0 {
 		community.updateMembers(users...)
+	} else {
+		community.invalidateNested()
+	}
+}
+
+// invalidateNested follows a change of the members' unread threads or topics that has no entry in this log.
+func (c listing) invalidateNested() {
+	switch t, h := c.t, &c.head; {
 	case h.isSmall():
-		community.invalidate()
+		c.invalidate()
 	case h.flags&headListed != 0 && h.nested&headTopicsChanged == 0:
 		h.nested |= headTopicsChanged
-		community.touch(t)
-		t.SetTimer(t.Stamp+topicActivityMillis, timerTopics, community.scope.Key(nil, tableHead))
+		c.touch(t)
+		t.SetTimer(t.Stamp+topicActivityMillis, timerTopics, c.scope.Key(nil, tableHead))
 	}
 }
 

@@ -278,6 +278,7 @@ var commandTable = [...]commandSpec{
 	kernel.KindAckOutbox:     {"kernel.AckOutbox", 1, byNodes | onFullDisk, empty[kernel.AckOutbox]},
 	kernel.KindSweep:         {"kernel.Sweep", 1, byNodes | onFullDisk, empty[kernel.Sweep]},
 	kernel.KindRewind:        {"kernel.Rewind", 16, byNodes | onFullDisk, empty[kernel.Rewind]},
+	kernel.KindBackfill:      {"kernel.Backfill", 22, byNodes, empty[kernel.Backfill]},
 	kernel.KindSeal:          {"kernel.Seal", 6, byNodes | onFullDisk, empty[kernel.Seal]},
 
 	// Deletions of imported objects.

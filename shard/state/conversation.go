@@ -75,8 +75,8 @@ const (
 
 // The bits of head.nested. Without them, a preview reads nothing about threads and topics.
 const (
-	headHasThreads    = 1 << iota // it has had a reply at level 18, and keeps tableUnreadThread
-	headHasTopics                 // one of its topics has changed at level 18
+	headHasThreads    = 1 << iota // it has had a reply at level 18 or a backfill, and keeps tableUnreadThread
+	headHasTopics                 // one of its topics has changed at level 18, or a backfill has found messages in one
 	headTopicsChanged             // and a timer is about to report another change
 )
 

@@ -126,6 +126,8 @@ func forms() []sample {
 		formOf("result, none", kernel.Result{}, writeResult, kernel.DecodeResult),
 		formOf("record, sealed", kernel.Record{Applied: 300, Term: 2, Stamp: 1e12, Sealed: 299},
 			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
+		formOf("record, backfilling", kernel.Record{Applied: 300, Term: 2, Stamp: 1e12, Backfill: kernel.BackfillProgress{Level: 22, Cursor: "key", Last: 515}},
+			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
 		formOf("record, rewound", kernel.Record{Applied: 300, Term: 2, Stamp: 1e12, Jumps: kernel.TimeJumps{Total: 1, Index: 2, From: 3, To: 4, Leap: 5, Cursor: "key"}},
 			func(r kernel.Record) []byte { return kernel.AppendRecord(nil, r) }, kernel.DecodeRecord),
 		formOf("entry", goldenEntry{1e12, [][]byte{[]byte("one"), []byte("two")}},
@@ -201,6 +203,7 @@ func conversationCommands() []kernel.Command {
 		&AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditOperatorReads, 1000)}},
 		&AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditBackEnd, 1000)}, FromEdge: true},
 		&PseudonymizeAudit{User: "jerry", Entries: []AuditEntry{{Class: AuditBackEnd, ID: AuditID{1000, 7}}}},
+		&kernel.Backfill{Slot: 515},
 	}
 }
 

@@ -22,8 +22,9 @@ type subjects struct {
 }
 
 var (
-	_ kernel.Deferrer = (*subjects)(nil)
-	_ kernel.Repairer = (*subjects)(nil)
+	_ kernel.Backfiller = (*subjects)(nil)
+	_ kernel.Deferrer   = (*subjects)(nil)
+	_ kernel.Repairer   = (*subjects)(nil)
 )
 
 // txn is the kernel's, with what conversations and users keep beside it.

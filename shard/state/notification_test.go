@@ -288,6 +288,14 @@ type notifyRun struct {
 
 func (r *notifyRun) user() wire.UserID { return r.users[r.rng.IntN(len(r.users))] }
 
+// blockers are those of a call. Below format level 18, nodes name none.
+func (r *notifyRun) blockers() []wire.UserID {
+	if r.level < notificationsLevel {
+		return nil
+	}
+	return []wire.UserID{r.user()}
+}
+
 func (r *notifyRun) send(id wire.ConversationID, root wire.MessageID) {
 	c := &SendMessage{Conversation: id, More: &SendMore{}}
 	if r.rng.IntN(3) > 0 {
@@ -325,7 +333,7 @@ func (r *notifyRun) step() {
 		&RecallMessage{Conversation: id, ID: message},
 		&EditMessage{Conversation: id, ID: message, Mentions: []wire.UserID{r.user()}},
 		&Hide{Conversation: id, IDs: []wire.MessageID{message}},
-		&StartCall{Conversation: id, Users: []wire.UserID{r.user(), r.user()}, TimeoutMillis: 1000, Blockers: []wire.UserID{r.user()}},
+		&StartCall{Conversation: id, Users: []wire.UserID{r.user(), r.user()}, TimeoutMillis: 1000, Blockers: r.blockers()},
 		&Notify{Conversation: id, Ignore: r.rng.IntN(4) == 0},
 	}
 	switch n := r.rng.IntN(60); {

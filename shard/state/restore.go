@@ -161,6 +161,7 @@ func (t *txn) adopt(o *RowOwner, r Row) error {
 		r.Value, t.pastGrew = appendHead(nil, &h), true
 		(&conversation{scope: conversationScope(o.App, o.Conversation)}).tellChanged(t)
 		t.reportMark(o.conversationScope())
+		t.backfillRestored(o.conversationScope())
 	case tableLists:
 		if len(o.rest) == 1 && o.rest[0] == listHead && t.AtLevel(fanOutLevel) {
 			var d chatList

@@ -45,26 +45,27 @@ type storedRow struct {
 	rest  []byte
 }
 
+func (t *txn) scopedRepair(repair func(*txn, *storedRow) int) kernel.RowRepair {
+	return func(key, value []byte) int {
+		scope, rest, err := kernel.SplitKey(key)
+		if err != nil {
+			t.Fail(err)
+			return 0
+		}
+		return repair(t, &storedRow{Row{key, value}, scope, rest})
+	}
+}
+
 // RowRepairs implements [kernel.Repairer].
 func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
-	scoped := func(repair func(*txn, *storedRow) int) kernel.RowRepair {
-		return func(key, value []byte) int {
-			scope, rest, err := kernel.SplitKey(key)
-			if err != nil {
-				s.Fail(err)
-				return 0
-			}
-			return repair(&s.txn, &storedRow{Row{key, value}, scope, rest})
-		}
-	}
 	return map[byte]kernel.RowRepair{
-		tableHead:        scoped(repairNewestMessages),
-		tableMember:      scoped(repairMember),
-		tableMuted:       scoped(repairMute),
-		tableBanned:      scoped(repairBan),
-		tableUser:        scoped(repairLogins),
-		tableDevices:     scoped(repairLogins),
-		tableLists:       scoped(repairChatList),
+		tableHead:        s.scopedRepair(repairNewestMessages),
+		tableMember:      s.scopedRepair(repairMember),
+		tableMuted:       s.scopedRepair(repairMute),
+		tableBanned:      s.scopedRepair(repairBan),
+		tableUser:        s.scopedRepair(repairLogins),
+		tableDevices:     s.scopedRepair(repairLogins),
+		tableLists:       s.scopedRepair(repairChatList),
 		tableActiveUsers: s.repairActiveUsers,
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // tableUnreadThread lists for each member the threads that may have unread replies for them, so that a chat
 // list reads no other threads. It only narrows the search: [decide] is asked about the replies themselves. So a
-// recall, a deletion or a clearing need not update it. Replies from before format level 18 are not in it.
+// recall, a deletion or a clearing need not update it. [unreadBackfill] adds replies from before format level 18.
 
 // maxIndexedFollowers bounds the rows that one reply writes. A thread with more followers stays listed for
 // all of them, whether they have read it or not.
@@ -60,6 +60,8 @@ func (c *conversation) followers(t *txn, root wire.Seq) *followers {
 			f.users = append(f.users, user)
 			return !f.isLarge()
 		})
+	} else {
+		t.BackfillSlot(c.scope.Slot)
 	}
 	return f
 }

@@ -30,7 +30,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 		ID: held.Shard, Life: held.Life, Generation: held.Generation, Slots: held.Slots(),
 		tracer: s.opts.Tracer, observer: s.opts.Observer, storage: s.storage, wall: s.opts.Wall, logger: logger.With("shard", held.Shard),
 		outboxLock: make(chan struct{}, 1), wakeOutbox: make(chan struct{}, 1), wakeRewinds: make(chan struct{}, 1), wakeTimers: make(chan struct{}, 1),
-		wakeFilters: make(chan struct{}, 1), wakeWarmup: make(chan struct{}, 1),
+		wakeFilters: make(chan struct{}, 1), wakeWarmup: make(chan struct{}, 1), wakeBackfill: make(chan struct{}, 1),
 	}
 	group, err := stores.Group(uint32(r.ID))
 	if err != nil {

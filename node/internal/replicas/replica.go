@@ -85,6 +85,7 @@ type Replica struct {
 	wakeRewinds  chan struct{}
 	wakeTimers   chan struct{}
 	wakeFilters  chan struct{}
+	wakeBackfill chan struct{}
 	wakeWarmup   chan struct{}
 	outboxLock   chan struct{} // held while the outbox is being delivered, or must not be
 	outboxPaused atomic.Bool
@@ -174,6 +175,7 @@ func (r *Replica) setLeader(leads bool) {
 	tasks.Signal(r.wakeTimers)
 	tasks.Signal(r.wakeRewinds)
 	tasks.Signal(r.wakeFilters)
+	tasks.Signal(r.wakeBackfill)
 }
 
 // access decides whether a user may follow a log, and from which position.

@@ -1,0 +1,116 @@
+package kernel
+
+import (
+	"cmp"
+
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// backfillLevel is the format level from which shards backfill.
+const backfillLevel = 22
+
+// One step of a backfill visits at most so many slots, and about so many rows. Apply depends on both.
+const (
+	backfillSlots = 64
+	backfillRows  = 400
+)
+
+// Backfill takes one step of a pass over the shard, in which the [Backfiller] indexes rows that were
+// written before their index existed. It is harmless to repeat. Result.More says that the pass has not finished.
+//
+// A shard needs one pass after an upgrade, and none if its first entry has format level 22. The progress is
+// in the shard's record, so it survives failovers and snapshots, and heirs continue it. Old rows that
+// arrive later, as in a restore, extend the pass or start another: see [Txn.BackfillSlot].
+type Backfill struct {
+	Slot wire.Slot // any of the shard's
+}
+
+func (*Backfill) Kind() Kind               { return KindBackfill }
+func (c *Backfill) Subject() Subject       { return Subject{Slots: true, Slot: c.Slot} }
+func (c *Backfill) Append(b []byte) []byte { return bin.AppendUvarint(b, uint64(c.Slot)) }
+func (c *Backfill) Decode(in *bin.Reader)  { c.Slot = ReadSlot(in) }
+
+// Backfiller is implemented by [Subjects] that have work for a [Backfill].
+type Backfiller interface {
+	// RowBackfills returns what one step does with the rows of each table. A row may be visited again.
+	RowBackfills() map[byte]RowRepair
+}
+
+func (*Backfill) apply(t *Txn) Result {
+	subjects, ok := t.core.subjects.(Backfiller)
+	if !ok || !t.AtLevel(backfillLevel) { // a new leader may learn the level late
+		return Result{}
+	}
+	p := &t.core.record.Backfill
+	if p.Level < backfillLevel {
+		*p = BackfillProgress{Level: backfillLevel, Cursor: firstCursor, Last: t.rng.Last}
+	}
+	if p.Cursor != "" {
+		step := repairStep{repairs: subjects.RowBackfills(), slots: backfillSlots, rows: backfillRows}
+		p.Cursor = string(step.run(t, []byte(p.Cursor), min(p.Last, t.rng.Last)))
+	}
+	if p.Cursor == "" {
+		p.Last = 0
+	}
+	return Result{More: p.Cursor != ""}
+}
+
+// BackfillSlot has a [Backfill] visit a slot again. It changes nothing before the shard's first pass, and
+// so nothing below format level 22. The [Backfiller] must not call it.
+func (t *Txn) BackfillSlot(slot wire.Slot) {
+	if p := &t.core.record.Backfill; p.Level != 0 {
+		p.include(string(AppendTable(nil, slot, 0)), slot)
+	}
+}
+
+// noteNewShard records that a shard which begins with this entry has nothing to backfill.
+func (t *Txn) noteNewShard() {
+	if r := &t.core.record; r.Stamp == 0 && t.AtLevel(backfillLevel) {
+		r.Backfill.Level = backfillLevel
+	}
+}
+
+// NeedsBackfill reports whether the shard's leader should propose a [Backfill].
+func (r Record) NeedsBackfill() bool {
+	return r.Sealed == 0 && r.Stamp != 0 && (r.Backfill.Level < backfillLevel || r.Backfill.Cursor != "")
+}
+
+// BackfillProgress is what a shard's [Record] keeps of its [Backfill].
+//
+//	| level | n | cursor, n | last |
+type BackfillProgress struct {
+	Level  uint32    // the rows outside the pass have the indexes of this format level; 0: no pass has begun
+	Cursor string    // the key at which the pass continues; empty: it has finished
+	Last   wire.Slot // where the pass ends
+}
+
+// include extends the pass to the rows from a key to the end of a slot.
+func (p *BackfillProgress) include(from string, last wire.Slot) {
+	p.Cursor, p.Last = cmp.Or(min(p.Cursor, from), p.Cursor, from), max(p.Last, last)
+}
+
+// inheritBackfill returns the progress of an heir. After a split, the pass may reach beyond its slots.
+func inheritBackfill(parents []Record) (heir BackfillProgress) {
+	for i := range parents {
+		p := &parents[i].Backfill
+		if p.Level == 0 {
+			return BackfillProgress{}
+		}
+		heir.Level = min(cmp.Or(heir.Level, p.Level), p.Level)
+		heir.include(p.Cursor, p.Last)
+	}
+	return heir
+}
+
+func (p *BackfillProgress) append(b []byte) []byte {
+	return bin.AppendUvarint(bin.AppendString(bin.AppendUvarint(b, uint64(p.Level)), p.Cursor), uint64(p.Last))
+}
+
+func readBackfillProgress(in *bin.Reader) BackfillProgress {
+	p := BackfillProgress{Level: ReadUint32(in), Cursor: in.String(), Last: ReadSlot(in)}
+	if p.Cursor != "" && len(p.Cursor) < len(firstCursor) {
+		in.Fail(bin.ErrShort)
+	}
+	return p
+}

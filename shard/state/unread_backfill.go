@@ -1,0 +1,148 @@
+package state
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// unreadBackfill is one step of a [kernel.Backfill]. It gives threads and topics from before format level 18
+// what apply has written since: the rows of tableUnreadThread, the bits of head.nested, and a [threadRow]
+// under a last reply that has targets. Chat lists and their totals then follow as after any other change.
+//
+// It looks at every thread, because a head does not say whether older threads lie beside the indexed ones.
+// It finds them in tableAside, because tableThread lacks those whose replies all have targets. Each row is
+// handled alone, so a step can end inside a thread of any size.
+type unreadBackfill struct {
+	t    *txn
+	work int // for the current row, in rows read
+
+	// Of the conversation that was visited last.
+	scope    kernel.Scope
+	c        *conversation // nil: it is to be left alone
+	chat     listing       // c, or its community
+	reported bool
+
+	// Of its thread that was visited last.
+	thread    *followers
+	lastReply wire.Seq
+}
+
+// The work of a scan of a thread, and of updating the chat lists of a conversation's members.
+const backfillScanWork, backfillReportWork = 4, 50
+
+// RowBackfills implements [kernel.Backfiller].
+func (s *subjects) RowBackfills() map[byte]kernel.RowRepair {
+	b := &unreadBackfill{t: &s.txn}
+	return map[byte]kernel.RowRepair{tableAside: b.counted(b.visitAside), tableTopic: b.counted(b.visitTopic)}
+}
+
+func (b *unreadBackfill) counted(visit func(*storedRow)) kernel.RowRepair {
+	return b.t.scopedRepair(func(_ *txn, r *storedRow) int {
+		b.work = 0
+		visit(r)
+		return b.work
+	})
+}
+
+// backfillRestored follows the restore of a conversation's head. The backup may be of any format level.
+func (t *txn) backfillRestored(s kernel.Scope) {
+	if memberScope(s) != s || countRows(t, s.Key(nil, tableTopic), 1) > 0 || countRows(t, s.Key(nil, tableAside), 1) > 0 {
+		t.BackfillSlot(s.Slot)
+	}
+}
+
+// open reports whether a conversation can be backfilled. Counts would be wrong while a restore has yet to
+// write one of its chat's heads, and each of those heads brings the backfill back.
+func (b *unreadBackfill) open(s kernel.Scope) bool {
+	if b.scope == s {
+		return b.c != nil
+	}
+	t := b.t
+	*b = unreadBackfill{t: t, work: backfillScanWork, scope: s}
+	c, chat := t.conversation(s), t.conversation(memberScope(s))
+	if c.stored(t, t.Stamp) != kernel.None || chat.stored(t, t.Stamp) != kernel.None {
+		return false
+	}
+	topics := chat.topicRows(t)
+	b.work += len(topics)
+	if slices.ContainsFunc(topics, func(row topicRow) bool { return t.conversation(conversationScope(s.App, row.ID)) == nil }) {
+		return false
+	}
+	b.c, b.chat = c, listing{chat, t}
+	return true
+}
+
+func (b *unreadBackfill) visitTopic(r *storedRow) {
+	if !b.open(r.scope) || b.c.head.nested&headHasTopics != 0 {
+		return
+	}
+	if topic := b.c.topic(b.t, wire.ConversationID(r.rest)); topic != nil && topic.head.seq > 0 {
+		b.c.head.nested |= headHasTopics
+		b.c.touch(b.t)
+		b.report()
+	}
+}
+
+func (b *unreadBackfill) visitAside(r *storedRow) {
+	const kindAt = 8 // after the message's sequence number
+	if len(r.rest) <= kindAt || r.rest[kindAt] != asideReply && r.rest[kindAt] != asideFollower || !b.open(r.scope) {
+		return
+	}
+	if root := wire.Seq(binary.BigEndian.Uint64(r.rest)); b.thread == nil || b.thread.root != root {
+		b.thread, b.lastReply = b.c.followers(b.t, root), 0
+		b.work += 2 * backfillScanWork
+		if last := b.c.replies(b.t, root, SeqRange{b.c.head.floorSeq + 1, b.c.head.seq}, false, 1); len(last) > 0 {
+			b.lastReply = last[0]
+		}
+	}
+	if r.rest[kindAt] == asideReply {
+		b.visitReply(wire.Seq(kernel.LastNumber(r.Key)))
+	} else {
+		b.visitFollower(wire.UserID(r.rest[kindAt+1:]))
+	}
+}
+
+// visitReply lists the thread under its last reply, and under no other.
+func (b *unreadBackfill) visitReply(seq wire.Seq) {
+	b.work++
+	key := b.c.threadKey(seq)
+	listed := b.t.Get(key) != nil
+	if listed == (seq == b.lastReply) {
+		return
+	}
+	if listed {
+		b.t.Delete(key)
+	}
+	b.t.Put(b.c.threadKey(b.lastReply), encodeRow(&threadRow{b.thread.root}))
+	b.c.markThreaded(b.t)
+}
+
+// visitFollower lists the thread for a user who may have unread replies. If they have a row, it covers the old replies.
+func (b *unreadBackfill) visitFollower(user wire.UserID) {
+	cursor, _ := b.thread.cursor(user)
+	large := b.thread.isLarge()
+	if !cursor.Following || !large && cursor.Read >= b.lastReply {
+		return
+	}
+	b.work += backfillScanWork
+	if b.t.Get(b.c.unreadThreadKey(user, b.thread.root)) != nil {
+		return
+	}
+	if large || b.t.member(b.scope, user).User != "" && b.c.recipient(b.t, user).unreadRange(cursor).From <= b.lastReply {
+		b.thread.indexCursor(user, cursor)
+		b.report()
+	}
+}
+
+// report has the members' chat lists updated. That happens after the entry, so once is enough.
+func (b *unreadBackfill) report() {
+	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // the revival of a retracted chat updates them
+		return
+	}
+	b.reported, b.work = true, b.work+backfillReportWork
+	b.chat.migrate(b.chat.head.offset)
+	b.chat.invalidateNested()
+}
