@@ -53,7 +53,10 @@ func (n *note) merge(news Backups) {
 	count := map[stage]int{}
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(n.Backups))) {
 		if b := n.Backups[id]; b.Stage == stored {
-			newest, n.Inherited = max(newest, id), nil
+			newest = max(newest, id)
+			if b.Shards != nil { // an older node that serves the snapshot announces no positions
+				n.Inherited = nil
+			}
 		} else if b.Stage == superseded || time.Duration(newest-id) > abandonAfter {
 			n.Backups[id] = Backup{Stage: superseded}
 		}

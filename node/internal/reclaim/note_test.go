@@ -45,6 +45,7 @@ func TestBackupsHoldTheLog(t *testing.T) {
 	}{
 		{"after an upgrade", nil, 10, 0},
 		{"the old log is gone", nil, 17, math.MaxUint64},
+		{"a backup at unknown positions", Backups{1: {stored, nil}}, 10, 0},
 		{"a first backup", Backups{1: {stored, at(20)}}, 10, 20},
 		{"one that will fail", Backups{2: {begun, at(30)}}, 10, 20},
 		{"another location", Backups{3: {stored, at(40)}}, 21, 20},
