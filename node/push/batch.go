@@ -144,22 +144,34 @@ func isBadRequest(answers []service.Answer) bool {
 	return !slices.ContainsFunc(answers, func(a service.Answer) bool { return a.Outcome != service.Wrong })
 }
 
+// badPayloadAfter is how many tokens must be rejected alone, before any is accepted, to blame the payload.
+const badPayloadAfter = 3
+
 // bisect sends a bad request again in halves, and updates its answers. One malformed token would otherwise
-// cost the others every notification. It stops if both halves are rejected, as they are for a bad payload.
+// cost the others every notification. It gives up on a bad payload.
 func (c *parcel) bisect(ctx context.Context, tokens []service.Token, answers []service.Answer) {
-	for len(tokens) > 1 {
-		half := len(tokens) / 2
-		copy(answers[:half], c.profile.service.Send(ctx, c.notice, tokens[:half]))
-		copy(answers[half:], c.profile.service.Send(ctx, c.notice, tokens[half:]))
-		switch first, second := isBadRequest(answers[:half]), isBadRequest(answers[half:]); {
-		case first == second:
+	accepted, rejected := false, 0
+	var divide func(from, to int)
+	retry := func(from, to int) {
+		if !accepted && rejected >= badPayloadAfter {
 			return
-		case first:
-			tokens, answers = tokens[:half], answers[:half]
-		default:
-			tokens, answers = tokens[half:], answers[half:]
+		}
+		copy(answers[from:to], c.profile.service.Send(ctx, c.notice, tokens[from:to]))
+		if isBadRequest(answers[from:to]) {
+			divide(from, to)
+		} else {
+			accepted = true
 		}
 	}
+	divide = func(from, to int) {
+		if to-from <= 1 {
+			rejected++
+			return
+		}
+		retry(from, (from+to)/2)
+		retry((from+to)/2, to)
+	}
+	divide(0, len(tokens))
 }
 
 // answer returns the answer for a device. If it was not sent, that is to wait.

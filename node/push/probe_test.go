@@ -421,13 +421,24 @@ func TestTokenBreaksInSharedRequest(t *testing.T) {
 	}
 }
 
+func TestMalformedTokensInBothHalves(t *testing.T) {
+	users := []wire.UserID{"dan", "eve", "fay", "gus"}
+	lead(t, []string{"webhook", "xiaomi"}, users, func(_ *testing.T, l *leader) {
+		l.fail(fault{status: 400}, "dan", "gus")
+		l.send("tea", users...)
+		time.Sleep(inTime)
+		l.wantNotified(inTime, "eve", "fay")
+	})
+}
+
 // The search for a broken token is short if a service rejects all tokens.
 func TestDividingIsBounded(t *testing.T) {
 	var users []wire.UserID
 	for i := range 2 * splitInto {
 		users = append(users, wire.UserID(fmt.Sprintf("u%02d", i)))
 	}
-	for f, want := range map[fault][2]int32{{status: 400}: {3, 3}, {status: 429, after: "3600"}: {1, 1 + splitInto}} {
+	// A bad request is tried with 16, 8, 4, 2, 1, 1, 2 and 1 tokens.
+	for f, want := range map[fault][2]int32{{status: 400}: {8, 8}, {status: 429, after: "3600"}: {1, 1 + splitInto}} {
 		lead(t, []string{"webhook", "xiaomi"}, users, func(t *testing.T, l *leader) {
 			l.fail(f, users...)
 			l.send("tea", users...)
