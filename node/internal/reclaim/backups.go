@@ -49,13 +49,13 @@ func (n *note) merge(news Backups) {
 		known.Stage = max(known.Stage, b.Stage)
 		n.Backups[id] = known
 	}
-	var newest int64 // of the stored ones
+	var newest int64 // of the stored ones with positions
 	count := map[stage]int{}
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(n.Backups))) {
 		if b := n.Backups[id]; b.Stage == stored {
-			newest = max(newest, id)
-			if b.Shards != nil { // an older node that serves the snapshot announces no positions
-				n.Inherited = nil
+			// Without positions, an older node served the snapshot, or the caller named a wrong time.
+			if b.Shards != nil {
+				newest, n.Inherited = max(newest, id), nil
 			}
 		} else if b.Stage == superseded || time.Duration(newest-id) > abandonAfter {
 			n.Backups[id] = Backup{Stage: superseded}

@@ -47,6 +47,7 @@ func TestBackupsHoldTheLog(t *testing.T) {
 		{"the old log is gone", nil, 17, math.MaxUint64},
 		{"a backup at unknown positions", Backups{1: {stored, nil}}, 10, 0},
 		{"a first backup", Backups{1: {stored, at(20)}}, 10, 20},
+		{"a time in the future", Backups{math.MaxInt64: {stored, nil}}, 10, 20},
 		{"one that will fail", Backups{2: {begun, at(30)}}, 10, 20},
 		{"another location", Backups{3: {stored, at(40)}}, 21, 20},
 		{"the log misses the first", nil, 22, 30},
