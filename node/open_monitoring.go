@@ -95,6 +95,7 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
 	monitor.CollectConnections(v, n.doors.Metrics())
 	monitor.CollectSessions(v, n.sessions.Len(), n.shardClient.Pages(), n.cursors.Len())
+	v.Gauge("leanmessage_connections", "LeanMessage connections whose sessions run on this node.", float64(n.lean.Len()))
 	monitor.CollectAdmission(v, "sign_in", n.signIns.Metrics())
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		monitor.CollectAdmission(v, "handshake", s.handshakes.Metrics())

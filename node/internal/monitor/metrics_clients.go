@@ -26,7 +26,7 @@ func CollectAdmission(v *metrics.Values, queue string, m admission.Metrics) {
 
 // CollectSessions writes the number of sessions, and of their pending pages and cursors.
 func CollectSessions(v *metrics.Values, sessions, pages, cursors int) {
-	v.Gauge("sessions", "Signed-in client sessions.", float64(sessions))
+	v.Gauge("sessions", "Signed-in sessions of native clients.", float64(sessions))
 	v.Gauge("pages_pending", "Pages that are being read, or are waiting to be written to a client.", float64(pages))
 	v.Gauge("cursors_pending", "Read cursors that are waiting to be proposed in a batch.", float64(cursors))
 }
