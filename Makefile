@@ -18,7 +18,7 @@ export GOFLAGS     := $(strip $(shared_flags) $(user_flags))
 export CGO_ENABLED ?= 0
 
 # Tools are pinned here, except apidiff, a library that internal/apicheck/go.mod pins.
-GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
