@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport"
@@ -31,6 +32,9 @@ const (
 	raftHeartbeat, raftAppend, raftAppendAnswer = 1, 2, 8
 )
 
+// processFrame is the number of the frame that follows the hello. It describes the process, and holds no messages.
+const processFrame = 2
+
 var methodNames = map[uint8]string{
 	route.MethodPropose: "command", route.MethodQuery: "query", route.MethodMeta: "meta command", route.MethodStatus: "status",
 	route.MethodTail: "subscriptions", route.MethodSignal: "transient", route.MethodLost: "lost session", route.MethodReady: "readiness",
@@ -53,6 +57,8 @@ type meteredConn struct {
 	peer     wire.NodeID
 	from, to *meter
 
+	read, written atomic.Int64 // frames
+
 	mu struct {
 		sync.Mutex
 		ours, theirs map[uint64]string // the methods of open calls and streams, by who began them
@@ -72,6 +78,9 @@ func (c *meteredConn) PeerIsEdge() bool { return isEdge(c.peer) }
 
 func (c *meteredConn) ReadFrame() ([]byte, error) {
 	frame, err := c.Conn.ReadFrame()
+	if c.read.Add(1) == processFrame {
+		return frame, err
+	}
 	eachMessage(frame, func(message []byte, _ int) {
 		if r := bin.NewReader(message[1:]); message[0] == muxCall || message[0] == muxOpen {
 			c.mu.Lock()
@@ -89,11 +98,16 @@ func (c *meteredConn) WriteFrames(frames [][]byte) error {
 		size += len(frame)
 	}
 	headers := tcpHeaders(size)
+	count := func(kind string, bytes int) {
+		record(c.from, c.to, kind, amount{messages: 1, bytes: int64(bytes)}.plus(headers))
+		headers = amount{}
+	}
 	for _, frame := range frames {
-		eachMessage(frame, func(message []byte, bytes int) {
-			record(c.from, c.to, c.kindOf(message), amount{messages: 1, bytes: int64(bytes)}.plus(headers))
-			headers = amount{}
-		})
+		if c.written.Add(1) == processFrame {
+			count("hello", len(frame))
+			continue
+		}
+		eachMessage(frame, func(message []byte, bytes int) { count(c.kindOf(message), bytes) })
 	}
 	return c.Conn.WriteFrames(frames)
 }
