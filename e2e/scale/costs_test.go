@@ -67,7 +67,7 @@ func TestCosts(t *testing.T) {
 
 // TestCostsOfThirtyNodes is its quick form.
 func TestCostsOfThirtyNodes(t *testing.T) {
-	testsize.Long(t)
+	testsize.Slow(t)
 	all := measureSizes(t, workload{usersPerNode: 3, sendFor: 4 * time.Second, restFor: 5 * time.Second, idleFor: 10 * time.Second}, baseNodes, 30)
 	if all == nil {
 		return

@@ -47,7 +47,7 @@ func TestLife(t *testing.T) {
 
 // TestSmallLife is its quick form.
 func TestSmallLife(t *testing.T) {
-	testsize.Long(t)
+	testsize.Slow(t)
 	inBubble(t, func(t *testing.T) { live(t, 6, 6, "") })
 }
 

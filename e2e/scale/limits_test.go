@@ -14,7 +14,7 @@ import (
 
 // TestLimitsInLargeCluster checks that limits hold although nodes do not tell all others of everything.
 func TestLimitsInLargeCluster(t *testing.T) {
-	testsize.Long(t)
+	testsize.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		const nodes, sendLimit, sessions = 20, 5, 4
 		w := newWorld(t, options{nodes: nodes, shards: 1})
