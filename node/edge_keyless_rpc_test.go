@@ -181,12 +181,20 @@ func (r *rpcTrial) rows() (all []string) {
 	return slices.Sorted(slices.Values(all))
 }
 
+// muxAlive is the mux's own check that a process still runs. Like a ping, it reaches no handler and returns nothing.
+const muxAlive = 252
+
 // try makes an RPC as a call and as a stream.
 func (r *rpcTrial) try(to *testNode, method uint8, body []byte) {
 	response, err := r.call(to, method, body)
 	streamed, closed := closes(r.open(to, method, body))
 	byGuard := wire.CodeOf(err) == wire.CodeForbidden && strings.Contains(err.Error(), "may not make this request") || strings.Contains(fmt.Sprint(err), edges.ErrKeyless.Text)
-	if access := keylessRPCs[method]; byGuard == (access == aboutNodes || access == afterSignIn) || len(streamed) > 0 || !closed {
+	access := keylessRPCs[method]
+	wrong := byGuard == (access == aboutNodes || access == afterSignIn)
+	if method == muxAlive {
+		wrong = err != nil || len(response) > 0
+	}
+	if wrong || len(streamed) > 0 || !closed {
 		r.t.Errorf("method %d at %s with %q: the call got %q, %v, and the stream %q", method, to.id, body, response, err, streamed)
 	}
 	for _, secret := range []string{testApp, testKey, testMaster, absentUser, absentText} {
