@@ -273,12 +273,13 @@ func (m *Mux) readHello(conn transport.Conn) (hello, error) {
 
 // install makes a connection the peer's link and starts its goroutines.
 func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, dialed bool) {
+	// The check comes first. A new peer would dial meanwhile, and that link would replace this one.
+	if !m.admit(ctx, &newcomer{hello: theirs, conn: conn, dialed: dialed}) {
+		return
+	}
 	p := m.peer(theirs.node)
 	if p == nil {
 		_ = conn.Close(transport.CloseGoingAway, "node stops")
-		return
-	}
-	if !m.admit(ctx, &newcomer{hello: theirs, conn: conn, dialed: dialed}) {
 		return
 	}
 	via := relayOf(conn)
