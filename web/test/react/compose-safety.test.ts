@@ -196,6 +196,7 @@ describe.runIf(hasChromium)("what the user has written", () => {
     const { id } = await bob.send({ ...text("4711"), disappearSeconds: 3600 });
     await ann.call("pinMessage", { id });
     await page.locator(".qr-pinned-bar").waitFor();
+    await page.locator('[data-seq="1"]').waitFor(); // the pins can load before the timeline
     await offline(true);
     await showToolbar();
     await button("Reply").click();
