@@ -12,8 +12,10 @@ func (p *parser) operator(at path, op string, ops map[string]any, depth int) (co
 		return not{f}, err
 	case "$lt", "$lte", "$gt", "$gte":
 		return ordering(at, op, arg)
-	case "$in", "$nin", "$all":
+	case "$in", "$nin":
 		return list(at, op, arg)
+	case "$all":
+		return p.allOf(at, arg, depth)
 	case "$size":
 		n, ok := asFloat(arg)
 		if !ok || n < 0 || n != float64(int(n)) {
@@ -72,6 +74,37 @@ func (p *parser) negated(at path, arg any, depth int) (condition, error) {
 	return not{all(conditions)}, nil
 }
 
+// allOf parses $all. Each $regex in it must match some element.
+func (p *parser) allOf(at path, arg any, depth int) (condition, error) {
+	listed, _ := arg.([]any)
+	var each all
+	var values []any
+	for _, v := range listed {
+		if ops, _ := v.(map[string]any); !isRegex(ops) {
+			values = append(values, v)
+			continue
+		}
+		matches, err := p.field(at, v, depth)
+		if err != nil {
+			return nil, err
+		}
+		each = append(each, matches...)
+	}
+	if len(each) == 0 {
+		return list(at, "$all", arg)
+	}
+	if len(values) == 0 {
+		return each, nil
+	}
+	contained, err := list(at, "$all", values)
+	return append(each, contained), err
+}
+
+// isRegex reports whether an object has $regex, and no other operator.
+func isRegex(ops map[string]any) bool {
+	return ops["$regex"] != nil && (len(ops) == 1 || len(ops) == 2 && ops["$options"] != nil)
+}
+
 func list(at path, op string, arg any) (condition, error) {
 	listed, ok := arg.([]any)
 	if !ok {
@@ -79,6 +112,9 @@ func list(at path, op string, arg any) (condition, error) {
 	}
 	f := &field{at: at, op: in, values: make([]any, len(listed))}
 	for i, v := range listed {
+		if ops, _ := v.(map[string]any); operators(ops) { // as a value it would match nothing, without an error
+			return nil, invalid("%s wants values, not operators; only $all also takes $regex", op)
+		}
 		var err error
 		if f.values[i], err = operand(at, v); err != nil {
 			return nil, err

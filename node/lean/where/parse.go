@@ -204,7 +204,9 @@ func (p *parser) field(at path, value any, depth int) ([]condition, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%w (of %s)", err, strings.Join(at, "."))
 		}
-		if c != nil {
+		if several, ok := c.(all); ok {
+			out = append(out, several...)
+		} else if c != nil {
 			out = append(out, c)
 		}
 	}
