@@ -3,6 +3,8 @@ package operations
 import (
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -27,14 +29,32 @@ func (c *call) intercept(chain *gate.Line) {
 		return
 	}
 	chain.Pass(act, func(refusal *gate.Refusal) {
+		behind := c.isBehindRefusal(act, refusal)
 		if refusal != nil {
 			c.fail(protocol.RefusedByInterceptor(act.Kind.String(), refusal))
+			return
+		}
+		if behind {
+			c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "a hook has refused an earlier command for now: try both again, in order"))
 			return
 		}
 		c.op.Rewrite(act, c.req)
 		c.stream = act.Message.Stream
 		c.run()
 	})
+}
+
+// isBehindRefusal reports whether a session's command would overtake one that its client is going to retry.
+func (c *call) isBehindRefusal(act *gate.Act, refusal *gate.Refusal) bool {
+	s, ok := c.to.(*session.Session)
+	if !ok || c.req.GetN() == 0 {
+		return false
+	}
+	lane := string(act.Conversation) // for a send, this saves the reflection of laneOf
+	if act.Kind != gate.Send {
+		lane = laneOf(c.req)
+	}
+	return s.Hooks.Passed(lane, c.req.GetN(), refusal != nil && refusal.Later)
 }
 
 // Act describes a request for interceptors. It returns nil if they do not see the operation,
