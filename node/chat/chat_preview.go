@@ -76,6 +76,9 @@ func (c *chat) covers(stored *state.ListChange) bool {
 	return c.preview.Pushed && stored.Cold == c.row.Joined && stored.Revision <= c.preview.Revision()
 }
 
+// erasedPeerTitle is for clients that do not know the flag.
+const erasedPeerTitle = "Deleted user"
+
 // show translates a chat with a full preview.
 func (c *chat) show(labels *state.Labels) *pb.Chat {
 	g, row := &c.preview, c.current()
@@ -87,7 +90,9 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 	}
 	out.UnreadThreads, out.MentionedThreads = uint32(row.Nested.Threads), uint32(row.Nested.MentionedThreads)
 	out.UnreadTopics, out.MentionedTopics = uint32(row.Nested.Topics), uint32(row.Nested.MentionedTopics)
-	if g.Peer != "" {
+	if g.Members < 2 && state.IsPair(row.Conversation) { // only an erasure removes a member
+		out.PeerErased, out.Title, out.Peer, out.Avatar = true, erasedPeerTitle, "", ""
+	} else if g.Peer != "" {
 		out.PeerVersion = peerVersion(g.Peer, c.face.Face, c.remark)
 	}
 	if g.Avatar != nil {

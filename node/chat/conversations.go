@@ -37,6 +37,9 @@ func (c Client) OpenPair(ctx context.Context, req *pb.Request) (*pb.Response, er
 	if err != nil {
 		return nil, err
 	}
+	if _, err := reachable(ctx, c, other[0]); err != nil {
+		return nil, err
+	}
 	s := c.Host.Settings(c.App)
 	r, err := c.change(ctx, c.header(), &state.OpenPair{User: c.User, Other: other[0], Rules: s.Pairs, RecallMillis: s.RecallMillis})
 	return &pb.Response{Result: &pb.Response_Conversation{Conversation: &pb.Conversation{

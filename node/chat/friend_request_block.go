@@ -71,7 +71,7 @@ func mayAsk(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (
 	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > state.MaxPersonName {
 		return 0, wire.Errorf(wire.CodeLimit, "", "want a source of at most 64 bytes, and a remark of 256")
 	}
-	two, err := persons(ctx, c, []wire.UserID{c.User, other})
+	two, err := reachable(ctx, c, other, c.User)
 	if err != nil {
 		return 0, err
 	}

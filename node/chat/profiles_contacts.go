@@ -32,6 +32,19 @@ func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserI
 	return found, readPersons(ctx, c, users, func(p *state.Person) { found[p.User] = showPerson(p, c.User) })
 }
 
+// reachable is persons for a request that is addressed to one of them. It refuses an erased user, because
+// whoever gets the id next would read what was meant for them.
+func reachable(ctx context.Context, c Client, addressee wire.UserID, others ...wire.UserID) (map[wire.UserID]*pb.Person, error) {
+	found, erased := map[wire.UserID]*pb.Person{}, false
+	err := readPersons(ctx, c, append(others, addressee), func(p *state.Person) {
+		found[p.User], erased = showPerson(p, c.User), erased || p.Erased && p.User == addressee
+	})
+	if err == nil && erased {
+		err = wire.Errorf(wire.CodeForbidden, "", "the other user was erased")
+	}
+	return found, err
+}
+
 // Visible leaves out the users whose presence is not for the client's.
 func (c Client) Visible(ctx context.Context, users []wire.UserID) ([]wire.UserID, error) {
 	found, err := persons(ctx, c, users)

@@ -72,8 +72,8 @@ type Session struct {
 	Face     atomic.Pointer[Face] // nil: the user has no profile
 	Holds    Holds                // of commands behind one that a rate limit has refused
 	Shed     Holds                // of commands behind one that was refused for overload
-	Hooks    HookOrder // of commands behind one that a hook has refused for now
-	
+	Hooks    HookOrder            // of commands behind one that a hook has refused for now
+
 	Audit     *audit.Session // nil: its requests are not recorded
 	NextEntry wire.Offset    // see [Grant]
 

@@ -76,7 +76,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 	}
 	switch p, r := &conv.info.Policy, conv.speechOf(t, t.Header.Actor); {
 	case r != kernel.None:
-		return kernel.Refuse(r, "may not speak here")
+		return conv.refuseSpeech(t, r)
 	case t.Header.Actor == "", !p.Members, p.Preset == PresetRoom, p.Preset == PresetSystem:
 		return kernel.Refuse(kernel.Invalid, "calls are between the members of a direct chat or a group")
 	case c.TimeoutMillis <= 0, c.TimeoutMillis > MaxCallTimeoutMillis:

@@ -160,3 +160,19 @@ func refusePair(c *conversation) kernel.Result {
 	}
 	return kernel.Result{}
 }
+
+// erasedPeerLevel is the format level from which nobody can write to an erased user.
+const erasedPeerLevel = 22
+
+// hasErasedPeer reports whether this is a direct chat that has lost a member, which only an erasure causes.
+func (c *conversation) hasErasedPeer() bool { return c.head.members < 2 && IsPair(c.id()) }
+
+// refuseSpeech explains a refusal of [conversation.speechOf].
+func (c *conversation) refuseSpeech(t *txn, r kernel.Refusal) kernel.Result {
+	if r == kernel.Forbidden && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
+		return kernel.Refuse(r, erasedPeerText)
+	}
+	return kernel.Refuse(r, "may not speak here")
+}
+
+const erasedPeerText = "the other user was erased"

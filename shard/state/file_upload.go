@@ -33,7 +33,7 @@ func (c *BeginUpload) begin(t *txn, h *kernel.Header, origin FileCopy) kernel.Re
 		return kernel.Refuse(r, "")
 	}
 	if r := conv.maySend(t, h.Actor); r != kernel.None {
-		return kernel.Refuse(r, "may not speak here")
+		return conv.refuseSpeech(t, r)
 	}
 	if r, silent := estranged(t, conv.scope, h.Actor, c.Rules); r != kernel.None && !silent {
 		return refuseEstranged(r)

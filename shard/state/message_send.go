@@ -138,7 +138,7 @@ func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Resu
 		from = c.From
 	}
 	if r := conv.maySend(t, h.Actor); r != kernel.None {
-		return kernel.Refuse(r, "may not speak here")
+		return conv.refuseSpeech(t, r)
 	}
 	if r := checkContent(c.Body, c.ContentType, c.Mentions); r.Refusal != kernel.None {
 		return r

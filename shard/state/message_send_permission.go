@@ -32,6 +32,9 @@ func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.Use
 	if r != kernel.None {
 		return closeRefused(v, &kernel.RefusedError{Refusal: r})
 	}
+	if user != "" && c.hasErasedPeer() {
+		return closeRefused(v, &kernel.RefusedError{Refusal: kernel.Forbidden, Text: erasedPeerText})
+	}
 	return v.Close()
 }
 
@@ -127,6 +130,9 @@ func (c *conversation) speechOf(t *txn, actor wire.UserID) kernel.Refusal {
 	r := c.speech(actor, m, t.Stamp)
 	if m.User == "" {
 		return orBanned(c, t, actor, r)
+	}
+	if r == kernel.None && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
+		return kernel.Forbidden
 	}
 	return r
 }

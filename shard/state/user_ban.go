@@ -44,3 +44,9 @@ func (c *BanUser) apply(t *txn, h *kernel.Header) kernel.Result {
 func isErased(r kernel.Reader, s kernel.Scope) bool {
 	return r.Get(s.Key(nil, tableUser)) == nil && r.Get(erasedHeadKey(s)) != nil && r.Get(s.Key(nil, tableCard)) == nil
 }
+
+// isVacant reports whether a user was erased, and nobody has signed in with the id or given it a profile since.
+// Unlike [isErased], it stays true whatever other users do, such as adding the id to a group.
+func isVacant(r kernel.Reader, s kernel.Scope) bool {
+	return r.Get(s.Key(nil, tableCard)) == nil && r.Get(s.Key(nil, tableDevices)) == nil && wasErased(r, s)
+}

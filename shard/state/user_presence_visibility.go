@@ -8,6 +8,7 @@ type Person struct {
 	Card
 	Private bool `json:",omitempty"` // their presence is not for the reader
 	Online  bool `json:",omitempty"`
+	Erased  bool `json:",omitempty"` // and nobody uses the id again
 	// NextPulse is one more than the last offset of their [FeedProfile]. An older node leaves it 0.
 	NextPulse wire.Offset `json:",omitempty"`
 }
@@ -23,6 +24,7 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 	for i, user := range users {
 		sc := userScope(app, user)
 		p := Person{User: user, Card: loadCard(v, sc), Online: v.Get(sc.Key(nil, tableOnline)) != nil}
+		p.Erased = p.Updated == 0 && p.Seen == 0 && !p.Online && isVacant(v, sc)
 		p.NextPulse = beginOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
 		if reader != "" && reader != user {
 			c, audience := loadContact(v, sc, reader), max(widest, p.Audience)

@@ -17217,13 +17217,16 @@ func (x *DisappearingSet) GetSeconds() uint32 {
 // higher id.
 type Chat struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
-	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                   // the conversation's id
-	Kind         Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`             // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
-	Preset       Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`       // the conversation's preset; PRESET_PAIR for a direct chat
-	Title        string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                                 // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
-	Avatar       string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                               // the conversation's property "avatar", or the other user's avatar in a direct chat
-	Peer         string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`                                   // the other user of a direct chat
-	MemberCount  uint32                 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"` // the number of members
+	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`             // the conversation's id
+	Kind         Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`       // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
+	Preset       Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"` // the conversation's preset; PRESET_PAIR for a direct chat
+	Title        string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                           // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
+	Avatar       string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                         // the conversation's property "avatar", or the other user's avatar in a direct chat
+	Peer         string                 `protobuf:"bytes,6,opt,name=peer,proto3" json:"peer,omitempty"`                             // the other user of a direct chat
+	// The other user of a direct chat was erased. Peer is then empty, the title is "Deleted user", and sends are
+	// forbidden. That ends when the id is in use again, and one of the two calls open_pair.
+	PeerErased  bool   `protobuf:"varint,40,opt,name=peer_erased,json=peerErased,proto3" json:"peer_erased,omitempty"`
+	MemberCount uint32 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"` // the number of members
 	// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat up only if it is among
 	// the newest 256. That matters only if nearly all messages are "unlisted" or targeted at others.
 	Last             *Message   `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`
@@ -17318,6 +17321,13 @@ func (x *Chat) GetPeer() string {
 		return x.Peer
 	}
 	return ""
+}
+
+func (x *Chat) GetPeerErased() bool {
+	if x != nil {
+		return x.PeerErased
+	}
+	return false
 }
 
 func (x *Chat) GetMemberCount() uint32 {
@@ -19430,7 +19440,8 @@ func (x *WatchPeople) GetReportUnwatched() bool {
 }
 
 // OpenPair returns the user's direct chat with another user, and creates it if needed. Two users always get the same
-// one, and nobody can join or leave it.
+// one, and nobody can join or leave it. If the other user was erased, this and add_friend are forbidden until somebody
+// signs in with the id or gives it a profile.
 type OpenPair struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"` // the other user's id
@@ -23241,14 +23252,16 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\"+\n" +
 	"\x0fDisappearingSet\x12\x18\n" +
-	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xc2\x06\n" +
+	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xe3\x06\n" +
 	"\x04Chat\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12$\n" +
 	"\x04kind\x18\x02 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12*\n" +
 	"\x06preset\x18\x03 \x01(\x0e2\x12.quorate.v1.PresetR\x06preset\x12\x14\n" +
 	"\x05title\x18\x04 \x01(\tR\x05title\x12\x16\n" +
 	"\x06avatar\x18\x05 \x01(\tR\x06avatar\x12\x12\n" +
-	"\x04peer\x18\x06 \x01(\tR\x04peer\x12!\n" +
+	"\x04peer\x18\x06 \x01(\tR\x04peer\x12\x1f\n" +
+	"\vpeer_erased\x18( \x01(\bR\n" +
+	"peerErased\x12!\n" +
 	"\fmember_count\x18\a \x01(\rR\vmemberCount\x12'\n" +
 	"\x04last\x18\b \x01(\v2\x13.quorate.v1.MessageR\x04last\x12\x16\n" +
 	"\x06unread\x18\t \x01(\x04R\x06unread\x12/\n" +
