@@ -10,10 +10,19 @@ import (
 
 // Chats is a handle for the user's view of their conversations. What it changes, it changes
 // for all of their devices.
-type Chats struct{ link *link }
+type Chats struct {
+	link    *link
+	archive pb.ArchiveFilter
+}
 
 // Chats returns it.
-func (c *Client) Chats() Chats { return Chats{c.link} }
+func (c *Client) Chats() Chats { return Chats{link: c.link} }
+
+// Archived returns a handle that lists and watches only the archived chats.
+func (c Chats) Archived() Chats { return Chats{c.link, pb.ArchiveFilter_ARCHIVE_FILTER_ONLY} }
+
+// Unarchived returns a handle that lists and watches all but the archived chats.
+func (c Chats) Unarchived() Chats { return Chats{c.link, pb.ArchiveFilter_ARCHIVE_FILTER_WITHOUT} }
 
 // Notify is how a user wants to hear of a conversation.
 type Notify int32
@@ -23,6 +32,8 @@ const (
 	NotifyAll     = Notify(pb.Notify_NOTIFY_ALL)
 	NotifyQuiet   = Notify(pb.Notify_NOTIFY_QUIET)   // no push notifications; unread is counted
 	NotifyNothing = Notify(pb.Notify_NOTIFY_NOTHING) // the chat stands still, too; the history goes on
+
+	NotifyMentions = Notify(pb.Notify_NOTIFY_MENTIONS) // like NotifyQuiet, but mentions and calls are pushed
 )
 
 // Scope says which chats are meant.
@@ -74,6 +85,9 @@ type Chat struct {
 	MentionedThreads int // those of them that mention the user
 	UnreadTopics     int // topics with unread messages other than replies
 	MentionedTopics  int // those of them that mention the user
+
+	QuietUntil time.Time // when NotifyQuiet ends; zero: never
+	Archived   bool
 }
 
 // Mention is an unread message that mentions the user.
@@ -82,7 +96,7 @@ type Mention struct {
 	Named, All bool
 }
 
-// Totals count the unread messages of all chats.
+// Totals count the unread messages of all chats that are not archived.
 type Totals struct {
 	Unread uint64
 	Loud   uint64 // without quiet chats
@@ -104,6 +118,7 @@ func chatOf(p *pb.Chat) Chat {
 		LastOffset: wire.Offset(p.GetLastOffset()), Active: timeOf(p.GetActiveMillis()), Notify: Notify(p.GetNotify()), Pinned: p.GetPinned(),
 		Marks: Marks(p.GetMarks()), Draft: p.GetDraft(), Drafted: timeOf(p.GetDraftMillis()), Folders: p.GetFolders(), Deleted: p.GetDeleted(),
 		UnreadThreads: int(p.GetUnreadThreads()), MentionedThreads: int(p.GetMentionedThreads()), UnreadTopics: int(p.GetUnreadTopics()), MentionedTopics: int(p.GetMentionedTopics()),
+		QuietUntil: timeOf(p.GetQuietUntilMillis()), Archived: p.GetArchived(),
 		Mentions: each(p.GetMentions(), func(m *pb.Mention) Mention { return Mention{wire.Seq(m.GetSeq()), m.GetNamed(), m.GetAll()} }),
 	}
 	if p.GetLast() != nil {
@@ -136,7 +151,7 @@ func chatPage(resp *pb.Response, err error) (ChatPage, error) {
 // List pages through the chats.
 func (c Chats) List(ctx context.Context, q ChatQuery) (ChatPage, error) {
 	return chatPage(read(ctx, c.link, &pb.ListChats{
-		After: q.After, Limit: limitOf(q.Limit), Scope: pb.Scope(q.Scope), Marks: uint64(q.Marks), Folder: q.Folder, WithDeleted: q.WithDeleted,
+		After: q.After, Limit: limitOf(q.Limit), Scope: pb.Scope(q.Scope), Marks: uint64(q.Marks), Folder: q.Folder, WithDeleted: q.WithDeleted, Archive: c.archive,
 	}))
 }
 
@@ -166,12 +181,25 @@ func (c Chats) SetNotify(ctx context.Context, how Notify, ids ...wire.Conversati
 	return refusals(write(ctx, c.link, "", &pb.SetNotify{Conversations: texts(ids), Notify: pb.Notify(how)}))
 }
 
+// MuteUntil sets NotifyQuiet for up to 100 conversations until a time, at most 366 days ahead. Then they return
+// to NotifyMentions if they had that, and else to NotifyAll.
+func (c Chats) MuteUntil(ctx context.Context, until time.Time, ids ...wire.ConversationID) ([]Refusal, error) {
+	return refusals(write(ctx, c.link, "", &pb.SetNotify{Conversations: texts(ids), Notify: pb.Notify_NOTIFY_QUIET, UntilMillis: until.UnixMilli()}))
+}
+
+// SetArchived moves up to 100 chats into the archive, or out of it. An archived chat leaves the totals, and
+// pushes only mentions and calls.
+func (c Chats) SetArchived(ctx context.Context, archived bool, ids ...wire.ConversationID) ([]Refusal, error) {
+	return refusals(write(ctx, c.link, "", &pb.ArchiveChats{Conversations: texts(ids), Unarchive: !archived}))
+}
+
 // Clear deletes all messages of a chat so far for the user alone, for as long as they stay a member.
 func (c Chats) Clear(ctx context.Context, id wire.ConversationID) error {
 	return onlyError(write(ctx, c.link, id, &pb.ClearHistory{Conversation: string(id)}))
 }
 
-// Delete is Clear, and the chat leaves the list until its next message. The user stays a member.
+// Delete is Clear, and the chat leaves the list until its next message, without its draft, pin and unread
+// mark. The user stays a member.
 func (c Chats) Delete(ctx context.Context, id wire.ConversationID) error {
 	return onlyError(write(ctx, c.link, id, &pb.ClearHistory{Conversation: string(id), DeleteChat: true}))
 }

@@ -56,6 +56,7 @@ func (v *Conversation) History(ctx context.Context, r Range) (*Page, error) {
 		return nil, wrongAnswer(op, resp)
 	}
 	v.link.seen.note(string(v.id), wire.Offset(p.GetLastOffset()))
+	noteHistory(v.link, string(v.id), p.GetMessages())
 	page := &Page{More: p.GetMore(), Next: wire.Seq(p.GetNextSeq()), LastSeq: wire.Seq(p.GetLastSeq()), LastOffset: wire.Offset(p.GetLastOffset())}
 	for _, m := range p.GetMessages() {
 		page.Messages = append(page.Messages, messageOf(m, string(v.id)))

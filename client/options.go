@@ -84,6 +84,10 @@ type Options struct {
 	// transport.
 	Dialer Dialer
 
+	// ManualDelivery keeps the client from sending delivery receipts for the messages
+	// that it receives. [Conversation.Mark] then moves the delivery cursor.
+	ManualDelivery bool
+
 	// Handlers are told what belongs to no call and to no subscription.
 	Handlers Handlers
 

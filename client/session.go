@@ -35,6 +35,8 @@ type session struct {
 	idle  bool     // the writer waits for a kick
 	pongs []uint64 // pings to answer
 
+	deliveries deliveries
+
 	// The writer's own.
 	out      outbox
 	owed     bool      // answers are
@@ -118,9 +120,14 @@ func (s *session) read() {
 func (s *session) take(f *pb.ServerFrame) error {
 	switch body := f.GetBody().(type) {
 	case *pb.ServerFrame_Response:
+		if batch := body.Response.GetLog(); batch != nil {
+			noteDelivered(s, []*pb.LogBatch{batch}, nil, nil)
+		}
+		noteDelivered(s, nil, body.Response.GetChats().GetChats(), nil)
 		s.link.answer(s, body.Response)
 	case *pb.ServerFrame_Events:
 		noteResumable(s, body.Events)
+		noteDelivered(s, body.Events.GetLogs(), body.Events.GetChats().GetChats(), body.Events.GetMessages().GetMessages())
 		s.link.mu.following.events(body.Events)
 	case *pb.ServerFrame_Ping:
 		s.link.pong(s, body.Ping.GetNonce())

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"time"
 
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -31,6 +32,8 @@ type Topic struct {
 	Read      wire.Seq
 	Notify    Notify // the setting in effect, which may be the community's
 
+	QuietUntil time.Time // when NotifyQuiet ends; zero: never
+
 	UnreadThreads, MentionedThreads int // as in [Chat]
 }
 
@@ -58,6 +61,7 @@ func (t Topics) List(ctx context.Context, p Paging, only ...wire.ConversationID)
 
 func topicOf(p *pb.Topic) Topic {
 	t := Topic{Info: *infoOf(p.GetConversation()), Unread: int(p.GetUnread()), Mentioned: p.GetMentioned(), Read: wire.Seq(p.GetReadSeq()), Notify: Notify(p.GetNotify())}
+	t.QuietUntil = timeOf(p.GetQuietUntilMillis())
 	t.UnreadThreads, t.MentionedThreads = int(p.GetUnreadThreads()), int(p.GetMentionedThreads())
 	if p.GetLast() != nil {
 		t.Last = new(messageOf(p.GetLast(), string(t.ID)))

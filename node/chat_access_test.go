@@ -95,6 +95,8 @@ var accessRows = [][2]string{
 	{"list_chats", `{"conversations":["G"]}`},
 	{"set_chats", `{"conversations":["G"],"pinned":true}`},
 	{"set_notify", `{"conversations":["G"],"notify":"NOTIFY_QUIET"}`},
+	{"archive_chats", `{"conversations":["G"]}`},
+	{"mark_delivered", `{"seqs":{"G":1}}`},
 	{"hide_messages", `{"conversation":"G","ids":["M"]}`},
 	{"clear_history", `{"conversation":"G"}`},
 	{"mark_all_read", `{}`},

@@ -310,6 +310,9 @@ func (g *markedGroup) copyMessages() {
 		g.must(g.user, op, `{"conversation":%q,"ids":[%q]}`, g.id, hers)
 	}
 	g.must(g.user, "move_cursor", `{"conversation":%q,"read_seq":2}`, g.id)
+	g.must(g.user, "mark_delivered", `{"seqs":{%q:3}}`, g.id)
+	g.must(g.user, "archive_chats", `{"conversations":[%q]}`, g.id)
+	g.must(g.user, "set_notify", `{"conversations":[%q],"notify":"NOTIFY_QUIET","until_millis":%d}`, g.id, time.Now().AddDate(0, 6, 0).UnixMilli())
 }
 
 // ask makes requests over a new session of a user.

@@ -1,6 +1,9 @@
 package node
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // The cases of TestNotifications are all combinations of a kind of message, a place, and a state of the recipient Bob.
 // Ann sends, Cat owns the group, and Dan comes and goes.
@@ -67,7 +70,7 @@ func notifyKinds() []notifyKind {
 		{name: "uncounted", first: message(`"uncounted":true,` + mention), lasting: true},
 		{name: "unlisted", first: message(`"unlisted":true,` + mention)},
 		{name: "without a push", first: message(`"push_options":{"disabled":true},` + mention)},
-		{name: "with push options", first: message(`"push_options":{"title":"T","description":"D","data":"d","keep_badge":true}`)},
+		{name: "with push options", first: message(`"push_options":{"title":"T","description":"D","data":"d","sound":"bell.wav","keep_badge":true}`)},
 		{name: "with push data", first: message(`"push":"{\"alert\":\"Tea?\",\"badge\":\"UnreadUnmuted\"}"`)},
 		{name: "transient", first: steps{{"ann", "send_message", `"transient":true,"body":"VGVh"`}}},
 		{name: "the app's own type", first: message(`"body":"VGVh","content_type":"application/x-tea","custom":"VGVh",` +
@@ -201,6 +204,7 @@ func notifyStates() []notifyState {
 		join     = steps{{"", "add_members", `"conversation":"$chat","users":["$bob"]`}}
 		clearAll = steps{{"bob", "clear_history", ""}}
 		ignore   = steps{{"bob", "set_notify", `"conversations":["$chat"],"notify":"NOTIFY_NOTHING"`}}
+		mentions = steps{{"bob", "set_notify", `"conversations":["$chat"],"notify":"NOTIFY_MENTIONS"`}}
 		block    = steps{{"bob", "block_users", `"users":["$ann"]`}}
 		ban      = func(user string) steps { return steps{{"", "ban", `"conversation":"$chat","users":["` + user + `"]`}} }
 		groups   = func(p *notifyPlace) bool { return !p.direct }
@@ -214,6 +218,9 @@ func notifyStates() []notifyState {
 		{name: "new", core: true, outside: true, early: join, only: joinable},
 		{name: "cleared", core: true, early: clearAll},
 		{name: "muted", core: true, before: steps{{"bob", "set_notify", `"conversations":["$chat"],"notify":"NOTIFY_QUIET"`}}},
+		{name: "mentions only", core: true, before: mentions},
+		{name: "archived", before: steps{{"bob", "archive_chats", `"conversations":["$chat"]`}}},
+		{name: "muted for a time", before: slices.Concat(mentions, steps{{"bob", "set_notify", `"conversations":["$chat"],"notify":"NOTIFY_QUIET","until_millis":$until`}})},
 		{name: "ignoring", before: ignore},
 		{name: "blocking", core: true, before: block},
 		{name: "gone", before: steps{{"", "remove_members", `"conversation":"$chat","users":["$bob"]`}}, only: groups},
@@ -256,6 +263,7 @@ var notifyExcuses = map[string][]string{
 	"Requests to join have a list of their own. An accepted one adds a member, as add_members does.": {
 		"Request.request_join", "Request.decide_join", "LogEntry.join_requested", "LogEntry.join_decided",
 	},
+	"It moves only the delivery cursor, which TestDeliveryReceipts covers.": {"Request.mark_delivered"},
 	"Only moderators get it.":  {"Request.report"},
 	"Only the sender gets it.": {"LogEntry.schedule_failed"},
 	"The log ends with it. The cases destroy groups and topics, but cannot read their logs afterwards.": {"LogEntry.destroyed"},

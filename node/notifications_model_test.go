@@ -22,6 +22,9 @@ type notifyModel struct {
 	member     bool
 	destroyed  bool
 	quiet      bool
+	mentions   bool      // only mentions and calls are pushed
+	quietUntil time.Time // zero: for ever
+	archived   bool
 	ignoring   bool
 	blocking   bool // Bob has blocked Ann
 	banned     bool // Ann is banned from the conversation or the app
@@ -156,9 +159,16 @@ func (m *notifyModel) applyOwn(req *pb.Request) {
 	case *pb.Request_BlockUsers:
 		m.blocking = true
 	case *pb.Request_SetQuiet:
-		m.quiet = op.SetQuiet.GetQuiet()
+		m.quiet, m.mentions, m.quietUntil = op.SetQuiet.GetQuiet(), false, time.Time{}
+	case *pb.Request_ArchiveChats:
+		m.archived = !op.ArchiveChats.GetUnarchive()
 	case *pb.Request_SetNotify:
 		m.quiet, m.ignoring = op.SetNotify.GetNotify() == pb.Notify_NOTIFY_QUIET, op.SetNotify.GetNotify() == pb.Notify_NOTIFY_NOTHING
+		if until := op.SetNotify.GetUntilMillis(); until != 0 {
+			m.quietUntil = time.UnixMilli(until)
+		} else {
+			m.mentions = op.SetNotify.GetNotify() == pb.Notify_NOTIFY_MENTIONS
+		}
 	case *pb.Request_FollowThread:
 		m.following, m.unfollowed = !op.FollowThread.GetUnfollow(), op.FollowThread.GetUnfollow()
 		for _, msg := range m.messages {
@@ -261,6 +271,10 @@ func (m *notifyModel) stopRinging(missed bool, users ...string) {
 // advance does what was due until now.
 func (m *notifyModel) advance() {
 	now := time.Now()
+	if !m.quietUntil.IsZero() && now.After(m.quietUntil) {
+		m.deliver() // what came before
+		m.quiet, m.quietUntil = false, time.Time{}
+	}
 	for _, msg := range m.messages {
 		msg.gone = !msg.disappears.IsZero() && now.After(msg.disappears)
 		msg.streaming = msg.streaming && now.Before(msg.due)
@@ -329,11 +343,12 @@ func (m *notifyModel) count(replies bool) (unread int, mentions []string) {
 func (m *notifyModel) deliver() {
 	audible := !m.quiet && !m.ignoring && !m.foreground
 	total, _ := m.count(false)
-	if m.place.topic {
+	if m.place.topic || m.archived {
 		total = 0
 	}
 	for _, msg := range m.messages {
 		wanted := m.concerns(msg) && !msg.readWhole
+		audible := audible && (!m.mentions && !m.archived || msg.named || msg.all || msg.name == "record")
 		if !msg.push.decided && !msg.streaming {
 			cutOff := m.dropsFrom(msg.from) || msg.from == "ann" && m.banned
 			msg.push = modelPush{decided: true, sent: wanted && audible && !msg.silent && !cutOff, badge: fmt.Sprint(total)}
@@ -394,7 +409,9 @@ func (m *notifyModel) view() notifyView {
 		chat.Unread, mentions = 0, nil
 	}
 	totals := &pb.Totals{Unread: chat.Unread, UnreadThreads: uint64(chat.UnreadThreads), UnreadTopics: uint64(chat.UnreadTopics)}
-	if !m.quiet {
+	if m.archived {
+		totals = &pb.Totals{}
+	} else if !m.quiet && !m.mentions {
 		totals.Loud = chat.Unread
 	}
 	for _, list := range []string{"listed", "watched"} {

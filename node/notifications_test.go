@@ -222,6 +222,7 @@ func (c *notifyCase) setUp() {
 	c.model = notifyModel{place: c.place, member: !c.state.outside, following: c.place.direct, foreground: c.state.device == "phone"}
 	c.names = map[string]string{}
 	c.values = map[string]string{"thread": "", "timer": fmt.Sprint(notifyTimer), "token": fmt.Sprintf("%08x", c.number)}
+	c.values["until"] = fmt.Sprint(time.Now().Add(13 * time.Second).UnixMilli()) // between the first and the later steps
 	for _, name := range []string{"ann", "bob", "cat", "dan", "chat"} {
 		c.values[name] = fmt.Sprint(name, c.number)
 	}

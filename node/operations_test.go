@@ -90,6 +90,8 @@ var sampleRequests = map[string]string{
 	"watch_messages":       `{}`,
 	"set_chats":            `{"conversations":["C"],"pinned":true}`,
 	"set_quiet":            `{"conversation":"C","quiet":true}`,
+	"archive_chats":        `{"conversations":["C"]}`,
+	"mark_delivered":       `{"seqs":{"C":1}}`,
 	"set_notify":           `{"conversations":["C"],"notify":"NOTIFY_QUIET"}`,
 	"mark_all_read":        `{}`,
 	"change_label":         `{"shelf":"SHELF_FOLDERS","name":"x","create":true}`,

@@ -148,7 +148,8 @@ func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) 
 	name := fmt.Sprintf("client %d", w.clients.Add(1))
 	o := client.Options{
 		App: theApp, Key: theKey,
-		Wall: func() time.Time { return time.Now().Add(time.Duration(w.clientWall.Load())) },
+		ManualDelivery: true, // the history has every move of a cursor
+		Wall:           func() time.Time { return time.Now().Add(time.Duration(w.clientWall.Load())) },
 		Dialer: func(ctx context.Context, s client.Server, _ *tls.Config) (transport.Conn, error) {
 			for _, m := range w.machines {
 				if s.Address == string(m.id)+":2" {

@@ -78,6 +78,7 @@ var sections = []section{
 	}},
 	{"Read state", "A cursor for each member gives the unread count. Receipts count the readers of single messages.", []entry{
 		{"move_cursor", "Mark a conversation as read", "conversation"},
+		{"mark_delivered", "Mark messages as delivered", "seqs"},
 		{"mark_all_read", "Mark all chats, threads or topics as read", ""},
 		{"get_unread", "Get unread counts", "conversations"},
 		{"get_cursors", "Get read cursors", "conversation"},
@@ -111,6 +112,7 @@ var sections = []section{
 		{"list_chats", "List a user's chats", ""},
 		{"set_chats", "Pin, mark or save a draft", "conversations"},
 		{"set_notify", "Change notification settings", "conversations notify"},
+		{"archive_chats", "Archive chats", "conversations"},
 		{"set_quiet", "Silence a conversation", "conversation"},
 		{"change_label", "Change a folder or friend list", "shelf name"},
 		{"list_labels", "List folders and friend lists", ""},

@@ -90,7 +90,7 @@ func list(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, erro
 	err = readInFull(ctx, c, l.page, func(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
 		return readFaces(ctx, c, users)
 	})
-	l.page = slices.DeleteFunc(l.page, func(one *chat) bool { return one.gone() || one.preview.Absent && !q.Filter.Absent })
+	l.page = slices.DeleteFunc(l.page, func(one *chat) bool { return one.isExcluded(q.Filter) })
 	sortChats(l.page)
 	return l, err
 }
@@ -134,12 +134,28 @@ func filterOf(scope pb.Scope) state.ChatFilter {
 	return state.ChatFilter{Pairs: scope == pb.Scope_SCOPE_PAIRS, Groups: scope == pb.Scope_SCOPE_GROUPS}
 }
 
+func archivedOf(filter pb.ArchiveFilter) (state.Switch, error) {
+	switch filter {
+	case pb.ArchiveFilter_ARCHIVE_FILTER_UNSPECIFIED:
+		return state.SwitchKeep, nil
+	case pb.ArchiveFilter_ARCHIVE_FILTER_WITHOUT:
+		return state.SwitchOff, nil
+	case pb.ArchiveFilter_ARCHIVE_FILTER_ONLY:
+		return state.SwitchOn, nil
+	default:
+		return 0, wire.Errorf(wire.CodeInvalid, "", "%d is no archive filter", filter)
+	}
+}
+
 // ListChats returns a page of the user's chat list.
 func (c Client) ListChats(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	r := req.GetListChats()
 	q := &state.ChatListQuery{Filter: filterOf(r.GetScope()), Limit: limitOf(r.GetLimit(), defaultChats)}
 	q.Filter.Marks, q.Filter.Folder, q.Filter.Absent = r.GetMarks(), r.GetFolder(), r.GetWithDeleted()
 	var err error
+	if q.Filter.Archived, err = archivedOf(r.GetArchive()); err != nil {
+		return nil, err
+	}
 	if q.Below, err = base64.RawURLEncoding.DecodeString(r.GetAfter()); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "%q is no place in the list", r.GetAfter())
 	}
@@ -147,7 +163,7 @@ func (c Client) ListChats(ctx context.Context, req *pb.Request) (*pb.Response, e
 		if q.Named, err = protocol.CheckIDs[wire.ConversationID]("conversation", slices.Compact(slices.Sorted(slices.Values(r.GetConversations())))); err != nil {
 			return nil, err
 		}
-		q.Limit, q.Filter.Absent = 0, true
+		q.Limit, q.Filter.Absent, q.Filter.Archived = 0, true, state.SwitchKeep
 	}
 	l, err := list(ctx, c, q)
 	if err != nil {

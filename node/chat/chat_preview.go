@@ -38,6 +38,12 @@ func (c *chat) hasPreview() bool { return c.preview.Conversation != "" }
 // gone reports whether the user is not in the conversation any more.
 func (c *chat) gone() bool { return c.preview.Refusal != kernel.None }
 
+// isExcluded reports whether a list with a filter lacks a chat that was just read.
+func (c *chat) isExcluded(filter state.ChatFilter) bool {
+	row := c.current()
+	return c.gone() || filter.Excludes(&row)
+}
+
 // standing returns the newest position and counts. A chat never moves down.
 func (c *chat) standing() state.Standing {
 	if !c.hasPreview() {
@@ -86,7 +92,7 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
 		Title:  cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, string(row.Conversation)),
 		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
-		ActiveMillis: max(row.Active, row.Drafted), Notify: pb.Notify_NOTIFY_ALL, Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.Absent,
+		ActiveMillis: max(row.Active, row.Drafted), Archived: row.Archived, Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.IsAbsent(),
 	}
 	out.UnreadThreads, out.MentionedThreads = uint32(row.Nested.Threads), uint32(row.Nested.MentionedThreads)
 	out.UnreadTopics, out.MentionedTopics = uint32(row.Nested.Topics), uint32(row.Nested.MentionedTopics)
@@ -101,11 +107,7 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 	if row.Draft != "" {
 		out.Draft, out.DraftMillis = row.Draft, row.Drafted
 	}
-	if g.Ignored {
-		out.Notify = pb.Notify_NOTIFY_NOTHING
-	} else if row.Quiet {
-		out.Notify = pb.Notify_NOTIFY_QUIET
-	}
+	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g)
 	if g.Last != nil {
 		out.Last = protocol.Message(g.Last)
 	}

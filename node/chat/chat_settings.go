@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -11,17 +12,37 @@ import (
 
 // SetNotify sets which messages of some conversations cause push notifications.
 func (c Client) SetNotify(ctx context.Context, req *pb.Request) (*pb.Response, error) {
-	how := req.GetSetNotify().GetNotify()
-	if how < pb.Notify_NOTIFY_ALL || how > pb.Notify_NOTIFY_NOTHING {
-		return nil, wire.Errorf(wire.CodeInvalid, "", "say how to notify: all, quiet or nothing")
+	r := req.GetSetNotify()
+	how := r.GetNotify()
+	switch {
+	case how < pb.Notify_NOTIFY_ALL || how > pb.Notify_NOTIFY_MENTIONS:
+		return nil, wire.Errorf(wire.CodeInvalid, "", "say how to notify: all, mentions, quiet or nothing")
+	case r.GetUntilMillis() != 0 && how != pb.Notify_NOTIFY_QUIET:
+		return nil, wire.Errorf(wire.CodeInvalid, "", "only NOTIFY_QUIET can have until_millis")
 	}
-	ids, err := protocol.CheckIDs[wire.ConversationID]("conversation", req.GetSetNotify().GetConversations())
+	muting := state.Muting{MentionsOnly: how == pb.Notify_NOTIFY_MENTIONS, Until: r.GetUntilMillis()}
+	return changeEach(ctx, c, req, r.GetConversations(), func(id wire.ConversationID) kernel.Command {
+		return &state.Notify{Conversation: id, Quiet: how == pb.Notify_NOTIFY_QUIET || muting.MentionsOnly, Ignore: how == pb.Notify_NOTIFY_NOTHING, Muting: muting}
+	})
+}
+
+// ArchiveChats moves chats into the user's archive, or out of it.
+func (c Client) ArchiveChats(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	r := req.GetArchiveChats()
+	return changeEach(ctx, c, req, r.GetConversations(), func(id wire.ConversationID) kernel.Command {
+		return &state.Archive{Conversation: id, Off: r.GetUnarchive()}
+	})
+}
+
+// changeEach proposes a command to each of a request's conversations.
+func changeEach(ctx context.Context, c Client, req *pb.Request, conversations []string, command func(wire.ConversationID) kernel.Command) (*pb.Response, error) {
+	ids, err := protocol.CheckIDs[wire.ConversationID]("conversation", conversations)
 	if err != nil {
 		return nil, err
 	}
 	h := protocol.ForeignHeader(c.Asker, req) // else a copy that comes late undoes a later request
 	return done(each(ids, func(_ int, id wire.ConversationID) error {
-		_, err := c.change(ctx, h, &state.Notify{Conversation: id, Quiet: how == pb.Notify_NOTIFY_QUIET, Ignore: how == pb.Notify_NOTIFY_NOTHING})
+		_, err := c.change(ctx, h, command(id))
 		return err
 	}))
 }

@@ -47,6 +47,9 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 		had.end()
 		delete(w.chats, session)
 	case !r.GetStop():
+		if _, err := archivedOf(r.GetArchive()); err != nil {
+			return named(req.ChatName(), err)
+		}
 		if had == nil {
 			w.chats[session] = newChatWatch(c, to, w.steps, &w.profiles)
 		}

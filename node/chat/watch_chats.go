@@ -36,6 +36,7 @@ type chatWatch struct {
 	// The steps' own.
 	feed    *subscription
 	limit   int
+	filter  state.ChatFilter
 	sent    cursor      // that of the last event; zero: the client needs a reset
 	seen    wire.Offset // the client has all changes of the stored list up to here
 	version state.ListVersion
@@ -83,7 +84,8 @@ func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 	events, missed := w.queue.take()
 	if w.request = nil; request != nil {
 		w.limit = limitOf(request.GetLimit(), defaultChats)
-		w.sent, _ = w.decodeCursor(listCursor, request.GetResume())
+		w.filter.Archived, _ = archivedOf(request.GetArchive()) // it was checked
+		w.sent, _ = w.decodeCursor(w.cursorKind(), request.GetResume())
 		for user, version := range request.GetPeers() {
 			w.peers.holdLocked(user, version)
 		}
@@ -135,6 +137,9 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 	}
 	return w.send(ctx, chats)
 }
+
+// cursorKind includes the filter, because a client with another one holds other chats.
+func (w *chatWatch) cursorKind() byte { return listCursor | byte(w.filter.Archived)<<4 }
 
 func (w *chatWatch) needsReset() bool { return w.stale[""] || len(w.stale) > protocol.MaxIDs }
 
@@ -198,7 +203,7 @@ func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
 func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 	out := &pb.ChatsChanged{}
 	chats = slices.DeleteFunc(chats, func(one *chat) bool {
-		gone := one.gone() || one.preview.Absent
+		gone := one.isExcluded(w.filter)
 		if gone {
 			out.Gone = append(out.Gone, string(one.row.Conversation))
 		}
@@ -220,7 +225,7 @@ func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
 		}
 	}
 	if out.Totals = totals(w.totals, maps.Values(w.ahead)); w.version.Offset != 0 && w.atLevel(resumeLevel) {
-		out.Cursor = w.encodeCursor(listCursor, at)
+		out.Cursor = w.encodeCursor(w.cursorKind(), at)
 	} else {
 		at = cursor{}
 	}

@@ -14,7 +14,7 @@ import (
 // reset sends the first page, with which the client starts anew.
 func (w *chatWatch) reset(ctx context.Context) error {
 	w.sent = cursor{}
-	l, err := list(ctx, w.Client, &state.ChatListQuery{Limit: w.limit})
+	l, err := list(ctx, w.Client, &state.ChatListQuery{Filter: w.filter, Limit: w.limit})
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ type Overrides struct {
 	Title       string `json:"title,omitempty"`
 	Description string `json:"description,omitempty"` // replaces the message's text
 	Data        string `json:"data,omitempty"`        // passed through to the app
+	Sound       string `json:"sound,omitempty"`       // "default", or the name of a file in the app
 }
 
 // Encode returns the overrides as push data, or an error if they are too large.
@@ -53,16 +54,26 @@ func overridesIn(c *content) (o Overrides, ok bool) {
 
 func (o Overrides) apply(n *service.Notice) {
 	n.Title, n.Text = cmp.Or(o.Title, n.Title), cmp.Or(o.Description, n.Text)
+	if n.Sound = cmp.Or(o.Sound, n.Sound); o.Sound != "default" {
+		n.SoundFile = o.Sound
+	}
 	if o.Data != "" {
 		n.Data["data"] = quote(o.Data)
 	}
 }
 
-// applyToApple changes an alert that the template gives in Apple's own form, since that would win
-// over the notification's title and text.
+// applyToApple changes what the template gives in Apple's own form, since that would win over the
+// notification's title, text and sound.
 func (o Overrides) applyToApple(own object) {
 	var aps, alert object
-	if o.Title+o.Description == "" || json.Unmarshal(own["aps"], &aps) != nil || aps["alert"] == nil {
+	if o.Title+o.Description+o.Sound == "" || json.Unmarshal(own["aps"], &aps) != nil {
+		return
+	}
+	if o.Sound != "" && aps["sound"] != nil {
+		aps["sound"] = quote(o.Sound)
+		own["aps"], _ = json.Marshal(aps) // it was JSON
+	}
+	if o.Title+o.Description == "" || aps["alert"] == nil {
 		return
 	}
 	if json.Unmarshal(aps["alert"], &alert) != nil || alert == nil {

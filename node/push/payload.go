@@ -175,7 +175,9 @@ func (c *content) notice(kind string) *service.Notice {
 	case kind == "fcm" && n.Data[keyPayload] == nil:
 		n.Data[keyPayload], _ = json.Marshal(n.Data) // never fails
 	default:
-		n.Own = makerWords(kind, n.Data)
+		if n.Own = makerWords(kind, n.Data); c.overrides.Sound != "" {
+			delete(n.Own, "extra.sound_uri")
+		}
 	}
 	return n
 }

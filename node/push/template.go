@@ -46,7 +46,7 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 		template = `{"alert":""}`
 	}
 	text := service.Shorten(o.Description, maxTextBytes)
-	shown := Overrides{Title: service.Shorten(o.Title, maxNameBytes), Description: text, Data: o.Data}
+	shown := Overrides{Title: service.Shorten(o.Title, maxNameBytes), Description: text, Data: o.Data, Sound: o.Sound}
 	if preview || strings.Contains(template, varText) {
 		if text = cmp.Or(text, service.Shorten(textOf(m.Message, s.Placeholders), maxTextBytes)); text == "" {
 			return nil, nil

@@ -58,10 +58,12 @@ func TestOverrides_TXM59_TXG106_TXG107(t *testing.T) {
 		want     string
 	}{
 		{`{"alert":"${senderName}: ${text}"}`, Overrides{Description: "Tea?"}, 0, `{"aps":{"alert":{"body":"ann: Tea?"},"thread-id":"tea"}}`},
-		{`{"alert":"New","badge":"UnreadUnmuted"}`, Overrides{"T", "D", `{"a":1}`}, 0, `{"aps":{"alert":{"body":"D","title":"T"},"badge":4,"thread-id":"tea"},"data":"{\"a\":1}"}`},
+		{`{"alert":"New","badge":"UnreadUnmuted"}`, Overrides{Title: "T", Description: "D", Data: `{"a":1}`}, 0, `{"aps":{"alert":{"body":"D","title":"T"},"badge":4,"thread-id":"tea"},"data":"{\"a\":1}"}`},
 		{`{"ios":{"alert":{"title":"x","loc-key":"NEW"}}}`, Overrides{Description: "D"}, 0, `{"aps":{"alert":{"body":"D","title":"x"},"thread-id":"tea"}}`},
 		{"", Overrides{Description: "${text}"}, 0, `{"aps":{"alert":{"body":"${text}"},"thread-id":"tea"}}`},
 		{"", Overrides{Data: "x"}, 0, ""},
+		{`{"alert":"New","sound":"default"}`, Overrides{Sound: "bell.wav"}, 0, `{"aps":{"alert":{"body":"New"},"sound":"bell.wav","thread-id":"tea"}}`},
+		{`{"alert":"New","sound":{"name":"x"}}`, Overrides{Sound: "bell.wav"}, 0, `{"aps":{"alert":{"body":"New"},"sound":"bell.wav","thread-id":"tea"}}`},
 		{`{"alert":"New"}`, Overrides{Title: "T"}, state.TraitNoPush, ""},
 		{`{"alert":"New","badge":"Unread"}`, Overrides{}, state.TraitKeepBadge, `{"aps":{"alert":{"body":"New"},"thread-id":"tea"}}`},
 		{`{"alert":"New","badge":"Increment"}`, Overrides{}, state.TraitKeepBadge, `{"aps":{"alert":{"body":"New"},"thread-id":"tea"}}`},

@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -75,6 +75,7 @@ func chatCommands() []kernel.Command {
 		full(&CreateImported{}), full(&MergeConversation{}), full(&MergeUsers{}), full(&MergeBlock{}),
 		full(&ClearDirty{}), full(&AdvanceInbox{}),
 		full(&MarkThreadsRead{}), &StartCall{Conversation: "tea", Face: Face{"n", "a"}, Blockers: []wire.UserID{"bob"}}, &SendScheduled{Conversation: "tea", Face: &Face{"n", "a"}},
+		&Notify{Conversation: "tea", Quiet: true, Muting: Muting{true, 7}}, full(&Archive{}), full(&ResetChat{}), full(&MarkDelivered{}),
 		full(&StoreSearchFilters{}),
 		full(&RetractConversation{}), full(&UndoImport{}), &MergeUsers{Conversation: "tea", Import: 7}, &MergeBlock{User: "ann", Import: 7},
 		&MergeConversation{ID: "tea", Base: ImportBase{Columns: []BaseColumn{{Restored: true}}}, Import: 7, Undo: *full(&[]ColumnUndo{})},
@@ -95,6 +96,7 @@ func chatRows() []formed {
 		full(&Stream{}), full(&streamChunk{}), &MessageMore{Carried: Carried{Traits: TraitStreamed}, StreamEnd: StreamStopped},
 		full(&Scheduled{}), &Carried{Traits: TraitPoll | TraitDisappearing, Poll: full(&Poll{}), Lifetime: 7},
 		full(&importRecord{}), full(&blockMarker{}), full(&replacedRow{}),
+		&MemberMore{Muting: Muting{true, 7}, Archived: true}, &topicSettings{Muting: Muting{true, 7}}, &ChatRow{Standing: Standing{Archived: true}, ChatSettings: ChatSettings{Drafting: true}},
 		full(&dirtyRow{}), full(&LogRange{}), &chatNote{Revision: 1, Offset: 2}, &ChatRow{Revision: 1, Offset: 2, Noted: 3, Edited: 4}, &chatList{Epoch: 1, Tracked: 2, Inbox: 3},
 		full(&unreadThreadRow{}), full(&callStop{}), &ThreadCursor{ReadAt: 1}, &Stream{Ended: 1, Barred: true}, &Call{Face: Face{"n", "a"}, Invitees: []Invitee{{User: "bob", State: CallRinging, Blocked: true}}},
 		&MessageMore{Carried: Carried{Traits: TraitMissed}, Missed: []wire.UserID{"bob"}}, &chatList{Totals: Totals{Threads: 1, Topics: 2}},

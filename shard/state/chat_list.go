@@ -53,7 +53,9 @@ func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted
 func (c *ChatRow) hasNested() bool { return c.Nested != NestedUnread{} }
 
 func (c *ChatRow) fields(f *form) {
-	f.of(&c.Joined, &c.Version, &c.Cold, &c.Standing, &c.Pinned, &c.Marks, &c.Draft, &c.Drafted)
+	f.of(&c.Joined, &c.Version, &c.Cold, &c.Standing)
+	f.flags(&c.Pinned, &c.Drafting)
+	f.of(&c.Marks, &c.Draft, &c.Drafted)
 	if several(f, &c.Labels); f.extended {
 		f.of(&c.Revision, &c.Offset, &c.Noted, &c.Edited)
 	}
@@ -64,10 +66,13 @@ func (c *ChatRow) Settled() bool { return c.Joined != 0 && c.Cold == c.Joined }
 
 func (c *ChatRow) warm() bool { return c.Joined != 0 && !c.Settled() }
 
+// IsAbsent reports whether the list leaves the chat out: it has neither a message nor a draft to show.
+func (c *ChatRow) IsAbsent() bool { return c.Absent && !c.Drafting }
+
 // Place returns the chat's place in the list: the higher text comes first.
 func (c *ChatRow) Place() string {
 	class := byte(1)
-	if c.Absent {
+	if c.IsAbsent() {
 		class = 0
 	} else if c.Pinned {
 		class = 2
@@ -96,8 +101,11 @@ type Totals struct {
 
 func (t *Totals) hasNested() bool { return t.Threads|t.Topics != 0 }
 
-// Add counts one more chat.
+// Add counts one more chat, unless it is archived.
 func (t *Totals) Add(s Standing) {
+	if s.Archived {
+		return
+	}
 	t.Threads, t.Topics = t.Threads+s.Nested.Threads, t.Topics+s.Nested.Topics
 	if t.Unread += s.Unread; !s.Quiet {
 		t.Loud += s.Unread
@@ -272,7 +280,7 @@ func (d *chatList) count(c *ChatRow, in bool) []byte {
 	}
 	switch {
 	case c.Settled():
-		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet, Nested: NestedUnread{Threads: step * c.Nested.Threads, Topics: step * c.Nested.Topics}})
+		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet, Archived: c.Archived, Nested: NestedUnread{Threads: step * c.Nested.Threads, Topics: step * c.Nested.Topics}})
 		return listKey(d.scope, listOrder, c.Place())
 	case c.stray():
 		d.Strays += uint32(step)

@@ -15,11 +15,14 @@ type Standing struct {
 	Quiet  bool   `json:",omitempty"`
 	Absent bool   `json:",omitempty"` // it was deleted, and no message has come since
 
+	Archived bool `json:",omitempty"` // it is not in the totals
+
 	Nested NestedUnread `json:",omitzero"`
 }
 
 func (s *Standing) fields(f *form) {
-	if f.of(&s.Active, &s.Unread, &s.Quiet, &s.Absent); f.nested {
+	f.of(&s.Active, &s.Unread, &s.Quiet)
+	if f.flags(&s.Absent, &s.Archived); f.nested {
 		f.of(&s.Nested)
 	}
 }
@@ -34,7 +37,7 @@ func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more := m.more()
-	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed}
+	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed, Archived: more.Archived}
 	looked := 0
 	listedBack(r, c, m, m.JoinedSeq, func(one *Message) bool {
 		if looked++; one == nil {
@@ -126,6 +129,7 @@ type ChatPreview struct {
 	Peer     wire.UserID `json:",omitempty"`
 	Members  uint32      `json:",omitempty"`
 	Ignored  bool        `json:",omitempty"`
+	Muting   Muting      `json:",omitzero"`
 	Last     *Message    `json:",omitempty"`
 	Mentions []Mention   `json:",omitempty"`
 }
@@ -226,6 +230,7 @@ const maxAvatarProperty = 2 * maxAvatarBytes
 func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 	p := &c.info.Policy
 	g.Preset, g.Template, g.Name, g.Members, g.Ignored = p.Preset, p.Chartered().Template, c.info.Name, c.head.members, m.more().Ignores
+	g.Muting = m.more().Muting
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
 		g.Avatar = c.info.Properties[i].Value
 	}

@@ -53,7 +53,8 @@ func (u *ChatUpdate) fields(f *form) {
 	p := &u.Preview
 	f.of(&u.User, &u.After, &u.Start)
 	f.of(&p.Conversation, &p.Standing, &p.Offset, &p.Seq, &p.Sent, &p.Read, &p.Warm, &p.Changes, &p.Joined, &p.Pushed, &p.Dirty)
-	f.of(&p.Name, &p.Avatar, &p.Peer, &p.Members, &p.Ignored)
+	f.of(&p.Name, &p.Avatar, &p.Peer, &p.Members)
+	p.Muting.fieldsWith(f, &p.Ignored)
 	unsigned(f, &p.Refusal)
 	unsigned(f, &p.Preset)
 	unsigned(f, &p.Template)

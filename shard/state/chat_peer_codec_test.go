@@ -28,7 +28,8 @@ func peerSamples() []peerSample {
 	repeated.Preview.Last = repeated.Messages[0]
 	stored.Row.Conversation, stored.Row.Revision, stored.Row.Offset = "tea", 1, 2
 	nested := &ChatUpdate{Preview: ChatPreview{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}}}
-	return []peerSample{samplePeerValue(full(&ChatUpdate{})), samplePeerValue(repeated), samplePeerValue(stored), samplePeerValue(nested)}
+	muted := &ChatUpdate{Preview: ChatPreview{Standing: Standing{Archived: true}, Muting: Muting{true, 7}}}
+	return []peerSample{samplePeerValue(full(&ChatUpdate{})), samplePeerValue(repeated), samplePeerValue(stored), samplePeerValue(nested), samplePeerValue(muted)}
 }
 
 func TestPeerValues(t *testing.T) {

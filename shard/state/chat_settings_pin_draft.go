@@ -13,10 +13,15 @@ type ChatSettings struct {
 	Draft   string   `json:",omitempty"`
 	Drafted int64    `json:",omitempty"` // milliseconds since 1970: when one was set last
 	Labels  []uint32 `json:",omitempty"` // also of folders that are gone
+
+	// Drafting keeps a chat without messages in the list. A draft from before format level 22 does not, because
+	// the chat's stored position must follow from its row.
+	Drafting bool `json:",omitempty"`
 }
 
 const (
-	maxStrays = 1000
+	maxStrays  = 1000
+	markUnread = 2
 	// reservedMarks are the bits that are neither given a meaning yet nor the app's.
 	reservedMarks = 1<<32 - 1<<4
 )
@@ -51,11 +56,30 @@ func (c *SetChats) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return changeChats(t, c.Conversations, func(row *ChatRow) {
 		row.Pinned, row.Marks = c.Pinned.of(row.Pinned), (row.Marks|c.Mark)&^c.Unmark
 		if c.Draft != nil {
-			if row.Draft = *c.Draft; row.Draft != "" {
+			if row.Draft, row.Drafting = *c.Draft, *c.Draft != "" && t.AtLevel(choicesLevel); row.Draft != "" {
 				row.Drafted = t.Stamp
 			}
 		}
 	})
+}
+
+// ResetChat removes the draft, the pin and the unread mark of a chat that the user has deleted.
+type ResetChat struct {
+	User         wire.UserID
+	Conversation wire.ConversationID
+}
+
+func (*ResetChat) Kind() kernel.Kind         { return kindResetChat }
+func (c *ResetChat) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *ResetChat) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *ResetChat) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *ResetChat) fields(f *form)          { f.of(&c.User, &c.Conversation) }
+
+func (c *ResetChat) apply(t *txn, h *kernel.Header) kernel.Result {
+	if row := loadChat(t, t.Scope, c.Conversation); !row.Pinned && !row.Drafting && row.Draft == "" && row.Marks&markUnread == 0 {
+		return kernel.Result{}
+	}
+	return (&SetChats{Conversations: []wire.ConversationID{c.Conversation}, Pinned: SwitchOff, Unmark: markUnread, Draft: new("")}).apply(t, h)
 }
 
 // changeChats changes settings of chats of the command's user. Those that cannot be changed are in Result.Users.

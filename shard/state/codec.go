@@ -193,6 +193,22 @@ func below[T ~uint8 | ~uint32](f *form, v *T, end T) {
 	}
 }
 
+// flags is a number with a bit for each flag, the first one lowest. A single flag has the form of a bool, so a
+// later format level can add flags to one without a new version.
+func (f *form) flags(flags ...*bool) {
+	var bits uint32
+	for i, flag := range flags {
+		if *flag {
+			bits |= 1 << i
+		}
+	}
+	if below(f, &bits, 1<<len(flags)); f.in != nil {
+		for i, flag := range flags {
+			*flag = bits>>i&1 != 0
+		}
+	}
+}
+
 // hasTail reports whether fields that a later format level has added to the end of a command are there.
 // They are written only if they are set.
 func (f *form) hasTail(set bool) bool {

@@ -34,6 +34,7 @@ const (
 
 	// Of users.
 	kindMoveCursors       kernel.Kind = 32
+	kindMarkDelivered     kernel.Kind = 212
 	kindBlockConversation kernel.Kind = 33
 	kindLogin             kernel.Kind = 34
 	kindLogout            kernel.Kind = 35
@@ -74,6 +75,8 @@ const (
 	kindHide         kernel.Kind = 84
 	kindClear        kernel.Kind = 85
 	kindNotify       kernel.Kind = 86
+	kindArchive      kernel.Kind = 210
+	kindResetChat    kernel.Kind = 211
 	kindEnlist       kernel.Kind = 87
 	kindClearDirty   kernel.Kind = 181
 	kindAdvanceInbox kernel.Kind = 182
@@ -174,6 +177,7 @@ var commandTable = [...]commandSpec{
 
 	// Users and sessions.
 	kindMoveCursors:       {"MoveCursors", 1, byClients, empty[MoveCursors]},
+	kindMarkDelivered:     {"MarkDelivered", 22, byClients, empty[MarkDelivered]},
 	kindBlockConversation: {"BlockConversation", 1, byClients, empty[BlockConversation]},
 	kindLogin:             {"Login", 1, byClients | onFullDisk, empty[Login]},
 	kindLogout:            {"Logout", 1, byClients | onFullDisk, empty[Logout]},
@@ -214,6 +218,8 @@ var commandTable = [...]commandSpec{
 	kindHide:         {"Hide", 8, byClients | onFullDisk, empty[Hide]},
 	kindClear:        {"Clear", 8, byClients | onFullDisk, empty[Clear]},
 	kindNotify:       {"Notify", 8, byClients, empty[Notify]},
+	kindArchive:      {"Archive", 22, byClients, empty[Archive]},
+	kindResetChat:    {"ResetChat", 22, byClients | onFullDisk, empty[ResetChat]},
 	kindEnlist:       {"Enlist", 8, byClients | onFullDisk, empty[Enlist]},
 	kindClearDirty:   {"ClearDirty", 17, byNodes | onFullDisk, empty[ClearDirty]},
 	kindAdvanceInbox: {"AdvanceInbox", 17, byClients | onFullDisk, empty[AdvanceInbox]},

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"slices"
+
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -60,10 +62,8 @@ func (c *MoveCursors) Decode(in *bin.Reader) {
 }
 
 func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
-	for i := range c.Moves {
-		if !t.Owns(wire.SlotOf(h.App, string(c.Moves[i].Conversation))) {
-			return kernel.Refuse(kernel.Moved, "a conversation's slot is another shard's")
-		}
+	if r := c.refuseMoved(t, h); r.Refusal != kernel.None {
+		return r
 	}
 	var result kernel.Result
 	for i := range c.Moves {
@@ -79,6 +79,40 @@ func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
 		}
 		if len(c.Moves) == 1 {
 			result.Seq, result.Timestamp = now.Read, now.ReadAt
+		}
+	}
+	return result
+}
+
+func (c *MoveCursors) refuseMoved(t *txn, h *kernel.Header) kernel.Result {
+	for i := range c.Moves {
+		if !t.Owns(wire.SlotOf(h.App, string(c.Moves[i].Conversation))) {
+			return kernel.Refuse(kernel.Moved, "a conversation's slot is another shard's")
+		}
+	}
+	return kernel.Result{}
+}
+
+// MarkDelivered is MoveCursors for the delivery receipts that clients send by themselves. It passes over a move
+// that cannot be made. Result.Users names the conversations that keep no receipts.
+type MarkDelivered struct{ MoveCursors }
+
+func (*MarkDelivered) Kind() kernel.Kind { return kindMarkDelivered }
+
+func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
+	result := c.refuseMoved(t, h)
+	if result.Refusal != kernel.None {
+		return result
+	}
+	for i := range c.Moves {
+		m := &c.Moves[i]
+		unkept := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
+		switch conv := t.conversation(conversationScope(h.App, m.Conversation)); {
+		case conv.live(t.Stamp) != kernel.None:
+		case conv.info.Policy.Members && conv.sharesCursors():
+			m.apply(t, h)
+		case !slices.Contains(result.Users, unkept):
+			result.Users = append(result.Users, unkept)
 		}
 	}
 	return result

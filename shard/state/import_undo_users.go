@@ -110,6 +110,7 @@ func (c roster) restoreMember(m *member, item *undoItem) {
 		c.t.Put(appendSeq(hiddenPrefix(c.scope, m.User), seq), marker())
 	}
 	m.Nickname, m.Joined, m.JoinedSeq, m.Quiet, m.More = was.Nickname, was.Joined, was.JoinedSeq, was.Quiet, was.More
+	c.replaceMuting(m.User, Muting{}, m.more().Muting) // its timer may have passed
 	c.t.writeMember(c.scope, m)
 	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerBut(m.User) {
 		was.Role = RoleManager

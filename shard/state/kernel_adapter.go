@@ -156,6 +156,8 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 		sweepStream(t, w.Row)
 	case timerBanned:
 		sweepBanned(t, w.Row)
+	case timerQuiet:
+		sweepQuiet(t, w)
 	case timerMuted:
 		sweepMuted(t, w.Row)
 	default:

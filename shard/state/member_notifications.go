@@ -49,7 +49,7 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 		switch m := t.member(conv.scope, u); {
 		case m.User == "":
 			result.Users = append(result.Users, kernel.UserResult{User: u, Refusal: kernel.NotMember})
-		case m.Quiet == c.Off, conv.isTopic(): // there it also overrides the community's setting
+		case m.Quiet == c.Off, m.more().Muting != Muting{}, conv.isTopic(): // there it also overrides the community's setting
 			roster{conv, t}.notify(m, !c.Off, false)
 			result.Count++
 		}
@@ -63,35 +63,67 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
+// Muting refines the setting of a quiet member. Its zero value pushes nothing, for ever.
+type Muting struct {
+	MentionsOnly bool `json:",omitempty"` // mentions and calls are pushed, once Until is 0
+	// Until is when a timer ends the mute, in milliseconds since 1970. The member then stays quiet only with MentionsOnly.
+	Until int64 `json:",omitempty"`
+}
+
+// fieldsWith shares the byte of a flag that is older than format level 22.
+func (m *Muting) fieldsWith(f *form, flag *bool) {
+	timed := m.Until != 0
+	if f.flags(flag, &m.MentionsOnly, &timed); timed {
+		f.of(&m.Until)
+	}
+}
+
+// maxQuietMillis is how far ahead a mute can end.
+const maxQuietMillis = 366 * dayMillis
+
 // Notify says how the actor wants to hear of a conversation. What came while they ignored
 // it counts as read.
 type Notify struct {
 	Conversation wire.ConversationID
-	Quiet        bool // no push notifications
-	Ignore       bool // and the chat stands still
+	Quiet        bool   // no push notifications
+	Ignore       bool   // and the chat stands still
+	Muting       Muting // with Quiet: one of its fields. It needs format level 22
 }
 
 func (*Notify) Kind() kernel.Kind         { return kindNotify }
 func (c *Notify) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 func (c *Notify) Append(b []byte) []byte  { return appendForm(b, c) }
 func (c *Notify) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Notify) fields(f *form)          { f.of(&c.Conversation, &c.Quiet, &c.Ignore) }
+
+func (c *Notify) fields(f *form) {
+	f.of(&c.Conversation, &c.Quiet)
+	c.Muting.fieldsWith(f, &c.Ignore)
+}
 
 func (c *Notify) apply(t *txn, _ *kernel.Header) kernel.Result {
 	conv, m, r := ownMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
-	roster{conv, t}.notify(m, c.Quiet || c.Ignore, c.Ignore)
+	if until := c.Muting.Until; until != 0 && (until < t.Stamp-dayMillis || until > t.Stamp+maxQuietMillis) {
+		return kernel.Refuse(kernel.Invalid, "a mute ends within the next 366 days: give its end in milliseconds since 1970")
+	}
+	roster{conv, t}.notifyWith(m, c.Quiet || c.Ignore, c.Ignore, c.Muting)
 	return kernel.Result{Timestamp: conv.update(t)}
 }
 
-func (c roster) notify(m *member, quiet, ignores bool) {
+func (c roster) notify(m *member, quiet, ignores bool) { c.notifyWith(m, quiet, ignores, Muting{}) }
+
+func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
 	if c.isTopic() {
 		user := m.User
-		c.notifyInTopic(user, quiet, ignores)
+		c.notifyInTopic(user, quiet, ignores, muting)
 		listing(c).updateMembers(user)
 		return
+	}
+	if more := m.more(); more.Muting != muting {
+		more.Muting = c.replaceMuting(m.User, more.Muting, muting)
+		m.More = &more
 	}
 	if more := m.more(); more.Ignores != ignores {
 		more.Ignores, more.IgnoredSeq = ignores, c.head.seq
@@ -104,4 +136,82 @@ func (c roster) notify(m *member, quiet, ignores bool) {
 	m.Quiet = quiet
 	c.t.writeMember(c.scope, m)
 	listing(c).updateMembers(m.User)
+}
+
+// replaceMuting moves a member's timer, and returns what to store. A mute with an end keeps what follows it.
+func (c roster) replaceMuting(user wire.UserID, old, next Muting) Muting {
+	if old.Until != 0 {
+		c.t.ClearTimer(old.Until, timerQuiet, c.mutingKey(user))
+	}
+	if next.Until != 0 {
+		c.t.SetTimer(next.Until, timerQuiet, c.mutingKey(user))
+		next.MentionsOnly = old.MentionsOnly
+	}
+	return next
+}
+
+// mutingKey returns the key of the row that has a member's [Muting].
+func (c *conversation) mutingKey(user wire.UserID) []byte {
+	if c.isTopic() {
+		return c.scope.Name(nil, tableTopicSettings, string(user))
+	}
+	return c.scope.Name(nil, tableMember, string(user))
+}
+
+// sweepQuiet ends a mute. The timer of a member who has left finds another time or none, and does nothing.
+func sweepQuiet(t *txn, w kernel.Timer) {
+	s, name, err := kernel.SplitKey(w.Row)
+	if err != nil {
+		t.Fail(err)
+		return
+	}
+	c, user := t.conversation(s), wire.UserID(name)
+	if c.stored(t, t.Stamp) != kernel.None {
+		return
+	}
+	m := t.member(s, user)
+	switch more := m.more(); {
+	case more.Muting.Until != w.Due:
+		return
+	case c.isTopic():
+		t.changeTopicSettings(s, user, func(own *topicSettings) { own.Muting.Until = 0 })
+	default:
+		more.Muting.Until = 0
+		m.Quiet, m.More = more.Muting.MentionsOnly, &more
+		t.writeMember(s, m)
+	}
+	if c.live(t.Stamp) == kernel.None { // the revival of a retracted chat updates its members
+		c.update(t)
+		listing{c, t}.updateMembers(user)
+	}
+}
+
+// Archive moves a chat into the actor's archive, or out of it.
+type Archive struct {
+	Conversation wire.ConversationID
+	Off          bool
+}
+
+func (*Archive) Kind() kernel.Kind         { return kindArchive }
+func (c *Archive) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *Archive) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *Archive) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Archive) fields(f *form)          { f.of(&c.Conversation, &c.Off) }
+
+func (c *Archive) apply(t *txn, _ *kernel.Header) kernel.Result {
+	conv, m, r := ownMember(t)
+	if r.Refusal != kernel.None {
+		return r
+	}
+	if conv.isTopic() {
+		return kernel.Refuse(kernel.Invalid, "a topic is not in the chat list: archive its community")
+	}
+	more := m.more()
+	if more.Archived != c.Off {
+		return kernel.Result{Existed: true}
+	}
+	more.Archived, m.More = !c.Off, &more
+	t.writeMember(conv.scope, m)
+	listing{conv, t}.updateMembers(m.User)
+	return kernel.Result{}
 }

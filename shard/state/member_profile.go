@@ -19,11 +19,17 @@ type MemberMore struct {
 
 	Ignores    bool // the chat stands still for them
 	IgnoredSeq wire.Seq
+
+	Muting   Muting `json:",omitzero"`
+	Archived bool   `json:",omitempty"` // the chat leaves their totals, and pushes only mentions
 }
 
 func (m *MemberMore) fields(f *form) {
 	short(f, &m.Title)
-	f.of(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden, &m.Dismissed, &m.Ignores, &m.IgnoredSeq)
+	f.of(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden)
+	f.flags(&m.Dismissed, &m.Archived)
+	m.Muting.fieldsWith(f, &m.Ignores)
+	f.of(&m.IgnoredSeq)
 }
 
 func (m *Member) more() MemberMore {

@@ -105,6 +105,7 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 	deleteAll(t, hiddenPrefix(conv.scope, h.Actor))
 	more := member.more()
 	more.ClearedSeq, more.ClearedOffset, more.Hidden, more.Dismissed = conv.head.seq, conv.head.offset+1, 0, c.Dismiss
+	more.Archived = more.Archived && !c.Dismiss
 	return changeView(t, conv, member, more, &Entry{Kind: EntryCleared})
 }
 

@@ -13,6 +13,9 @@ import (
 // notificationsLevel is the format level from which apply writes what these rules need.
 const notificationsLevel = 18
 
+// choicesLevel is the format level of [Muting], the archive, and drafts that put a chat into the list.
+const choicesLevel = 22
+
 // verdict is what a message or a call means for one member.
 type verdict struct {
 	visible   bool
@@ -39,6 +42,7 @@ type situation struct {
 	since wire.Seq    // messages up to here came before they joined or cleared, or while they ignored the chat
 
 	quiet, ignores bool
+	mentionsOnly   bool // although the chat is quiet, what calls for them is pushed
 	uncounted      bool // the conversation has no unread counts
 
 	// The remaining fields depend on the entry.
@@ -59,9 +63,19 @@ func decide(e notifiable, s *situation) verdict {
 		v, push = s.ofMessage(e.message)
 	}
 	if push && !s.ignores && !s.barred {
-		v.pushed, v.silenced = !s.quiet, s.quiet
+		v.pushed = !s.quiet || s.mentionsOnly && e.callsFor(s.user)
+		v.silenced = !v.pushed
 	}
 	return v
+}
+
+// callsFor reports whether it is a call, the record of a missed one, or a message that mentions a user.
+func (e notifiable) callsFor(user wire.UserID) bool {
+	return e.call != nil || e.message.Is(TraitMissed) || e.message.mentions(user)
+}
+
+func (m *Message) mentions(user wire.UserID) bool {
+	return m.MentionAll || slices.Contains(m.Mentions, user)
 }
 
 func (s *situation) ofMessage(m *Message) (v verdict, push bool) {
@@ -71,7 +85,7 @@ func (s *situation) ofMessage(m *Message) (v verdict, push bool) {
 	}
 	isNew := m.Seq > s.cursor.Read
 	v.unread = isNew && !s.uncounted && !s.lowered && m.isCountable()
-	v.mentioned = v.unread && (m.MentionAll || slices.Contains(m.Mentions, s.user))
+	v.mentioned = v.unread && m.mentions(s.user)
 	readBeforeEnd := s.cursor.ReadAt != 0 && s.cursor.ReadAt <= s.ended
 	return v, m.isPushable() && (isNew || readBeforeEnd)
 }
@@ -120,7 +134,10 @@ func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 // situation returns what a member's own row says.
 func (m *Member) situation() situation {
 	more := m.more()
-	return situation{user: m.User, since: max(m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq), quiet: m.Quiet, ignores: more.Ignores}
+	return situation{
+		user: m.User, since: max(m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq), ignores: more.Ignores,
+		quiet: m.Quiet || more.Archived, mentionsOnly: !m.Quiet || more.Muting == Muting{MentionsOnly: true},
+	}
 }
 
 // onArrival returns the most that a new message can mean for a user with this cursor.

@@ -19,6 +19,13 @@ type ChatFilter struct {
 	Absent        bool   `json:",omitempty"` // also those
 	Unread        bool   `json:",omitempty"` // only those with unread messages
 	Nested        bool   `json:",omitempty"` // with Unread: or with unread threads or topics
+	Archived      Switch `json:",omitempty"` // on: only the archived ones; off: none of them
+}
+
+// Excludes reports whether a chat is unwanted whatever else the filter says: it is absent, or on the
+// other side of the archive.
+func (f *ChatFilter) Excludes(c *ChatRow) bool {
+	return c.IsAbsent() && !f.Absent || f.Archived.of(c.Archived) != c.Archived
 }
 
 func (f *ChatFilter) isUnread(c *ChatRow) bool { return c.Unread > 0 || f.Nested && c.hasNested() }
@@ -27,7 +34,7 @@ func (f *ChatFilter) isUnread(c *ChatRow) bool { return c.Unread > 0 || f.Nested
 func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	pair := IsPair(c.Conversation)
 	switch {
-	case f.Pairs && !pair, f.Groups && pair, c.Absent && !f.Absent, f.Unread && !f.isUnread(c), f.Marks != 0 && f.Marks&c.Marks == 0:
+	case f.Pairs && !pair, f.Groups && pair, f.Excludes(c), f.Unread && !f.isUnread(c), f.Marks != 0 && f.Marks&c.Marks == 0:
 		return false
 	default:
 		return f.Folder == "" || slices.Contains(labels.Names(c.Labels), f.Folder)

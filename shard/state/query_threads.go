@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"iter"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -164,20 +165,42 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 	if next = r.head.seq; q.From != 0 {
 		next = min(next, q.From)
 	}
+	positions := map[wire.Seq]wire.Seq{} // by root
 	for more := true; more; {
 		lasts, roots := r.threadsUpto(r.v, next, q.Limit+1)
 		for i, root := range roots {
 			if len(page) >= q.Limit || r.size >= pageBytes || r.work >= threadPageWork {
 				return page, lasts[i]
 			}
-			if one, ok := r.thread(root, q); ok {
+			if next = lasts[i] - 1; positions[root] == 0 {
+				positions[root] = cmp.Or(r.position(root), lasts[i])
+			}
+			if positions[root] != lasts[i] {
+				r.work++
+			} else if one, ok := r.thread(root, q); ok {
 				page, r.size = append(page, one), r.size+one.Root.size()
 			}
-			next = lasts[i] - 1
 		}
 		more = len(roots) > q.Limit
 	}
 	return page, 0
+}
+
+// position returns which of a thread's rows lists it for the reader: that of the newest reply that is not
+// for others only, or else the next one above. It returns 0 if it finds no row.
+func (r *threadReader) position(root wire.Seq) (at wire.Seq) {
+	user := r.to.member.User
+	for _, limit := range [...]int{1, maxThreadUnread} { // the newest reply nearly always decides
+		for i, seq := range r.replies(r.v, root, SeqRange{1, r.head.seq}, false, limit) {
+			if r.work += min(i, 1); r.v.Get(r.threadKey(seq)) != nil {
+				at = seq
+			}
+			if m := loadMessage(r.v, r.scope, seq); at != 0 && (m == nil || len(m.Targets) == 0 || m.visibleTo(user)) {
+				return at
+			}
+		}
+	}
+	return at
 }
 
 // threadsUpto returns the last replies and the roots of up to limit threads, backwards from a sequence number.

@@ -45,9 +45,13 @@ func replyKey(s kernel.Scope, root, reply wire.Seq) []byte {
 }
 
 // threadRow lists a thread under its last reply. Before format level 18, that is the last one without targets.
+// From level 22 a targeted reply adds a row and removes none, and [threadReader.position] chooses among them.
 type threadRow struct{ Root wire.Seq }
 
 func (r *threadRow) fields(f *form) { f.of(&r.Root) }
+
+// threadPositionsLevel is the format level from which a thread can have several rows.
+const threadPositionsLevel = 22
 
 // findRoot returns a message that the actor can read, and that is or can become a root.
 func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
@@ -141,7 +145,10 @@ func (c *conversation) addReply(t *txn, reply *Message, scheduled bool) {
 	t.Put(replyKey(c.scope, seq, reply.Seq), encodeRow(&row))
 	f.addReply(reply, root.From, scheduled)
 	if f.indexed {
-		c.markThreaded(t)
+		if c.markThreaded(t); !row.Counted && t.AtLevel(threadPositionsLevel) {
+			t.Put(c.threadKey(reply.Seq), encodeRow(&threadRow{seq}))
+			return
+		}
 		for _, previous := range c.replies(t, seq, SeqRange{1, reply.Seq - 1}, false, 1) {
 			t.Delete(c.threadKey(previous))
 		}

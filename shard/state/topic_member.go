@@ -18,12 +18,23 @@ type topicSettings struct {
 	Ignores       bool
 	IgnoredSeq    wire.Seq
 
-	Quiet Switch // SwitchKeep: as in the community
+	Quiet  Switch // SwitchKeep: as in the community
+	Muting Muting // its Until overrides Quiet
 }
 
 func (s *topicSettings) fields(f *form) {
-	f.of(&s.ClearedSeq, &s.ClearedOffset, &s.Hidden, &s.Ignores, &s.IgnoredSeq)
+	f.of(&s.ClearedSeq, &s.ClearedOffset, &s.Hidden)
+	s.Muting.fieldsWith(f, &s.Ignores)
+	f.of(&s.IgnoredSeq)
 	below(f, &s.Quiet, SwitchOff+1)
+}
+
+// muting returns what holds in the topic, given what holds in the community.
+func (s *topicSettings) muting(shared Muting) Muting {
+	if s.Quiet != SwitchKeep || s.Muting.Until != 0 {
+		return s.Muting
+	}
+	return shared
 }
 
 // joinMark is where a topic's log ended when users joined the community. Its key is the offset of
@@ -53,10 +64,10 @@ func (m *Member) inTopic(r kernel.Reader, topic kernel.Scope) {
 func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 	var own topicSettings
 	if shared := m.more(); loadRow(r, topic.Name(nil, tableTopicSettings, string(m.User)), &own) || m.More != nil {
-		m.Quiet = shared.Ignores || own.Quiet.of(m.Quiet)
+		m.Quiet = shared.Ignores || own.Muting.Until != 0 || own.Quiet.of(m.Quiet)
 		m.More = &MemberMore{
 			Title: shared.Title, Properties: shared.Properties, Ignores: shared.Ignores || own.Ignores, IgnoredSeq: own.IgnoredSeq,
-			ClearedSeq: own.ClearedSeq, ClearedOffset: own.ClearedOffset, Hidden: own.Hidden,
+			ClearedSeq: own.ClearedSeq, ClearedOffset: own.ClearedOffset, Hidden: own.Hidden, Muting: own.muting(shared.Muting), Archived: shared.Archived,
 		}
 	}
 	mute, muted := loadMuted(r, topic.Name(nil, tableMuted, string(m.User)))
@@ -108,9 +119,13 @@ func (t *txn) writeTopicMember(topic kernel.Scope, m *Member) {
 	})
 }
 
-func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool) {
+func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool, muting Muting) {
 	c.t.changeTopicSettings(c.scope, user, func(own *topicSettings) {
-		if own.Quiet = SwitchOff; quiet {
+		switch own.Muting = c.replaceMuting(user, own.Muting, muting); {
+		case muting.Until != 0 && (own.Quiet == SwitchKeep || own.Muting.MentionsOnly): // that holds again afterwards
+		case muting.Until != 0, !quiet:
+			own.Quiet = SwitchOff
+		default:
 			own.Quiet = SwitchOn
 		}
 		if own.Ignores != ignores {

@@ -105,19 +105,12 @@ func (b *unreadBackfill) visitAside(r *storedRow) {
 	}
 }
 
-// visitReply lists the thread under its last reply, and under no other.
+// visitReply lists the thread under its last reply. An earlier row stays, for those who cannot read that one.
 func (b *unreadBackfill) visitReply(seq wire.Seq) {
-	b.work++
-	key := b.c.threadKey(seq)
-	listed := b.t.Get(key) != nil
-	if listed == (seq == b.lastReply) {
-		return
+	if b.work++; seq == b.lastReply && b.t.Get(b.c.threadKey(seq)) == nil {
+		b.t.Put(b.c.threadKey(seq), encodeRow(&threadRow{b.thread.root}))
+		b.c.markThreaded(b.t)
 	}
-	if listed {
-		b.t.Delete(key)
-	}
-	b.t.Put(b.c.threadKey(b.lastReply), encodeRow(&threadRow{b.thread.root}))
-	b.c.markThreaded(b.t)
 }
 
 // visitFollower lists the thread for a user who may have unread replies. If they have a row, it covers the old replies.

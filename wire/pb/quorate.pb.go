@@ -567,6 +567,7 @@ const (
 	Notify_NOTIFY_ALL         Notify = 1 // push notifications and unread counts
 	Notify_NOTIFY_QUIET       Notify = 2 // no push notifications; unread is counted
 	Notify_NOTIFY_NOTHING     Notify = 3 // no push notifications, and new messages do not change the chat list. History still has them
+	Notify_NOTIFY_MENTIONS    Notify = 4 // like NOTIFY_QUIET, but calls and messages that mention the user or all members are pushed
 )
 
 // Enum value maps for Notify.
@@ -576,12 +577,14 @@ var (
 		1: "NOTIFY_ALL",
 		2: "NOTIFY_QUIET",
 		3: "NOTIFY_NOTHING",
+		4: "NOTIFY_MENTIONS",
 	}
 	Notify_value = map[string]int32{
 		"NOTIFY_UNSPECIFIED": 0,
 		"NOTIFY_ALL":         1,
 		"NOTIFY_QUIET":       2,
 		"NOTIFY_NOTHING":     3,
+		"NOTIFY_MENTIONS":    4,
 	}
 )
 
@@ -610,6 +613,56 @@ func (x Notify) Number() protoreflect.EnumNumber {
 // Deprecated: Use Notify.Descriptor instead.
 func (Notify) EnumDescriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{9}
+}
+
+// ArchiveFilter selects chats by whether they are archived.
+type ArchiveFilter int32
+
+const (
+	ArchiveFilter_ARCHIVE_FILTER_UNSPECIFIED ArchiveFilter = 0 // all
+	ArchiveFilter_ARCHIVE_FILTER_WITHOUT     ArchiveFilter = 1 // none of the archived chats
+	ArchiveFilter_ARCHIVE_FILTER_ONLY        ArchiveFilter = 2 // only the archived chats
+)
+
+// Enum value maps for ArchiveFilter.
+var (
+	ArchiveFilter_name = map[int32]string{
+		0: "ARCHIVE_FILTER_UNSPECIFIED",
+		1: "ARCHIVE_FILTER_WITHOUT",
+		2: "ARCHIVE_FILTER_ONLY",
+	}
+	ArchiveFilter_value = map[string]int32{
+		"ARCHIVE_FILTER_UNSPECIFIED": 0,
+		"ARCHIVE_FILTER_WITHOUT":     1,
+		"ARCHIVE_FILTER_ONLY":        2,
+	}
+)
+
+func (x ArchiveFilter) Enum() *ArchiveFilter {
+	p := new(ArchiveFilter)
+	*p = x
+	return p
+}
+
+func (x ArchiveFilter) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ArchiveFilter) Descriptor() protoreflect.EnumDescriptor {
+	return file_wire_quorate_proto_enumTypes[10].Descriptor()
+}
+
+func (ArchiveFilter) Type() protoreflect.EnumType {
+	return &file_wire_quorate_proto_enumTypes[10]
+}
+
+func (x ArchiveFilter) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ArchiveFilter.Descriptor instead.
+func (ArchiveFilter) EnumDescriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{10}
 }
 
 // Scope says which chats are meant.
@@ -646,11 +699,11 @@ func (x Scope) String() string {
 }
 
 func (Scope) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[10].Descriptor()
+	return file_wire_quorate_proto_enumTypes[11].Descriptor()
 }
 
 func (Scope) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[10]
+	return &file_wire_quorate_proto_enumTypes[11]
 }
 
 func (x Scope) Number() protoreflect.EnumNumber {
@@ -659,7 +712,7 @@ func (x Scope) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Scope.Descriptor instead.
 func (Scope) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{10}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{11}
 }
 
 // Shelf says what labels are for.
@@ -696,11 +749,11 @@ func (x Shelf) String() string {
 }
 
 func (Shelf) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[11].Descriptor()
+	return file_wire_quorate_proto_enumTypes[12].Descriptor()
 }
 
 func (Shelf) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[11]
+	return &file_wire_quorate_proto_enumTypes[12]
 }
 
 func (x Shelf) Number() protoreflect.EnumNumber {
@@ -709,7 +762,7 @@ func (x Shelf) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shelf.Descriptor instead.
 func (Shelf) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{11}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{12}
 }
 
 // Befriend says how a user's incoming friend requests are handled.
@@ -749,11 +802,11 @@ func (x Befriend) String() string {
 }
 
 func (Befriend) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[12].Descriptor()
+	return file_wire_quorate_proto_enumTypes[13].Descriptor()
 }
 
 func (Befriend) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[12]
+	return &file_wire_quorate_proto_enumTypes[13]
 }
 
 func (x Befriend) Number() protoreflect.EnumNumber {
@@ -762,7 +815,7 @@ func (x Befriend) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Befriend.Descriptor instead.
 func (Befriend) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{12}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{13}
 }
 
 // Audience is who sees a user's presence.
@@ -802,11 +855,11 @@ func (x Audience) String() string {
 }
 
 func (Audience) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[13].Descriptor()
+	return file_wire_quorate_proto_enumTypes[14].Descriptor()
 }
 
 func (Audience) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[13]
+	return &file_wire_quorate_proto_enumTypes[14]
 }
 
 func (x Audience) Number() protoreflect.EnumNumber {
@@ -815,7 +868,7 @@ func (x Audience) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Audience.Descriptor instead.
 func (Audience) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{13}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{14}
 }
 
 // Online is a user's connection state.
@@ -855,11 +908,11 @@ func (x Online) String() string {
 }
 
 func (Online) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[14].Descriptor()
+	return file_wire_quorate_proto_enumTypes[15].Descriptor()
 }
 
 func (Online) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[14]
+	return &file_wire_quorate_proto_enumTypes[15]
 }
 
 func (x Online) Number() protoreflect.EnumNumber {
@@ -868,7 +921,7 @@ func (x Online) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Online.Descriptor instead.
 func (Online) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{14}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{15}
 }
 
 // Relation selects a kind of contact.
@@ -908,11 +961,11 @@ func (x Relation) String() string {
 }
 
 func (Relation) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[15].Descriptor()
+	return file_wire_quorate_proto_enumTypes[16].Descriptor()
 }
 
 func (Relation) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[15]
+	return &file_wire_quorate_proto_enumTypes[16]
 }
 
 func (x Relation) Number() protoreflect.EnumNumber {
@@ -921,7 +974,7 @@ func (x Relation) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Relation.Descriptor instead.
 func (Relation) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{15}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{16}
 }
 
 // A message has the type of each of its attachments. It is a text if it has none.
@@ -976,11 +1029,11 @@ func (x MessageType) String() string {
 }
 
 func (MessageType) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[16].Descriptor()
+	return file_wire_quorate_proto_enumTypes[17].Descriptor()
 }
 
 func (MessageType) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[16]
+	return &file_wire_quorate_proto_enumTypes[17]
 }
 
 func (x MessageType) Number() protoreflect.EnumNumber {
@@ -989,7 +1042,7 @@ func (x MessageType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageType.Descriptor instead.
 func (MessageType) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{16}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{17}
 }
 
 // SearchField is a field in which a search looks.
@@ -1032,11 +1085,11 @@ func (x SearchField) String() string {
 }
 
 func (SearchField) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[17].Descriptor()
+	return file_wire_quorate_proto_enumTypes[18].Descriptor()
 }
 
 func (SearchField) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[17]
+	return &file_wire_quorate_proto_enumTypes[18]
 }
 
 func (x SearchField) Number() protoreflect.EnumNumber {
@@ -1045,7 +1098,7 @@ func (x SearchField) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SearchField.Descriptor instead.
 func (SearchField) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{17}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{18}
 }
 
 // CallState is the state of one invitee. It changes once.
@@ -1091,11 +1144,11 @@ func (x CallState) String() string {
 }
 
 func (CallState) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[18].Descriptor()
+	return file_wire_quorate_proto_enumTypes[19].Descriptor()
 }
 
 func (CallState) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[18]
+	return &file_wire_quorate_proto_enumTypes[19]
 }
 
 func (x CallState) Number() protoreflect.EnumNumber {
@@ -1104,7 +1157,7 @@ func (x CallState) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use CallState.Descriptor instead.
 func (CallState) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{18}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{19}
 }
 
 // EndReason says why a login or a session has ended. A client does not sign in again by itself, except
@@ -1151,11 +1204,11 @@ func (x EndReason) String() string {
 }
 
 func (EndReason) Descriptor() protoreflect.EnumDescriptor {
-	return file_wire_quorate_proto_enumTypes[19].Descriptor()
+	return file_wire_quorate_proto_enumTypes[20].Descriptor()
 }
 
 func (EndReason) Type() protoreflect.EnumType {
-	return &file_wire_quorate_proto_enumTypes[19]
+	return &file_wire_quorate_proto_enumTypes[20]
 }
 
 func (x EndReason) Number() protoreflect.EnumNumber {
@@ -1164,7 +1217,7 @@ func (x EndReason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use EndReason.Descriptor instead.
 func (EndReason) EnumDescriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{19}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{20}
 }
 
 // What a client sends.
@@ -1935,18 +1988,19 @@ type Welcome struct {
 	// have signed session tokens since.
 	SessionToken string `protobuf:"bytes,4,opt,name=session_token,json=sessionToken,proto3" json:"session_token,omitempty"`
 	// The nodes to fail over to. With three or more zones, those that would fail together with this node are left out.
-	Nodes           []*NodeInfo `protobuf:"bytes,5,rep,name=nodes,proto3" json:"nodes,omitempty"`
-	MaxInFlight     uint32      `protobuf:"varint,6,opt,name=max_in_flight,json=maxInFlight,proto3" json:"max_in_flight,omitempty"` // requests without a response, at most
-	MaxFrameBytes   uint32      `protobuf:"varint,7,opt,name=max_frame_bytes,json=maxFrameBytes,proto3" json:"max_frame_bytes,omitempty"`
-	HeartbeatMillis uint32      `protobuf:"varint,8,opt,name=heartbeat_millis,json=heartbeatMillis,proto3" json:"heartbeat_millis,omitempty"` // send something at least this often
-	ServerMillis    int64       `protobuf:"varint,9,opt,name=server_millis,json=serverMillis,proto3" json:"server_millis,omitempty"`          // the node's wall time
-	Cluster         string      `protobuf:"bytes,10,opt,name=cluster,proto3" json:"cluster,omitempty"`                                        // the cluster's id
-	Chats           bool        `protobuf:"varint,11,opt,name=chats,proto3" json:"chats,omitempty"`                                           // false: an older node, which ignores the fields that came with chats
-	Device          string      `protobuf:"bytes,12,opt,name=device,proto3" json:"device,omitempty"`                                          // the session's device: that of the token, or else of the hello
-	Login           int64       `protobuf:"varint,13,opt,name=login,proto3" json:"login,omitempty"`                                           // opaque; send it in the hello of each reconnect. 0: an older node
-	ExpiresMillis   int64       `protobuf:"varint,14,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"`      // send refresh_token before this time, by the clock of server_millis. 0: an older node
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	Nodes              []*NodeInfo `protobuf:"bytes,5,rep,name=nodes,proto3" json:"nodes,omitempty"`
+	MaxInFlight        uint32      `protobuf:"varint,6,opt,name=max_in_flight,json=maxInFlight,proto3" json:"max_in_flight,omitempty"` // requests without a response, at most
+	MaxFrameBytes      uint32      `protobuf:"varint,7,opt,name=max_frame_bytes,json=maxFrameBytes,proto3" json:"max_frame_bytes,omitempty"`
+	HeartbeatMillis    uint32      `protobuf:"varint,8,opt,name=heartbeat_millis,json=heartbeatMillis,proto3" json:"heartbeat_millis,omitempty"`             // send something at least this often
+	ServerMillis       int64       `protobuf:"varint,9,opt,name=server_millis,json=serverMillis,proto3" json:"server_millis,omitempty"`                      // the node's wall time
+	Cluster            string      `protobuf:"bytes,10,opt,name=cluster,proto3" json:"cluster,omitempty"`                                                    // the cluster's id
+	Chats              bool        `protobuf:"varint,11,opt,name=chats,proto3" json:"chats,omitempty"`                                                       // false: an older node, which ignores the fields that came with chats
+	Device             string      `protobuf:"bytes,12,opt,name=device,proto3" json:"device,omitempty"`                                                      // the session's device: that of the token, or else of the hello
+	Login              int64       `protobuf:"varint,13,opt,name=login,proto3" json:"login,omitempty"`                                                       // opaque; send it in the hello of each reconnect. 0: an older node
+	ExpiresMillis      int64       `protobuf:"varint,14,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"`                  // send refresh_token before this time, by the clock of server_millis. 0: an older node
+	ReceiptDelayMillis uint32      `protobuf:"varint,20,opt,name=receipt_delay_millis,json=receiptDelayMillis,proto3" json:"receipt_delay_millis,omitempty"` // gather delivery receipts for this long, and then send MarkDelivered. 0: send none
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *Welcome) Reset() {
@@ -2073,6 +2127,13 @@ func (x *Welcome) GetLogin() int64 {
 func (x *Welcome) GetExpiresMillis() int64 {
 	if x != nil {
 		return x.ExpiresMillis
+	}
+	return 0
+}
+
+func (x *Welcome) GetReceiptDelayMillis() uint32 {
+	if x != nil {
+		return x.ReceiptDelayMillis
 	}
 	return 0
 }
@@ -2208,6 +2269,8 @@ type Request struct {
 	//	*Request_WatchMessages
 	//	*Request_SetChats
 	//	*Request_SetNotify
+	//	*Request_ArchiveChats
+	//	*Request_MarkDelivered
 	//	*Request_HideMessages
 	//	*Request_ClearHistory
 	//	*Request_MarkAllRead
@@ -2853,6 +2916,24 @@ func (x *Request) GetSetNotify() *SetNotify {
 	if x != nil {
 		if x, ok := x.Op.(*Request_SetNotify); ok {
 			return x.SetNotify
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetArchiveChats() *ArchiveChats {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ArchiveChats); ok {
+			return x.ArchiveChats
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetMarkDelivered() *MarkDelivered {
+	if x != nil {
+		if x, ok := x.Op.(*Request_MarkDelivered); ok {
+			return x.MarkDelivered
 		}
 	}
 	return nil
@@ -3606,6 +3687,14 @@ type Request_SetNotify struct {
 	SetNotify *SetNotify `protobuf:"bytes,60,opt,name=set_notify,json=setNotify,proto3,oneof"`
 }
 
+type Request_ArchiveChats struct {
+	ArchiveChats *ArchiveChats `protobuf:"bytes,210,opt,name=archive_chats,json=archiveChats,proto3,oneof"`
+}
+
+type Request_MarkDelivered struct {
+	MarkDelivered *MarkDelivered `protobuf:"bytes,211,opt,name=mark_delivered,json=markDelivered,proto3,oneof"`
+}
+
 type Request_HideMessages struct {
 	HideMessages *HideMessages `protobuf:"bytes,61,opt,name=hide_messages,json=hideMessages,proto3,oneof"`
 }
@@ -3956,6 +4045,10 @@ func (*Request_WatchMessages) isRequest_Op() {}
 func (*Request_SetChats) isRequest_Op() {}
 
 func (*Request_SetNotify) isRequest_Op() {}
+
+func (*Request_ArchiveChats) isRequest_Op() {}
+
+func (*Request_MarkDelivered) isRequest_Op() {}
 
 func (*Request_HideMessages) isRequest_Op() {}
 
@@ -6655,7 +6748,11 @@ type PushOptions struct {
 	Description string `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
 	Data        string `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"` // reaches the app unchanged, under the key "data"; at most 1 KiB
 	// The notification leaves the badge as it is. The message still counts in later totals.
-	KeepBadge     bool `protobuf:"varint,5,opt,name=keep_badge,json=keepBadge,proto3" json:"keep_badge,omitempty"`
+	KeepBadge bool `protobuf:"varint,5,opt,name=keep_badge,json=keepBadge,proto3" json:"keep_badge,omitempty"`
+	// Replaces the template's sound: "default", or the name of a file in the app, such as "bell.wav". It has up to 64
+	// letters, digits, dots, dashes and underscores. Android's services get it without the extension, and since Android 8
+	// the notification's channel may override it. Honor, OPPO, vivo and Meizu cannot name a sound, and ignore it.
+	Sound         string `protobuf:"bytes,6,opt,name=sound,proto3" json:"sound,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6723,6 +6820,13 @@ func (x *PushOptions) GetKeepBadge() bool {
 		return x.KeepBadge
 	}
 	return false
+}
+
+func (x *PushOptions) GetSound() string {
+	if x != nil {
+		return x.Sound
+	}
+	return ""
 }
 
 // Sent is the acknowledgement of a message. A transient message has only a timestamp.
@@ -9357,6 +9461,56 @@ func (x *MoveCursor) GetLazy() bool {
 	return false
 }
 
+// MarkDelivered says that the user has received messages. Clients send it by themselves. It responds at once, and the
+// delivery cursors move in a batch within about two seconds. If that batch is lost, the next receipt makes up for it.
+//
+// Receipts are kept where members see each other's cursors: by default in direct chats and groups of up to 50, and never
+// in topics or rooms. "skipped" has the conversations that are known to keep none, for which a client can stop sending.
+// One that the user is not in is ignored.
+type MarkDelivered struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seqs          map[string]uint64      `protobuf:"bytes,1,rep,name=seqs,proto3" json:"seqs,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // for 1 to 100 conversations, the sequence number of the last message received
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MarkDelivered) Reset() {
+	*x = MarkDelivered{}
+	mi := &file_wire_quorate_proto_msgTypes[60]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MarkDelivered) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MarkDelivered) ProtoMessage() {}
+
+func (x *MarkDelivered) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[60]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MarkDelivered.ProtoReflect.Descriptor instead.
+func (*MarkDelivered) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{60}
+}
+
+func (x *MarkDelivered) GetSeqs() map[string]uint64 {
+	if x != nil {
+		return x.Seqs
+	}
+	return nil
+}
+
 // GetCursors returns how far members have read. If the conversation does not share read cursors, a user gets only their
 // own.
 type GetCursors struct {
@@ -9369,7 +9523,7 @@ type GetCursors struct {
 
 func (x *GetCursors) Reset() {
 	*x = GetCursors{}
-	mi := &file_wire_quorate_proto_msgTypes[60]
+	mi := &file_wire_quorate_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9381,7 +9535,7 @@ func (x *GetCursors) String() string {
 func (*GetCursors) ProtoMessage() {}
 
 func (x *GetCursors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[60]
+	mi := &file_wire_quorate_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9394,7 +9548,7 @@ func (x *GetCursors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCursors.ProtoReflect.Descriptor instead.
 func (*GetCursors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{60}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *GetCursors) GetConversation() string {
@@ -9422,7 +9576,7 @@ type Cursors struct {
 
 func (x *Cursors) Reset() {
 	*x = Cursors{}
-	mi := &file_wire_quorate_proto_msgTypes[61]
+	mi := &file_wire_quorate_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9434,7 +9588,7 @@ func (x *Cursors) String() string {
 func (*Cursors) ProtoMessage() {}
 
 func (x *Cursors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[61]
+	mi := &file_wire_quorate_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9447,7 +9601,7 @@ func (x *Cursors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursors.ProtoReflect.Descriptor instead.
 func (*Cursors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{61}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Cursors) GetCursors() []*Cursor {
@@ -9477,7 +9631,7 @@ type Cursor struct {
 
 func (x *Cursor) Reset() {
 	*x = Cursor{}
-	mi := &file_wire_quorate_proto_msgTypes[62]
+	mi := &file_wire_quorate_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9489,7 +9643,7 @@ func (x *Cursor) String() string {
 func (*Cursor) ProtoMessage() {}
 
 func (x *Cursor) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[62]
+	mi := &file_wire_quorate_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9502,7 +9656,7 @@ func (x *Cursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursor.ProtoReflect.Descriptor instead.
 func (*Cursor) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{62}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Cursor) GetUser() string {
@@ -9543,7 +9697,7 @@ type GetUnread struct {
 
 func (x *GetUnread) Reset() {
 	*x = GetUnread{}
-	mi := &file_wire_quorate_proto_msgTypes[63]
+	mi := &file_wire_quorate_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9555,7 +9709,7 @@ func (x *GetUnread) String() string {
 func (*GetUnread) ProtoMessage() {}
 
 func (x *GetUnread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[63]
+	mi := &file_wire_quorate_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9568,7 +9722,7 @@ func (x *GetUnread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetUnread.ProtoReflect.Descriptor instead.
 func (*GetUnread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{63}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *GetUnread) GetConversations() []string {
@@ -9588,7 +9742,7 @@ type Unreads struct {
 
 func (x *Unreads) Reset() {
 	*x = Unreads{}
-	mi := &file_wire_quorate_proto_msgTypes[64]
+	mi := &file_wire_quorate_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9600,7 +9754,7 @@ func (x *Unreads) String() string {
 func (*Unreads) ProtoMessage() {}
 
 func (x *Unreads) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[64]
+	mi := &file_wire_quorate_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9613,7 +9767,7 @@ func (x *Unreads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unreads.ProtoReflect.Descriptor instead.
 func (*Unreads) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{64}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Unreads) GetUnreads() []*Unread {
@@ -9639,7 +9793,7 @@ type Unread struct {
 
 func (x *Unread) Reset() {
 	*x = Unread{}
-	mi := &file_wire_quorate_proto_msgTypes[65]
+	mi := &file_wire_quorate_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9651,7 +9805,7 @@ func (x *Unread) String() string {
 func (*Unread) ProtoMessage() {}
 
 func (x *Unread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[65]
+	mi := &file_wire_quorate_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9664,7 +9818,7 @@ func (x *Unread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unread.ProtoReflect.Descriptor instead.
 func (*Unread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{65}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Unread) GetConversation() string {
@@ -9727,7 +9881,7 @@ type Subscribe struct {
 
 func (x *Subscribe) Reset() {
 	*x = Subscribe{}
-	mi := &file_wire_quorate_proto_msgTypes[66]
+	mi := &file_wire_quorate_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9739,7 +9893,7 @@ func (x *Subscribe) String() string {
 func (*Subscribe) ProtoMessage() {}
 
 func (x *Subscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[66]
+	mi := &file_wire_quorate_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9752,7 +9906,7 @@ func (x *Subscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribe.ProtoReflect.Descriptor instead.
 func (*Subscribe) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{66}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Subscribe) GetPositions() []*Position {
@@ -9773,7 +9927,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_wire_quorate_proto_msgTypes[67]
+	mi := &file_wire_quorate_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9785,7 +9939,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[67]
+	mi := &file_wire_quorate_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9798,7 +9952,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{67}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Position) GetLog() *LogRef {
@@ -9831,7 +9985,7 @@ type Subscribed struct {
 
 func (x *Subscribed) Reset() {
 	*x = Subscribed{}
-	mi := &file_wire_quorate_proto_msgTypes[68]
+	mi := &file_wire_quorate_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9843,7 +9997,7 @@ func (x *Subscribed) String() string {
 func (*Subscribed) ProtoMessage() {}
 
 func (x *Subscribed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[68]
+	mi := &file_wire_quorate_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9856,7 +10010,7 @@ func (x *Subscribed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribed.ProtoReflect.Descriptor instead.
 func (*Subscribed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{68}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Subscribed) GetLogs() []*SubscribedLog {
@@ -9879,7 +10033,7 @@ type SubscribedLog struct {
 
 func (x *SubscribedLog) Reset() {
 	*x = SubscribedLog{}
-	mi := &file_wire_quorate_proto_msgTypes[69]
+	mi := &file_wire_quorate_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9891,7 +10045,7 @@ func (x *SubscribedLog) String() string {
 func (*SubscribedLog) ProtoMessage() {}
 
 func (x *SubscribedLog) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[69]
+	mi := &file_wire_quorate_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9904,7 +10058,7 @@ func (x *SubscribedLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribedLog.ProtoReflect.Descriptor instead.
 func (*SubscribedLog) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{69}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *SubscribedLog) GetLog() *LogRef {
@@ -9951,7 +10105,7 @@ type Unsubscribe struct {
 
 func (x *Unsubscribe) Reset() {
 	*x = Unsubscribe{}
-	mi := &file_wire_quorate_proto_msgTypes[70]
+	mi := &file_wire_quorate_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9963,7 +10117,7 @@ func (x *Unsubscribe) String() string {
 func (*Unsubscribe) ProtoMessage() {}
 
 func (x *Unsubscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[70]
+	mi := &file_wire_quorate_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9976,7 +10130,7 @@ func (x *Unsubscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unsubscribe.ProtoReflect.Descriptor instead.
 func (*Unsubscribe) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{70}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Unsubscribe) GetLogs() []*LogRef {
@@ -9996,7 +10150,7 @@ type EnterRoom struct {
 
 func (x *EnterRoom) Reset() {
 	*x = EnterRoom{}
-	mi := &file_wire_quorate_proto_msgTypes[71]
+	mi := &file_wire_quorate_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10008,7 +10162,7 @@ func (x *EnterRoom) String() string {
 func (*EnterRoom) ProtoMessage() {}
 
 func (x *EnterRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[71]
+	mi := &file_wire_quorate_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10021,7 +10175,7 @@ func (x *EnterRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnterRoom.ProtoReflect.Descriptor instead.
 func (*EnterRoom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{71}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *EnterRoom) GetConversation() string {
@@ -10040,7 +10194,7 @@ type LeaveRoom struct {
 
 func (x *LeaveRoom) Reset() {
 	*x = LeaveRoom{}
-	mi := &file_wire_quorate_proto_msgTypes[72]
+	mi := &file_wire_quorate_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10052,7 +10206,7 @@ func (x *LeaveRoom) String() string {
 func (*LeaveRoom) ProtoMessage() {}
 
 func (x *LeaveRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[72]
+	mi := &file_wire_quorate_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10065,7 +10219,7 @@ func (x *LeaveRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoom.ProtoReflect.Descriptor instead.
 func (*LeaveRoom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{72}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *LeaveRoom) GetConversation() string {
@@ -10091,7 +10245,7 @@ type ConfigureRoom struct {
 
 func (x *ConfigureRoom) Reset() {
 	*x = ConfigureRoom{}
-	mi := &file_wire_quorate_proto_msgTypes[73]
+	mi := &file_wire_quorate_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10103,7 +10257,7 @@ func (x *ConfigureRoom) String() string {
 func (*ConfigureRoom) ProtoMessage() {}
 
 func (x *ConfigureRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[73]
+	mi := &file_wire_quorate_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10116,7 +10270,7 @@ func (x *ConfigureRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigureRoom.ProtoReflect.Descriptor instead.
 func (*ConfigureRoom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{73}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ConfigureRoom) GetConversation() string {
@@ -10151,7 +10305,7 @@ type GetRoom struct {
 
 func (x *GetRoom) Reset() {
 	*x = GetRoom{}
-	mi := &file_wire_quorate_proto_msgTypes[74]
+	mi := &file_wire_quorate_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10163,7 +10317,7 @@ func (x *GetRoom) String() string {
 func (*GetRoom) ProtoMessage() {}
 
 func (x *GetRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[74]
+	mi := &file_wire_quorate_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10176,7 +10330,7 @@ func (x *GetRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetRoom.ProtoReflect.Descriptor instead.
 func (*GetRoom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{74}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *GetRoom) GetConversation() string {
@@ -10208,7 +10362,7 @@ type RoomState struct {
 
 func (x *RoomState) Reset() {
 	*x = RoomState{}
-	mi := &file_wire_quorate_proto_msgTypes[75]
+	mi := &file_wire_quorate_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10220,7 +10374,7 @@ func (x *RoomState) String() string {
 func (*RoomState) ProtoMessage() {}
 
 func (x *RoomState) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[75]
+	mi := &file_wire_quorate_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10233,7 +10387,7 @@ func (x *RoomState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomState.ProtoReflect.Descriptor instead.
 func (*RoomState) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{75}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *RoomState) GetOffset() uint64 {
@@ -10285,7 +10439,7 @@ type Attribute struct {
 
 func (x *Attribute) Reset() {
 	*x = Attribute{}
-	mi := &file_wire_quorate_proto_msgTypes[76]
+	mi := &file_wire_quorate_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10297,7 +10451,7 @@ func (x *Attribute) String() string {
 func (*Attribute) ProtoMessage() {}
 
 func (x *Attribute) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[76]
+	mi := &file_wire_quorate_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10310,7 +10464,7 @@ func (x *Attribute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attribute.ProtoReflect.Descriptor instead.
 func (*Attribute) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{76}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Attribute) GetKey() string {
@@ -10354,7 +10508,7 @@ type SetAttributes struct {
 
 func (x *SetAttributes) Reset() {
 	*x = SetAttributes{}
-	mi := &file_wire_quorate_proto_msgTypes[77]
+	mi := &file_wire_quorate_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10366,7 +10520,7 @@ func (x *SetAttributes) String() string {
 func (*SetAttributes) ProtoMessage() {}
 
 func (x *SetAttributes) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[77]
+	mi := &file_wire_quorate_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10379,7 +10533,7 @@ func (x *SetAttributes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAttributes.ProtoReflect.Descriptor instead.
 func (*SetAttributes) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{77}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SetAttributes) GetConversation() string {
@@ -10413,7 +10567,7 @@ type AttributesChanged struct {
 
 func (x *AttributesChanged) Reset() {
 	*x = AttributesChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[78]
+	mi := &file_wire_quorate_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10425,7 +10579,7 @@ func (x *AttributesChanged) String() string {
 func (*AttributesChanged) ProtoMessage() {}
 
 func (x *AttributesChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[78]
+	mi := &file_wire_quorate_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10438,7 +10592,7 @@ func (x *AttributesChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttributesChanged.ProtoReflect.Descriptor instead.
 func (*AttributesChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{78}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *AttributesChanged) GetChanges() []*Attribute {
@@ -10463,7 +10617,7 @@ type ChangeCounters struct {
 
 func (x *ChangeCounters) Reset() {
 	*x = ChangeCounters{}
-	mi := &file_wire_quorate_proto_msgTypes[79]
+	mi := &file_wire_quorate_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10475,7 +10629,7 @@ func (x *ChangeCounters) String() string {
 func (*ChangeCounters) ProtoMessage() {}
 
 func (x *ChangeCounters) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[79]
+	mi := &file_wire_quorate_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10488,7 +10642,7 @@ func (x *ChangeCounters) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeCounters.ProtoReflect.Descriptor instead.
 func (*ChangeCounters) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{79}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ChangeCounters) GetConversation() string {
@@ -10529,7 +10683,7 @@ type Counters struct {
 
 func (x *Counters) Reset() {
 	*x = Counters{}
-	mi := &file_wire_quorate_proto_msgTypes[80]
+	mi := &file_wire_quorate_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10541,7 +10695,7 @@ func (x *Counters) String() string {
 func (*Counters) ProtoMessage() {}
 
 func (x *Counters) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[80]
+	mi := &file_wire_quorate_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10554,7 +10708,7 @@ func (x *Counters) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counters.ProtoReflect.Descriptor instead.
 func (*Counters) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{80}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Counters) GetValues() map[string]int64 {
@@ -10578,7 +10732,7 @@ type ListViewers struct {
 
 func (x *ListViewers) Reset() {
 	*x = ListViewers{}
-	mi := &file_wire_quorate_proto_msgTypes[81]
+	mi := &file_wire_quorate_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10590,7 +10744,7 @@ func (x *ListViewers) String() string {
 func (*ListViewers) ProtoMessage() {}
 
 func (x *ListViewers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[81]
+	mi := &file_wire_quorate_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10603,7 +10757,7 @@ func (x *ListViewers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListViewers.ProtoReflect.Descriptor instead.
 func (*ListViewers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{81}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ListViewers) GetConversation() string {
@@ -10655,7 +10809,7 @@ type Viewer struct {
 
 func (x *Viewer) Reset() {
 	*x = Viewer{}
-	mi := &file_wire_quorate_proto_msgTypes[82]
+	mi := &file_wire_quorate_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10667,7 +10821,7 @@ func (x *Viewer) String() string {
 func (*Viewer) ProtoMessage() {}
 
 func (x *Viewer) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[82]
+	mi := &file_wire_quorate_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10680,7 +10834,7 @@ func (x *Viewer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Viewer.ProtoReflect.Descriptor instead.
 func (*Viewer) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{82}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Viewer) GetUser() string {
@@ -10730,7 +10884,7 @@ type ViewerPage struct {
 
 func (x *ViewerPage) Reset() {
 	*x = ViewerPage{}
-	mi := &file_wire_quorate_proto_msgTypes[83]
+	mi := &file_wire_quorate_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10742,7 +10896,7 @@ func (x *ViewerPage) String() string {
 func (*ViewerPage) ProtoMessage() {}
 
 func (x *ViewerPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[83]
+	mi := &file_wire_quorate_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10755,7 +10909,7 @@ func (x *ViewerPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewerPage.ProtoReflect.Descriptor instead.
 func (*ViewerPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{83}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ViewerPage) GetCount() uint32 {
@@ -10792,7 +10946,7 @@ type MarkViewers struct {
 
 func (x *MarkViewers) Reset() {
 	*x = MarkViewers{}
-	mi := &file_wire_quorate_proto_msgTypes[84]
+	mi := &file_wire_quorate_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10804,7 +10958,7 @@ func (x *MarkViewers) String() string {
 func (*MarkViewers) ProtoMessage() {}
 
 func (x *MarkViewers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[84]
+	mi := &file_wire_quorate_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10817,7 +10971,7 @@ func (x *MarkViewers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkViewers.ProtoReflect.Descriptor instead.
 func (*MarkViewers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{84}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *MarkViewers) GetConversation() string {
@@ -10857,7 +11011,7 @@ type CloseSession struct {
 
 func (x *CloseSession) Reset() {
 	*x = CloseSession{}
-	mi := &file_wire_quorate_proto_msgTypes[85]
+	mi := &file_wire_quorate_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10869,7 +11023,7 @@ func (x *CloseSession) String() string {
 func (*CloseSession) ProtoMessage() {}
 
 func (x *CloseSession) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[85]
+	mi := &file_wire_quorate_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10882,7 +11036,7 @@ func (x *CloseSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseSession.ProtoReflect.Descriptor instead.
 func (*CloseSession) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{85}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{86}
 }
 
 // Permissions is what a named role grants.
@@ -10895,7 +11049,7 @@ type Permissions struct {
 
 func (x *Permissions) Reset() {
 	*x = Permissions{}
-	mi := &file_wire_quorate_proto_msgTypes[86]
+	mi := &file_wire_quorate_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10907,7 +11061,7 @@ func (x *Permissions) String() string {
 func (*Permissions) ProtoMessage() {}
 
 func (x *Permissions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[86]
+	mi := &file_wire_quorate_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10920,7 +11074,7 @@ func (x *Permissions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Permissions.ProtoReflect.Descriptor instead.
 func (*Permissions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{86}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Permissions) GetPermissions() []Permission {
@@ -10979,7 +11133,7 @@ type Policy struct {
 
 func (x *Policy) Reset() {
 	*x = Policy{}
-	mi := &file_wire_quorate_proto_msgTypes[87]
+	mi := &file_wire_quorate_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10991,7 +11145,7 @@ func (x *Policy) String() string {
 func (*Policy) ProtoMessage() {}
 
 func (x *Policy) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[87]
+	mi := &file_wire_quorate_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11004,7 +11158,7 @@ func (x *Policy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Policy.ProtoReflect.Descriptor instead.
 func (*Policy) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{87}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Policy) GetPreset() Preset {
@@ -11227,7 +11381,7 @@ type GetConversations struct {
 
 func (x *GetConversations) Reset() {
 	*x = GetConversations{}
-	mi := &file_wire_quorate_proto_msgTypes[88]
+	mi := &file_wire_quorate_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11239,7 +11393,7 @@ func (x *GetConversations) String() string {
 func (*GetConversations) ProtoMessage() {}
 
 func (x *GetConversations) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[88]
+	mi := &file_wire_quorate_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11252,7 +11406,7 @@ func (x *GetConversations) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetConversations.ProtoReflect.Descriptor instead.
 func (*GetConversations) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{88}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *GetConversations) GetConversations() []string {
@@ -11273,7 +11427,7 @@ type ConversationList struct {
 
 func (x *ConversationList) Reset() {
 	*x = ConversationList{}
-	mi := &file_wire_quorate_proto_msgTypes[89]
+	mi := &file_wire_quorate_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11285,7 +11439,7 @@ func (x *ConversationList) String() string {
 func (*ConversationList) ProtoMessage() {}
 
 func (x *ConversationList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[89]
+	mi := &file_wire_quorate_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11298,7 +11452,7 @@ func (x *ConversationList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationList.ProtoReflect.Descriptor instead.
 func (*ConversationList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{89}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ConversationList) GetConversations() []*Conversation {
@@ -11326,7 +11480,7 @@ type SetPolicy struct {
 
 func (x *SetPolicy) Reset() {
 	*x = SetPolicy{}
-	mi := &file_wire_quorate_proto_msgTypes[90]
+	mi := &file_wire_quorate_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11338,7 +11492,7 @@ func (x *SetPolicy) String() string {
 func (*SetPolicy) ProtoMessage() {}
 
 func (x *SetPolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[90]
+	mi := &file_wire_quorate_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11351,7 +11505,7 @@ func (x *SetPolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPolicy.ProtoReflect.Descriptor instead.
 func (*SetPolicy) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{90}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *SetPolicy) GetConversation() string {
@@ -11380,7 +11534,7 @@ type RequestJoin struct {
 
 func (x *RequestJoin) Reset() {
 	*x = RequestJoin{}
-	mi := &file_wire_quorate_proto_msgTypes[91]
+	mi := &file_wire_quorate_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11392,7 +11546,7 @@ func (x *RequestJoin) String() string {
 func (*RequestJoin) ProtoMessage() {}
 
 func (x *RequestJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[91]
+	mi := &file_wire_quorate_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11405,7 +11559,7 @@ func (x *RequestJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestJoin.ProtoReflect.Descriptor instead.
 func (*RequestJoin) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{91}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *RequestJoin) GetConversation() string {
@@ -11433,7 +11587,7 @@ type Asked struct {
 
 func (x *Asked) Reset() {
 	*x = Asked{}
-	mi := &file_wire_quorate_proto_msgTypes[92]
+	mi := &file_wire_quorate_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11445,7 +11599,7 @@ func (x *Asked) String() string {
 func (*Asked) ProtoMessage() {}
 
 func (x *Asked) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[92]
+	mi := &file_wire_quorate_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11458,7 +11612,7 @@ func (x *Asked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Asked.ProtoReflect.Descriptor instead.
 func (*Asked) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{92}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Asked) GetPending() bool {
@@ -11488,7 +11642,7 @@ type DecideJoin struct {
 
 func (x *DecideJoin) Reset() {
 	*x = DecideJoin{}
-	mi := &file_wire_quorate_proto_msgTypes[93]
+	mi := &file_wire_quorate_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11500,7 +11654,7 @@ func (x *DecideJoin) String() string {
 func (*DecideJoin) ProtoMessage() {}
 
 func (x *DecideJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[93]
+	mi := &file_wire_quorate_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11513,7 +11667,7 @@ func (x *DecideJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideJoin.ProtoReflect.Descriptor instead.
 func (*DecideJoin) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{93}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *DecideJoin) GetConversation() string {
@@ -11558,7 +11712,7 @@ type ListJoinRequests struct {
 
 func (x *ListJoinRequests) Reset() {
 	*x = ListJoinRequests{}
-	mi := &file_wire_quorate_proto_msgTypes[94]
+	mi := &file_wire_quorate_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11570,7 +11724,7 @@ func (x *ListJoinRequests) String() string {
 func (*ListJoinRequests) ProtoMessage() {}
 
 func (x *ListJoinRequests) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[94]
+	mi := &file_wire_quorate_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11583,7 +11737,7 @@ func (x *ListJoinRequests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJoinRequests.ProtoReflect.Descriptor instead.
 func (*ListJoinRequests) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{94}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ListJoinRequests) GetConversation() string {
@@ -11625,7 +11779,7 @@ type JoinRequestPage struct {
 
 func (x *JoinRequestPage) Reset() {
 	*x = JoinRequestPage{}
-	mi := &file_wire_quorate_proto_msgTypes[95]
+	mi := &file_wire_quorate_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11637,7 +11791,7 @@ func (x *JoinRequestPage) String() string {
 func (*JoinRequestPage) ProtoMessage() {}
 
 func (x *JoinRequestPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[95]
+	mi := &file_wire_quorate_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11650,7 +11804,7 @@ func (x *JoinRequestPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequestPage.ProtoReflect.Descriptor instead.
 func (*JoinRequestPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{95}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *JoinRequestPage) GetRequests() []*JoinRequest {
@@ -11685,7 +11839,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[96]
+	mi := &file_wire_quorate_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11697,7 +11851,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[96]
+	mi := &file_wire_quorate_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11710,7 +11864,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{96}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *JoinRequest) GetConversation() string {
@@ -11787,7 +11941,7 @@ type MarkRequestsRead struct {
 
 func (x *MarkRequestsRead) Reset() {
 	*x = MarkRequestsRead{}
-	mi := &file_wire_quorate_proto_msgTypes[97]
+	mi := &file_wire_quorate_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11799,7 +11953,7 @@ func (x *MarkRequestsRead) String() string {
 func (*MarkRequestsRead) ProtoMessage() {}
 
 func (x *MarkRequestsRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[97]
+	mi := &file_wire_quorate_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11812,7 +11966,7 @@ func (x *MarkRequestsRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkRequestsRead.ProtoReflect.Descriptor instead.
 func (*MarkRequestsRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{97}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *MarkRequestsRead) GetJoin() bool {
@@ -11843,7 +11997,7 @@ type Ban struct {
 
 func (x *Ban) Reset() {
 	*x = Ban{}
-	mi := &file_wire_quorate_proto_msgTypes[98]
+	mi := &file_wire_quorate_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11855,7 +12009,7 @@ func (x *Ban) String() string {
 func (*Ban) ProtoMessage() {}
 
 func (x *Ban) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[98]
+	mi := &file_wire_quorate_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11868,7 +12022,7 @@ func (x *Ban) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ban.ProtoReflect.Descriptor instead.
 func (*Ban) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{98}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Ban) GetConversation() string {
@@ -11917,7 +12071,7 @@ type BansChanged struct {
 
 func (x *BansChanged) Reset() {
 	*x = BansChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[99]
+	mi := &file_wire_quorate_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11929,7 +12083,7 @@ func (x *BansChanged) String() string {
 func (*BansChanged) ProtoMessage() {}
 
 func (x *BansChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[99]
+	mi := &file_wire_quorate_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11942,7 +12096,7 @@ func (x *BansChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BansChanged.ProtoReflect.Descriptor instead.
 func (*BansChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{99}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BansChanged) GetUsers() []string {
@@ -11971,7 +12125,7 @@ type ListBans struct {
 
 func (x *ListBans) Reset() {
 	*x = ListBans{}
-	mi := &file_wire_quorate_proto_msgTypes[100]
+	mi := &file_wire_quorate_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11983,7 +12137,7 @@ func (x *ListBans) String() string {
 func (*ListBans) ProtoMessage() {}
 
 func (x *ListBans) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[100]
+	mi := &file_wire_quorate_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11996,7 +12150,7 @@ func (x *ListBans) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBans.ProtoReflect.Descriptor instead.
 func (*ListBans) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{100}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *ListBans) GetConversation() string {
@@ -12031,7 +12185,7 @@ type BanPage struct {
 
 func (x *BanPage) Reset() {
 	*x = BanPage{}
-	mi := &file_wire_quorate_proto_msgTypes[101]
+	mi := &file_wire_quorate_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12043,7 +12197,7 @@ func (x *BanPage) String() string {
 func (*BanPage) ProtoMessage() {}
 
 func (x *BanPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[101]
+	mi := &file_wire_quorate_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12056,7 +12210,7 @@ func (x *BanPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BanPage.ProtoReflect.Descriptor instead.
 func (*BanPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{101}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BanPage) GetBans() []*Banned {
@@ -12087,7 +12241,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_wire_quorate_proto_msgTypes[102]
+	mi := &file_wire_quorate_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12099,7 +12253,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[102]
+	mi := &file_wire_quorate_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12112,7 +12266,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{102}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Banned) GetUser() string {
@@ -12165,7 +12319,7 @@ type SetMember struct {
 
 func (x *SetMember) Reset() {
 	*x = SetMember{}
-	mi := &file_wire_quorate_proto_msgTypes[103]
+	mi := &file_wire_quorate_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12177,7 +12331,7 @@ func (x *SetMember) String() string {
 func (*SetMember) ProtoMessage() {}
 
 func (x *SetMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[103]
+	mi := &file_wire_quorate_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12190,7 +12344,7 @@ func (x *SetMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMember.ProtoReflect.Descriptor instead.
 func (*SetMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{103}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *SetMember) GetConversation() string {
@@ -12246,7 +12400,7 @@ type GetMembers struct {
 
 func (x *GetMembers) Reset() {
 	*x = GetMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[104]
+	mi := &file_wire_quorate_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12258,7 +12412,7 @@ func (x *GetMembers) String() string {
 func (*GetMembers) ProtoMessage() {}
 
 func (x *GetMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[104]
+	mi := &file_wire_quorate_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12271,7 +12425,7 @@ func (x *GetMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMembers.ProtoReflect.Descriptor instead.
 func (*GetMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{104}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *GetMembers) GetConversation() string {
@@ -12310,7 +12464,7 @@ type Element struct {
 
 func (x *Element) Reset() {
 	*x = Element{}
-	mi := &file_wire_quorate_proto_msgTypes[105]
+	mi := &file_wire_quorate_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12322,7 +12476,7 @@ func (x *Element) String() string {
 func (*Element) ProtoMessage() {}
 
 func (x *Element) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[105]
+	mi := &file_wire_quorate_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12335,7 +12489,7 @@ func (x *Element) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Element.ProtoReflect.Descriptor instead.
 func (*Element) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{105}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Element) GetWhat() isElement_What {
@@ -12489,7 +12643,7 @@ type Media struct {
 
 func (x *Media) Reset() {
 	*x = Media{}
-	mi := &file_wire_quorate_proto_msgTypes[106]
+	mi := &file_wire_quorate_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12501,7 +12655,7 @@ func (x *Media) String() string {
 func (*Media) ProtoMessage() {}
 
 func (x *Media) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[106]
+	mi := &file_wire_quorate_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12514,7 +12668,7 @@ func (x *Media) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Media.ProtoReflect.Descriptor instead.
 func (*Media) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Media) GetUrl() string {
@@ -12589,7 +12743,7 @@ type BeginUpload struct {
 
 func (x *BeginUpload) Reset() {
 	*x = BeginUpload{}
-	mi := &file_wire_quorate_proto_msgTypes[107]
+	mi := &file_wire_quorate_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12601,7 +12755,7 @@ func (x *BeginUpload) String() string {
 func (*BeginUpload) ProtoMessage() {}
 
 func (x *BeginUpload) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[107]
+	mi := &file_wire_quorate_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12614,7 +12768,7 @@ func (x *BeginUpload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginUpload.ProtoReflect.Descriptor instead.
 func (*BeginUpload) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *BeginUpload) GetConversation() string {
@@ -12666,7 +12820,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_wire_quorate_proto_msgTypes[108]
+	mi := &file_wire_quorate_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12678,7 +12832,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[108]
+	mi := &file_wire_quorate_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12691,7 +12845,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Upload) GetFileId() string {
@@ -12744,7 +12898,7 @@ type FinishUpload struct {
 
 func (x *FinishUpload) Reset() {
 	*x = FinishUpload{}
-	mi := &file_wire_quorate_proto_msgTypes[109]
+	mi := &file_wire_quorate_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12756,7 +12910,7 @@ func (x *FinishUpload) String() string {
 func (*FinishUpload) ProtoMessage() {}
 
 func (x *FinishUpload) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[109]
+	mi := &file_wire_quorate_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12769,7 +12923,7 @@ func (x *FinishUpload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpload.ProtoReflect.Descriptor instead.
 func (*FinishUpload) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *FinishUpload) GetConversation() string {
@@ -12797,7 +12951,7 @@ type GetFileLinks struct {
 
 func (x *GetFileLinks) Reset() {
 	*x = GetFileLinks{}
-	mi := &file_wire_quorate_proto_msgTypes[110]
+	mi := &file_wire_quorate_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12809,7 +12963,7 @@ func (x *GetFileLinks) String() string {
 func (*GetFileLinks) ProtoMessage() {}
 
 func (x *GetFileLinks) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[110]
+	mi := &file_wire_quorate_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12822,7 +12976,7 @@ func (x *GetFileLinks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetFileLinks.ProtoReflect.Descriptor instead.
 func (*GetFileLinks) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *GetFileLinks) GetConversation() string {
@@ -12850,7 +13004,7 @@ type FileLinks struct {
 
 func (x *FileLinks) Reset() {
 	*x = FileLinks{}
-	mi := &file_wire_quorate_proto_msgTypes[111]
+	mi := &file_wire_quorate_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12862,7 +13016,7 @@ func (x *FileLinks) String() string {
 func (*FileLinks) ProtoMessage() {}
 
 func (x *FileLinks) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[111]
+	mi := &file_wire_quorate_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12875,7 +13029,7 @@ func (x *FileLinks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileLinks.ProtoReflect.Descriptor instead.
 func (*FileLinks) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *FileLinks) GetLinks() []*FileLink {
@@ -12909,7 +13063,7 @@ type FileLink struct {
 
 func (x *FileLink) Reset() {
 	*x = FileLink{}
-	mi := &file_wire_quorate_proto_msgTypes[112]
+	mi := &file_wire_quorate_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12921,7 +13075,7 @@ func (x *FileLink) String() string {
 func (*FileLink) ProtoMessage() {}
 
 func (x *FileLink) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[112]
+	mi := &file_wire_quorate_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12934,7 +13088,7 @@ func (x *FileLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileLink.ProtoReflect.Descriptor instead.
 func (*FileLink) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *FileLink) GetFileId() string {
@@ -12999,7 +13153,7 @@ type FileVariant struct {
 
 func (x *FileVariant) Reset() {
 	*x = FileVariant{}
-	mi := &file_wire_quorate_proto_msgTypes[113]
+	mi := &file_wire_quorate_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13011,7 +13165,7 @@ func (x *FileVariant) String() string {
 func (*FileVariant) ProtoMessage() {}
 
 func (x *FileVariant) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[113]
+	mi := &file_wire_quorate_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13024,7 +13178,7 @@ func (x *FileVariant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileVariant.ProtoReflect.Descriptor instead.
 func (*FileVariant) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *FileVariant) GetUrl() string {
@@ -13073,7 +13227,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_wire_quorate_proto_msgTypes[114]
+	mi := &file_wire_quorate_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13085,7 +13239,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[114]
+	mi := &file_wire_quorate_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13098,7 +13252,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Merged) GetFileId() string {
@@ -13130,7 +13284,7 @@ type PrepareForward struct {
 
 func (x *PrepareForward) Reset() {
 	*x = PrepareForward{}
-	mi := &file_wire_quorate_proto_msgTypes[115]
+	mi := &file_wire_quorate_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13142,7 +13296,7 @@ func (x *PrepareForward) String() string {
 func (*PrepareForward) ProtoMessage() {}
 
 func (x *PrepareForward) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[115]
+	mi := &file_wire_quorate_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13155,7 +13309,7 @@ func (x *PrepareForward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareForward.ProtoReflect.Descriptor instead.
 func (*PrepareForward) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *PrepareForward) GetConversation() string {
@@ -13197,7 +13351,7 @@ type ForwardSource struct {
 
 func (x *ForwardSource) Reset() {
 	*x = ForwardSource{}
-	mi := &file_wire_quorate_proto_msgTypes[116]
+	mi := &file_wire_quorate_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13209,7 +13363,7 @@ func (x *ForwardSource) String() string {
 func (*ForwardSource) ProtoMessage() {}
 
 func (x *ForwardSource) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[116]
+	mi := &file_wire_quorate_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13222,7 +13376,7 @@ func (x *ForwardSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardSource.ProtoReflect.Descriptor instead.
 func (*ForwardSource) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ForwardSource) GetConversation() string {
@@ -13253,7 +13407,7 @@ type PreparedForward struct {
 
 func (x *PreparedForward) Reset() {
 	*x = PreparedForward{}
-	mi := &file_wire_quorate_proto_msgTypes[117]
+	mi := &file_wire_quorate_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13265,7 +13419,7 @@ func (x *PreparedForward) String() string {
 func (*PreparedForward) ProtoMessage() {}
 
 func (x *PreparedForward) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[117]
+	mi := &file_wire_quorate_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13278,7 +13432,7 @@ func (x *PreparedForward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreparedForward.ProtoReflect.Descriptor instead.
 func (*PreparedForward) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *PreparedForward) GetPending() bool {
@@ -13331,7 +13485,7 @@ type GetMerged struct {
 
 func (x *GetMerged) Reset() {
 	*x = GetMerged{}
-	mi := &file_wire_quorate_proto_msgTypes[118]
+	mi := &file_wire_quorate_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13343,7 +13497,7 @@ func (x *GetMerged) String() string {
 func (*GetMerged) ProtoMessage() {}
 
 func (x *GetMerged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[118]
+	mi := &file_wire_quorate_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13356,7 +13510,7 @@ func (x *GetMerged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMerged.ProtoReflect.Descriptor instead.
 func (*GetMerged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *GetMerged) GetConversation() string {
@@ -13398,7 +13552,7 @@ type Location struct {
 
 func (x *Location) Reset() {
 	*x = Location{}
-	mi := &file_wire_quorate_proto_msgTypes[119]
+	mi := &file_wire_quorate_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13410,7 +13564,7 @@ func (x *Location) String() string {
 func (*Location) ProtoMessage() {}
 
 func (x *Location) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[119]
+	mi := &file_wire_quorate_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13423,7 +13577,7 @@ func (x *Location) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Location.ProtoReflect.Descriptor instead.
 func (*Location) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Location) GetLatitude() float64 {
@@ -13451,7 +13605,7 @@ type Custom struct {
 
 func (x *Custom) Reset() {
 	*x = Custom{}
-	mi := &file_wire_quorate_proto_msgTypes[120]
+	mi := &file_wire_quorate_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13463,7 +13617,7 @@ func (x *Custom) String() string {
 func (*Custom) ProtoMessage() {}
 
 func (x *Custom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[120]
+	mi := &file_wire_quorate_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13476,7 +13630,7 @@ func (x *Custom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Custom.ProtoReflect.Descriptor instead.
 func (*Custom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Custom) GetType() string {
@@ -13507,7 +13661,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_wire_quorate_proto_msgTypes[121]
+	mi := &file_wire_quorate_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13519,7 +13673,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[121]
+	mi := &file_wire_quorate_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13532,7 +13686,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Reply) GetId() string {
@@ -13569,7 +13723,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_wire_quorate_proto_msgTypes[122]
+	mi := &file_wire_quorate_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13581,7 +13735,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[122]
+	mi := &file_wire_quorate_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13594,7 +13748,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Sender) GetName() string {
@@ -13637,7 +13791,7 @@ type GetMessages struct {
 
 func (x *GetMessages) Reset() {
 	*x = GetMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[123]
+	mi := &file_wire_quorate_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13649,7 +13803,7 @@ func (x *GetMessages) String() string {
 func (*GetMessages) ProtoMessage() {}
 
 func (x *GetMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[123]
+	mi := &file_wire_quorate_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13662,7 +13816,7 @@ func (x *GetMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMessages.ProtoReflect.Descriptor instead.
 func (*GetMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *GetMessages) GetConversation() string {
@@ -13693,7 +13847,7 @@ type React struct {
 
 func (x *React) Reset() {
 	*x = React{}
-	mi := &file_wire_quorate_proto_msgTypes[124]
+	mi := &file_wire_quorate_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13705,7 +13859,7 @@ func (x *React) String() string {
 func (*React) ProtoMessage() {}
 
 func (x *React) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[124]
+	mi := &file_wire_quorate_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13718,7 +13872,7 @@ func (x *React) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use React.ProtoReflect.Descriptor instead.
 func (*React) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *React) GetConversation() string {
@@ -13761,7 +13915,7 @@ type Reaction struct {
 
 func (x *Reaction) Reset() {
 	*x = Reaction{}
-	mi := &file_wire_quorate_proto_msgTypes[125]
+	mi := &file_wire_quorate_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13773,7 +13927,7 @@ func (x *Reaction) String() string {
 func (*Reaction) ProtoMessage() {}
 
 func (x *Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[125]
+	mi := &file_wire_quorate_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13786,7 +13940,7 @@ func (x *Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reaction.ProtoReflect.Descriptor instead.
 func (*Reaction) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Reaction) GetEmoji() string {
@@ -13824,7 +13978,7 @@ type Reacted struct {
 
 func (x *Reacted) Reset() {
 	*x = Reacted{}
-	mi := &file_wire_quorate_proto_msgTypes[126]
+	mi := &file_wire_quorate_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13836,7 +13990,7 @@ func (x *Reacted) String() string {
 func (*Reacted) ProtoMessage() {}
 
 func (x *Reacted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[126]
+	mi := &file_wire_quorate_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13849,7 +14003,7 @@ func (x *Reacted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reacted.ProtoReflect.Descriptor instead.
 func (*Reacted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Reacted) GetId() string {
@@ -13901,7 +14055,7 @@ type ListReactors struct {
 
 func (x *ListReactors) Reset() {
 	*x = ListReactors{}
-	mi := &file_wire_quorate_proto_msgTypes[127]
+	mi := &file_wire_quorate_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13913,7 +14067,7 @@ func (x *ListReactors) String() string {
 func (*ListReactors) ProtoMessage() {}
 
 func (x *ListReactors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[127]
+	mi := &file_wire_quorate_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13926,7 +14080,7 @@ func (x *ListReactors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReactors.ProtoReflect.Descriptor instead.
 func (*ListReactors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ListReactors) GetConversation() string {
@@ -13975,7 +14129,7 @@ type UserPage struct {
 
 func (x *UserPage) Reset() {
 	*x = UserPage{}
-	mi := &file_wire_quorate_proto_msgTypes[128]
+	mi := &file_wire_quorate_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13987,7 +14141,7 @@ func (x *UserPage) String() string {
 func (*UserPage) ProtoMessage() {}
 
 func (x *UserPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[128]
+	mi := &file_wire_quorate_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14000,7 +14154,7 @@ func (x *UserPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserPage.ProtoReflect.Descriptor instead.
 func (*UserPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *UserPage) GetUsers() []string {
@@ -14031,7 +14185,7 @@ type SetExtensions struct {
 
 func (x *SetExtensions) Reset() {
 	*x = SetExtensions{}
-	mi := &file_wire_quorate_proto_msgTypes[129]
+	mi := &file_wire_quorate_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14043,7 +14197,7 @@ func (x *SetExtensions) String() string {
 func (*SetExtensions) ProtoMessage() {}
 
 func (x *SetExtensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[129]
+	mi := &file_wire_quorate_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14056,7 +14210,7 @@ func (x *SetExtensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetExtensions.ProtoReflect.Descriptor instead.
 func (*SetExtensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *SetExtensions) GetConversation() string {
@@ -14100,7 +14254,7 @@ type Extension struct {
 
 func (x *Extension) Reset() {
 	*x = Extension{}
-	mi := &file_wire_quorate_proto_msgTypes[130]
+	mi := &file_wire_quorate_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14112,7 +14266,7 @@ func (x *Extension) String() string {
 func (*Extension) ProtoMessage() {}
 
 func (x *Extension) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[130]
+	mi := &file_wire_quorate_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14125,7 +14279,7 @@ func (x *Extension) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Extension.ProtoReflect.Descriptor instead.
 func (*Extension) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Extension) GetKey() string {
@@ -14169,7 +14323,7 @@ type Extensions struct {
 
 func (x *Extensions) Reset() {
 	*x = Extensions{}
-	mi := &file_wire_quorate_proto_msgTypes[131]
+	mi := &file_wire_quorate_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14181,7 +14335,7 @@ func (x *Extensions) String() string {
 func (*Extensions) ProtoMessage() {}
 
 func (x *Extensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[131]
+	mi := &file_wire_quorate_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14194,7 +14348,7 @@ func (x *Extensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Extensions.ProtoReflect.Descriptor instead.
 func (*Extensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Extensions) GetId() string {
@@ -14236,7 +14390,7 @@ type GetExtensions struct {
 
 func (x *GetExtensions) Reset() {
 	*x = GetExtensions{}
-	mi := &file_wire_quorate_proto_msgTypes[132]
+	mi := &file_wire_quorate_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14248,7 +14402,7 @@ func (x *GetExtensions) String() string {
 func (*GetExtensions) ProtoMessage() {}
 
 func (x *GetExtensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[132]
+	mi := &file_wire_quorate_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14261,7 +14415,7 @@ func (x *GetExtensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetExtensions.ProtoReflect.Descriptor instead.
 func (*GetExtensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *GetExtensions) GetConversation() string {
@@ -14290,7 +14444,7 @@ type SendReceipts struct {
 
 func (x *SendReceipts) Reset() {
 	*x = SendReceipts{}
-	mi := &file_wire_quorate_proto_msgTypes[133]
+	mi := &file_wire_quorate_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14302,7 +14456,7 @@ func (x *SendReceipts) String() string {
 func (*SendReceipts) ProtoMessage() {}
 
 func (x *SendReceipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[133]
+	mi := &file_wire_quorate_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14315,7 +14469,7 @@ func (x *SendReceipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendReceipts.ProtoReflect.Descriptor instead.
 func (*SendReceipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *SendReceipts) GetConversation() string {
@@ -14343,7 +14497,7 @@ type GetReceipts struct {
 
 func (x *GetReceipts) Reset() {
 	*x = GetReceipts{}
-	mi := &file_wire_quorate_proto_msgTypes[134]
+	mi := &file_wire_quorate_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14355,7 +14509,7 @@ func (x *GetReceipts) String() string {
 func (*GetReceipts) ProtoMessage() {}
 
 func (x *GetReceipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[134]
+	mi := &file_wire_quorate_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14368,7 +14522,7 @@ func (x *GetReceipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetReceipts.ProtoReflect.Descriptor instead.
 func (*GetReceipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *GetReceipts) GetConversation() string {
@@ -14395,7 +14549,7 @@ type Receipts struct {
 
 func (x *Receipts) Reset() {
 	*x = Receipts{}
-	mi := &file_wire_quorate_proto_msgTypes[135]
+	mi := &file_wire_quorate_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14407,7 +14561,7 @@ func (x *Receipts) String() string {
 func (*Receipts) ProtoMessage() {}
 
 func (x *Receipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[135]
+	mi := &file_wire_quorate_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14420,7 +14574,7 @@ func (x *Receipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipts.ProtoReflect.Descriptor instead.
 func (*Receipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Receipts) GetReceipts() []*Receipt {
@@ -14444,7 +14598,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_wire_quorate_proto_msgTypes[136]
+	mi := &file_wire_quorate_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14456,7 +14610,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[136]
+	mi := &file_wire_quorate_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14469,7 +14623,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Receipt) GetConversation() string {
@@ -14521,7 +14675,7 @@ type ListReaders struct {
 
 func (x *ListReaders) Reset() {
 	*x = ListReaders{}
-	mi := &file_wire_quorate_proto_msgTypes[137]
+	mi := &file_wire_quorate_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14533,7 +14687,7 @@ func (x *ListReaders) String() string {
 func (*ListReaders) ProtoMessage() {}
 
 func (x *ListReaders) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[137]
+	mi := &file_wire_quorate_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14546,7 +14700,7 @@ func (x *ListReaders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReaders.ProtoReflect.Descriptor instead.
 func (*ListReaders) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *ListReaders) GetConversation() string {
@@ -14597,7 +14751,7 @@ type PinMessage struct {
 
 func (x *PinMessage) Reset() {
 	*x = PinMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[138]
+	mi := &file_wire_quorate_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14609,7 +14763,7 @@ func (x *PinMessage) String() string {
 func (*PinMessage) ProtoMessage() {}
 
 func (x *PinMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[138]
+	mi := &file_wire_quorate_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14622,7 +14776,7 @@ func (x *PinMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinMessage.ProtoReflect.Descriptor instead.
 func (*PinMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *PinMessage) GetConversation() string {
@@ -14658,7 +14812,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_wire_quorate_proto_msgTypes[139]
+	mi := &file_wire_quorate_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14670,7 +14824,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[139]
+	mi := &file_wire_quorate_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14683,7 +14837,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Pinned) GetId() string {
@@ -14717,7 +14871,7 @@ type ListPinned struct {
 
 func (x *ListPinned) Reset() {
 	*x = ListPinned{}
-	mi := &file_wire_quorate_proto_msgTypes[140]
+	mi := &file_wire_quorate_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14729,7 +14883,7 @@ func (x *ListPinned) String() string {
 func (*ListPinned) ProtoMessage() {}
 
 func (x *ListPinned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[140]
+	mi := &file_wire_quorate_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14742,7 +14896,7 @@ func (x *ListPinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPinned.ProtoReflect.Descriptor instead.
 func (*ListPinned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *ListPinned) GetConversation() string {
@@ -14765,7 +14919,7 @@ type ThreadSummary struct {
 
 func (x *ThreadSummary) Reset() {
 	*x = ThreadSummary{}
-	mi := &file_wire_quorate_proto_msgTypes[141]
+	mi := &file_wire_quorate_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14777,7 +14931,7 @@ func (x *ThreadSummary) String() string {
 func (*ThreadSummary) ProtoMessage() {}
 
 func (x *ThreadSummary) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[141]
+	mi := &file_wire_quorate_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14790,7 +14944,7 @@ func (x *ThreadSummary) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadSummary.ProtoReflect.Descriptor instead.
 func (*ThreadSummary) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *ThreadSummary) GetReplies() uint64 {
@@ -14826,7 +14980,7 @@ type ThreadChanged struct {
 
 func (x *ThreadChanged) Reset() {
 	*x = ThreadChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[142]
+	mi := &file_wire_quorate_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14838,7 +14992,7 @@ func (x *ThreadChanged) String() string {
 func (*ThreadChanged) ProtoMessage() {}
 
 func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[142]
+	mi := &file_wire_quorate_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14851,7 +15005,7 @@ func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadChanged.ProtoReflect.Descriptor instead.
 func (*ThreadChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *ThreadChanged) GetId() string {
@@ -14888,7 +15042,7 @@ type ThreadCursor struct {
 
 func (x *ThreadCursor) Reset() {
 	*x = ThreadCursor{}
-	mi := &file_wire_quorate_proto_msgTypes[143]
+	mi := &file_wire_quorate_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14900,7 +15054,7 @@ func (x *ThreadCursor) String() string {
 func (*ThreadCursor) ProtoMessage() {}
 
 func (x *ThreadCursor) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[143]
+	mi := &file_wire_quorate_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14913,7 +15067,7 @@ func (x *ThreadCursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadCursor.ProtoReflect.Descriptor instead.
 func (*ThreadCursor) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *ThreadCursor) GetId() string {
@@ -14960,7 +15114,7 @@ type ListThreads struct {
 
 func (x *ListThreads) Reset() {
 	*x = ListThreads{}
-	mi := &file_wire_quorate_proto_msgTypes[144]
+	mi := &file_wire_quorate_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14972,7 +15126,7 @@ func (x *ListThreads) String() string {
 func (*ListThreads) ProtoMessage() {}
 
 func (x *ListThreads) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[144]
+	mi := &file_wire_quorate_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14985,7 +15139,7 @@ func (x *ListThreads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListThreads.ProtoReflect.Descriptor instead.
 func (*ListThreads) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ListThreads) GetConversation() string {
@@ -15044,7 +15198,7 @@ type ListFollowedThreads struct {
 
 func (x *ListFollowedThreads) Reset() {
 	*x = ListFollowedThreads{}
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15056,7 +15210,7 @@ func (x *ListFollowedThreads) String() string {
 func (*ListFollowedThreads) ProtoMessage() {}
 
 func (x *ListFollowedThreads) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15069,7 +15223,7 @@ func (x *ListFollowedThreads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFollowedThreads.ProtoReflect.Descriptor instead.
 func (*ListFollowedThreads) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *ListFollowedThreads) GetUnread() bool {
@@ -15104,7 +15258,7 @@ type ThreadPage struct {
 
 func (x *ThreadPage) Reset() {
 	*x = ThreadPage{}
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15116,7 +15270,7 @@ func (x *ThreadPage) String() string {
 func (*ThreadPage) ProtoMessage() {}
 
 func (x *ThreadPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15129,7 +15283,7 @@ func (x *ThreadPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadPage.ProtoReflect.Descriptor instead.
 func (*ThreadPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *ThreadPage) GetThreads() []*Thread {
@@ -15163,7 +15317,7 @@ type Thread struct {
 
 func (x *Thread) Reset() {
 	*x = Thread{}
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15175,7 +15329,7 @@ func (x *Thread) String() string {
 func (*Thread) ProtoMessage() {}
 
 func (x *Thread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15188,7 +15342,7 @@ func (x *Thread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread.ProtoReflect.Descriptor instead.
 func (*Thread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Thread) GetRoot() *Message {
@@ -15246,7 +15400,7 @@ type ListMentions struct {
 
 func (x *ListMentions) Reset() {
 	*x = ListMentions{}
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15258,7 +15412,7 @@ func (x *ListMentions) String() string {
 func (*ListMentions) ProtoMessage() {}
 
 func (x *ListMentions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15271,7 +15425,7 @@ func (x *ListMentions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMentions.ProtoReflect.Descriptor instead.
 func (*ListMentions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *ListMentions) GetAfter() string {
@@ -15299,7 +15453,7 @@ type MentionPage struct {
 
 func (x *MentionPage) Reset() {
 	*x = MentionPage{}
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15311,7 +15465,7 @@ func (x *MentionPage) String() string {
 func (*MentionPage) ProtoMessage() {}
 
 func (x *MentionPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15324,7 +15478,7 @@ func (x *MentionPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MentionPage.ProtoReflect.Descriptor instead.
 func (*MentionPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *MentionPage) GetMessages() []*Message {
@@ -15354,7 +15508,7 @@ type FollowThread struct {
 
 func (x *FollowThread) Reset() {
 	*x = FollowThread{}
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15366,7 +15520,7 @@ func (x *FollowThread) String() string {
 func (*FollowThread) ProtoMessage() {}
 
 func (x *FollowThread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15379,7 +15533,7 @@ func (x *FollowThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowThread.ProtoReflect.Descriptor instead.
 func (*FollowThread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *FollowThread) GetConversation() string {
@@ -15415,7 +15569,7 @@ type MarkThreadRead struct {
 
 func (x *MarkThreadRead) Reset() {
 	*x = MarkThreadRead{}
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15427,7 +15581,7 @@ func (x *MarkThreadRead) String() string {
 func (*MarkThreadRead) ProtoMessage() {}
 
 func (x *MarkThreadRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15440,7 +15594,7 @@ func (x *MarkThreadRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkThreadRead.ProtoReflect.Descriptor instead.
 func (*MarkThreadRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *MarkThreadRead) GetConversation() string {
@@ -15477,7 +15631,7 @@ type ListThreadFollowers struct {
 
 func (x *ListThreadFollowers) Reset() {
 	*x = ListThreadFollowers{}
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15489,7 +15643,7 @@ func (x *ListThreadFollowers) String() string {
 func (*ListThreadFollowers) ProtoMessage() {}
 
 func (x *ListThreadFollowers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15502,7 +15656,7 @@ func (x *ListThreadFollowers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListThreadFollowers.ProtoReflect.Descriptor instead.
 func (*ListThreadFollowers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *ListThreadFollowers) GetConversation() string {
@@ -15551,7 +15705,7 @@ type CreateTopic struct {
 
 func (x *CreateTopic) Reset() {
 	*x = CreateTopic{}
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15563,7 +15717,7 @@ func (x *CreateTopic) String() string {
 func (*CreateTopic) ProtoMessage() {}
 
 func (x *CreateTopic) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15576,7 +15730,7 @@ func (x *CreateTopic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTopic.ProtoReflect.Descriptor instead.
 func (*CreateTopic) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *CreateTopic) GetConversation() string {
@@ -15619,7 +15773,7 @@ type DeleteTopics struct {
 
 func (x *DeleteTopics) Reset() {
 	*x = DeleteTopics{}
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15631,7 +15785,7 @@ func (x *DeleteTopics) String() string {
 func (*DeleteTopics) ProtoMessage() {}
 
 func (x *DeleteTopics) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15644,7 +15798,7 @@ func (x *DeleteTopics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteTopics.ProtoReflect.Descriptor instead.
 func (*DeleteTopics) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *DeleteTopics) GetConversation() string {
@@ -15681,7 +15835,7 @@ type ListTopics struct {
 
 func (x *ListTopics) Reset() {
 	*x = ListTopics{}
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15693,7 +15847,7 @@ func (x *ListTopics) String() string {
 func (*ListTopics) ProtoMessage() {}
 
 func (x *ListTopics) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15706,7 +15860,7 @@ func (x *ListTopics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTopics.ProtoReflect.Descriptor instead.
 func (*ListTopics) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *ListTopics) GetConversation() string {
@@ -15749,7 +15903,7 @@ type TopicPage struct {
 
 func (x *TopicPage) Reset() {
 	*x = TopicPage{}
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15761,7 +15915,7 @@ func (x *TopicPage) String() string {
 func (*TopicPage) ProtoMessage() {}
 
 func (x *TopicPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15774,7 +15928,7 @@ func (x *TopicPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicPage.ProtoReflect.Descriptor instead.
 func (*TopicPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *TopicPage) GetTopics() []*Topic {
@@ -15809,15 +15963,16 @@ type Topic struct {
 	// The notification setting in effect, which may be the community's. The topic's own overrides the community's, unless
 	// that is NOTIFY_NOTHING. When that ends, the topic's messages from that time count as unread.
 	Notify           Notify `protobuf:"varint,6,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`
-	UnreadThreads    uint32 `protobuf:"varint,7,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, up to 100
-	MentionedThreads uint32 `protobuf:"varint,8,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
+	QuietUntilMillis int64  `protobuf:"varint,15,opt,name=quiet_until_millis,json=quietUntilMillis,proto3" json:"quiet_until_millis,omitempty"` // when NOTIFY_QUIET ends; 0: never
+	UnreadThreads    uint32 `protobuf:"varint,7,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`             // how many followed threads have unread replies, up to 100
+	MentionedThreads uint32 `protobuf:"varint,8,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"`    // how many of those have an unread reply that mentions the user
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Topic) Reset() {
 	*x = Topic{}
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15829,7 +15984,7 @@ func (x *Topic) String() string {
 func (*Topic) ProtoMessage() {}
 
 func (x *Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15842,7 +15997,7 @@ func (x *Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Topic.ProtoReflect.Descriptor instead.
 func (*Topic) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *Topic) GetConversation() *Conversation {
@@ -15887,6 +16042,13 @@ func (x *Topic) GetNotify() Notify {
 	return Notify_NOTIFY_UNSPECIFIED
 }
 
+func (x *Topic) GetQuietUntilMillis() int64 {
+	if x != nil {
+		return x.QuietUntilMillis
+	}
+	return 0
+}
+
 func (x *Topic) GetUnreadThreads() uint32 {
 	if x != nil {
 		return x.UnreadThreads
@@ -15912,7 +16074,7 @@ type TopicChanged struct {
 
 func (x *TopicChanged) Reset() {
 	*x = TopicChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15924,7 +16086,7 @@ func (x *TopicChanged) String() string {
 func (*TopicChanged) ProtoMessage() {}
 
 func (x *TopicChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15937,7 +16099,7 @@ func (x *TopicChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicChanged.ProtoReflect.Descriptor instead.
 func (*TopicChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *TopicChanged) GetTopic() string {
@@ -15974,7 +16136,7 @@ type AppendMessage struct {
 
 func (x *AppendMessage) Reset() {
 	*x = AppendMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15986,7 +16148,7 @@ func (x *AppendMessage) String() string {
 func (*AppendMessage) ProtoMessage() {}
 
 func (x *AppendMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15999,7 +16161,7 @@ func (x *AppendMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AppendMessage.ProtoReflect.Descriptor instead.
 func (*AppendMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *AppendMessage) GetConversation() string {
@@ -16048,7 +16210,7 @@ type Appended struct {
 
 func (x *Appended) Reset() {
 	*x = Appended{}
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16060,7 +16222,7 @@ func (x *Appended) String() string {
 func (*Appended) ProtoMessage() {}
 
 func (x *Appended) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16073,7 +16235,7 @@ func (x *Appended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appended.ProtoReflect.Descriptor instead.
 func (*Appended) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *Appended) GetLength() uint32 {
@@ -16103,7 +16265,7 @@ type StopMessage struct {
 
 func (x *StopMessage) Reset() {
 	*x = StopMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16115,7 +16277,7 @@ func (x *StopMessage) String() string {
 func (*StopMessage) ProtoMessage() {}
 
 func (x *StopMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16128,7 +16290,7 @@ func (x *StopMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopMessage.ProtoReflect.Descriptor instead.
 func (*StopMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *StopMessage) GetConversation() string {
@@ -16156,7 +16318,7 @@ type GetStream struct {
 
 func (x *GetStream) Reset() {
 	*x = GetStream{}
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16168,7 +16330,7 @@ func (x *GetStream) String() string {
 func (*GetStream) ProtoMessage() {}
 
 func (x *GetStream) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16181,7 +16343,7 @@ func (x *GetStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStream.ProtoReflect.Descriptor instead.
 func (*GetStream) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *GetStream) GetConversation() string {
@@ -16212,7 +16374,7 @@ type StreamState struct {
 
 func (x *StreamState) Reset() {
 	*x = StreamState{}
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16224,7 +16386,7 @@ func (x *StreamState) String() string {
 func (*StreamState) ProtoMessage() {}
 
 func (x *StreamState) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16237,7 +16399,7 @@ func (x *StreamState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamState.ProtoReflect.Descriptor instead.
 func (*StreamState) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *StreamState) GetLength() uint32 {
@@ -16276,7 +16438,7 @@ type Piece struct {
 
 func (x *Piece) Reset() {
 	*x = Piece{}
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16288,7 +16450,7 @@ func (x *Piece) String() string {
 func (*Piece) ProtoMessage() {}
 
 func (x *Piece) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16301,7 +16463,7 @@ func (x *Piece) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Piece.ProtoReflect.Descriptor instead.
 func (*Piece) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *Piece) GetConversation() string {
@@ -16355,7 +16517,7 @@ type Poll struct {
 
 func (x *Poll) Reset() {
 	*x = Poll{}
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16367,7 +16529,7 @@ func (x *Poll) String() string {
 func (*Poll) ProtoMessage() {}
 
 func (x *Poll) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16380,7 +16542,7 @@ func (x *Poll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Poll.ProtoReflect.Descriptor instead.
 func (*Poll) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *Poll) GetQuestion() string {
@@ -16431,7 +16593,7 @@ type PollResults struct {
 
 func (x *PollResults) Reset() {
 	*x = PollResults{}
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16443,7 +16605,7 @@ func (x *PollResults) String() string {
 func (*PollResults) ProtoMessage() {}
 
 func (x *PollResults) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16456,7 +16618,7 @@ func (x *PollResults) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PollResults.ProtoReflect.Descriptor instead.
 func (*PollResults) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *PollResults) GetCounts() []uint32 {
@@ -16501,7 +16663,7 @@ type PollChanged struct {
 
 func (x *PollChanged) Reset() {
 	*x = PollChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[167]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16513,7 +16675,7 @@ func (x *PollChanged) String() string {
 func (*PollChanged) ProtoMessage() {}
 
 func (x *PollChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[167]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16526,7 +16688,7 @@ func (x *PollChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PollChanged.ProtoReflect.Descriptor instead.
 func (*PollChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *PollChanged) GetId() string {
@@ -16573,7 +16735,7 @@ type Vote struct {
 
 func (x *Vote) Reset() {
 	*x = Vote{}
-	mi := &file_wire_quorate_proto_msgTypes[168]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16585,7 +16747,7 @@ func (x *Vote) String() string {
 func (*Vote) ProtoMessage() {}
 
 func (x *Vote) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[168]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16598,7 +16760,7 @@ func (x *Vote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Vote.ProtoReflect.Descriptor instead.
 func (*Vote) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *Vote) GetConversation() string {
@@ -16633,7 +16795,7 @@ type ClosePoll struct {
 
 func (x *ClosePoll) Reset() {
 	*x = ClosePoll{}
-	mi := &file_wire_quorate_proto_msgTypes[169]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16645,7 +16807,7 @@ func (x *ClosePoll) String() string {
 func (*ClosePoll) ProtoMessage() {}
 
 func (x *ClosePoll) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[169]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16658,7 +16820,7 @@ func (x *ClosePoll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClosePoll.ProtoReflect.Descriptor instead.
 func (*ClosePoll) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *ClosePoll) GetConversation() string {
@@ -16689,7 +16851,7 @@ type ListVoters struct {
 
 func (x *ListVoters) Reset() {
 	*x = ListVoters{}
-	mi := &file_wire_quorate_proto_msgTypes[170]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16701,7 +16863,7 @@ func (x *ListVoters) String() string {
 func (*ListVoters) ProtoMessage() {}
 
 func (x *ListVoters) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[170]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16714,7 +16876,7 @@ func (x *ListVoters) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVoters.ProtoReflect.Descriptor instead.
 func (*ListVoters) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *ListVoters) GetConversation() string {
@@ -16773,7 +16935,7 @@ type ScheduleMessage struct {
 
 func (x *ScheduleMessage) Reset() {
 	*x = ScheduleMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[171]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16785,7 +16947,7 @@ func (x *ScheduleMessage) String() string {
 func (*ScheduleMessage) ProtoMessage() {}
 
 func (x *ScheduleMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[171]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16798,7 +16960,7 @@ func (x *ScheduleMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduleMessage.ProtoReflect.Descriptor instead.
 func (*ScheduleMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *ScheduleMessage) GetConversation() string {
@@ -16843,7 +17005,7 @@ type Scheduled struct {
 
 func (x *Scheduled) Reset() {
 	*x = Scheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[172]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16855,7 +17017,7 @@ func (x *Scheduled) String() string {
 func (*Scheduled) ProtoMessage() {}
 
 func (x *Scheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[172]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16868,7 +17030,7 @@ func (x *Scheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Scheduled.ProtoReflect.Descriptor instead.
 func (*Scheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
 }
 
 func (x *Scheduled) GetScheduledId() uint64 {
@@ -16910,7 +17072,7 @@ type CancelScheduled struct {
 
 func (x *CancelScheduled) Reset() {
 	*x = CancelScheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[173]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16922,7 +17084,7 @@ func (x *CancelScheduled) String() string {
 func (*CancelScheduled) ProtoMessage() {}
 
 func (x *CancelScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[173]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16935,7 +17097,7 @@ func (x *CancelScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelScheduled.ProtoReflect.Descriptor instead.
 func (*CancelScheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *CancelScheduled) GetConversation() string {
@@ -16963,7 +17125,7 @@ type ListScheduled struct {
 
 func (x *ListScheduled) Reset() {
 	*x = ListScheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[174]
+	mi := &file_wire_quorate_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16975,7 +17137,7 @@ func (x *ListScheduled) String() string {
 func (*ListScheduled) ProtoMessage() {}
 
 func (x *ListScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[174]
+	mi := &file_wire_quorate_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16988,7 +17150,7 @@ func (x *ListScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListScheduled.ProtoReflect.Descriptor instead.
 func (*ListScheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *ListScheduled) GetConversation() string {
@@ -17016,7 +17178,7 @@ type ScheduledPage struct {
 
 func (x *ScheduledPage) Reset() {
 	*x = ScheduledPage{}
-	mi := &file_wire_quorate_proto_msgTypes[175]
+	mi := &file_wire_quorate_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17028,7 +17190,7 @@ func (x *ScheduledPage) String() string {
 func (*ScheduledPage) ProtoMessage() {}
 
 func (x *ScheduledPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[175]
+	mi := &file_wire_quorate_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17041,7 +17203,7 @@ func (x *ScheduledPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduledPage.ProtoReflect.Descriptor instead.
 func (*ScheduledPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{175}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *ScheduledPage) GetScheduled() []*Scheduled {
@@ -17069,7 +17231,7 @@ type ScheduleChanged struct {
 
 func (x *ScheduleChanged) Reset() {
 	*x = ScheduleChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[176]
+	mi := &file_wire_quorate_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17081,7 +17243,7 @@ func (x *ScheduleChanged) String() string {
 func (*ScheduleChanged) ProtoMessage() {}
 
 func (x *ScheduleChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[176]
+	mi := &file_wire_quorate_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17094,7 +17256,7 @@ func (x *ScheduleChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduleChanged.ProtoReflect.Descriptor instead.
 func (*ScheduleChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{176}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{177}
 }
 
 func (x *ScheduleChanged) GetConversation() string {
@@ -17126,7 +17288,7 @@ type SetDisappearing struct {
 
 func (x *SetDisappearing) Reset() {
 	*x = SetDisappearing{}
-	mi := &file_wire_quorate_proto_msgTypes[177]
+	mi := &file_wire_quorate_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17138,7 +17300,7 @@ func (x *SetDisappearing) String() string {
 func (*SetDisappearing) ProtoMessage() {}
 
 func (x *SetDisappearing) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[177]
+	mi := &file_wire_quorate_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17151,7 +17313,7 @@ func (x *SetDisappearing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetDisappearing.ProtoReflect.Descriptor instead.
 func (*SetDisappearing) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{177}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{178}
 }
 
 func (x *SetDisappearing) GetConversation() string {
@@ -17178,7 +17340,7 @@ type DisappearingSet struct {
 
 func (x *DisappearingSet) Reset() {
 	*x = DisappearingSet{}
-	mi := &file_wire_quorate_proto_msgTypes[178]
+	mi := &file_wire_quorate_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17190,7 +17352,7 @@ func (x *DisappearingSet) String() string {
 func (*DisappearingSet) ProtoMessage() {}
 
 func (x *DisappearingSet) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[178]
+	mi := &file_wire_quorate_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17203,7 +17365,7 @@ func (x *DisappearingSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisappearingSet.ProtoReflect.Descriptor instead.
 func (*DisappearingSet) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{178}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *DisappearingSet) GetSeconds() uint32 {
@@ -17230,30 +17392,32 @@ type Chat struct {
 	// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat up only if it is among
 	// the newest 256. That matters only if nearly all messages are "unlisted" or targeted at others.
 	Last             *Message   `protobuf:"bytes,8,opt,name=last,proto3" json:"last,omitempty"`
-	Unread           uint64     `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`                                              // the user's unread count
-	Mentions         []*Mention `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"`                                          // the first 20 unread mentions of the user
-	ReadSeq          uint64     `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                            // the sequence number of the last message that the user has read
-	LastOffset       uint64     `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`                   // the log offset up to which this is current
-	ActiveMillis     int64      `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"`             // the time of the last message or draft; hiding and clearing do not change it
-	Notify           Notify     `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                      // the user's notification setting
-	Pinned           bool       `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`                                             // the user has pinned it to the top
-	Marks            uint64     `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"`                                               // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
-	Draft            string     `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`                                                // the user's unsent text
-	DraftMillis      int64      `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`                // when the draft was saved
-	Folders          []string   `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                            // the user's folders that contain it
-	Deleted          bool       `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                                           // the user has deleted it, or it is a direct chat without messages; only with with_deleted
-	PeerVersion      uint32     `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`                // identifies the title and avatar of a direct chat, for resuming a watch
-	UnreadThreads    uint32     `protobuf:"varint,22,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`          // how many followed threads have unread replies, here and in its topics; up to 100
-	MentionedThreads uint32     `protobuf:"varint,23,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"` // how many of those have an unread reply that mentions the user
-	UnreadTopics     uint32     `protobuf:"varint,24,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`             // how many of its topics have unread messages, not counting replies
-	MentionedTopics  uint32     `protobuf:"varint,25,opt,name=mentioned_topics,json=mentionedTopics,proto3" json:"mentioned_topics,omitempty"`    // how many of those have an unread message that mentions the user
+	Unread           uint64     `protobuf:"varint,9,opt,name=unread,proto3" json:"unread,omitempty"`                                                // the user's unread count
+	Mentions         []*Mention `protobuf:"bytes,10,rep,name=mentions,proto3" json:"mentions,omitempty"`                                            // the first 20 unread mentions of the user
+	ReadSeq          uint64     `protobuf:"varint,11,opt,name=read_seq,json=readSeq,proto3" json:"read_seq,omitempty"`                              // the sequence number of the last message that the user has read
+	LastOffset       uint64     `protobuf:"varint,12,opt,name=last_offset,json=lastOffset,proto3" json:"last_offset,omitempty"`                     // the log offset up to which this is current
+	ActiveMillis     int64      `protobuf:"varint,13,opt,name=active_millis,json=activeMillis,proto3" json:"active_millis,omitempty"`               // the time of the last message or draft; hiding and clearing do not change it
+	Notify           Notify     `protobuf:"varint,14,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"`                        // the user's notification setting
+	QuietUntilMillis int64      `protobuf:"varint,30,opt,name=quiet_until_millis,json=quietUntilMillis,proto3" json:"quiet_until_millis,omitempty"` // when NOTIFY_QUIET ends; 0: never
+	Archived         bool       `protobuf:"varint,31,opt,name=archived,proto3" json:"archived,omitempty"`                                           // the user has archived it
+	Pinned           bool       `protobuf:"varint,15,opt,name=pinned,proto3" json:"pinned,omitempty"`                                               // the user has pinned it to the top
+	Marks            uint64     `protobuf:"varint,16,opt,name=marks,proto3" json:"marks,omitempty"`                                                 // bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's
+	Draft            string     `protobuf:"bytes,17,opt,name=draft,proto3" json:"draft,omitempty"`                                                  // the user's unsent text
+	DraftMillis      int64      `protobuf:"varint,18,opt,name=draft_millis,json=draftMillis,proto3" json:"draft_millis,omitempty"`                  // when the draft was saved
+	Folders          []string   `protobuf:"bytes,19,rep,name=folders,proto3" json:"folders,omitempty"`                                              // the user's folders that contain it
+	Deleted          bool       `protobuf:"varint,20,opt,name=deleted,proto3" json:"deleted,omitempty"`                                             // the user has deleted it, or it is a direct chat without messages or a draft; only with with_deleted
+	PeerVersion      uint32     `protobuf:"varint,21,opt,name=peer_version,json=peerVersion,proto3" json:"peer_version,omitempty"`                  // identifies the title and avatar of a direct chat, for resuming a watch
+	UnreadThreads    uint32     `protobuf:"varint,22,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"`            // how many followed threads have unread replies, here and in its topics; up to 100
+	MentionedThreads uint32     `protobuf:"varint,23,opt,name=mentioned_threads,json=mentionedThreads,proto3" json:"mentioned_threads,omitempty"`   // how many of those have an unread reply that mentions the user
+	UnreadTopics     uint32     `protobuf:"varint,24,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`               // how many of its topics have unread messages, not counting replies
+	MentionedTopics  uint32     `protobuf:"varint,25,opt,name=mentioned_topics,json=mentionedTopics,proto3" json:"mentioned_topics,omitempty"`      // how many of those have an unread message that mentions the user
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Chat) Reset() {
 	*x = Chat{}
-	mi := &file_wire_quorate_proto_msgTypes[179]
+	mi := &file_wire_quorate_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17265,7 +17429,7 @@ func (x *Chat) String() string {
 func (*Chat) ProtoMessage() {}
 
 func (x *Chat) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[179]
+	mi := &file_wire_quorate_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17278,7 +17442,7 @@ func (x *Chat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chat.ProtoReflect.Descriptor instead.
 func (*Chat) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{179}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *Chat) GetConversation() string {
@@ -17386,6 +17550,20 @@ func (x *Chat) GetNotify() Notify {
 	return Notify_NOTIFY_UNSPECIFIED
 }
 
+func (x *Chat) GetQuietUntilMillis() int64 {
+	if x != nil {
+		return x.QuietUntilMillis
+	}
+	return 0
+}
+
+func (x *Chat) GetArchived() bool {
+	if x != nil {
+		return x.Archived
+	}
+	return false
+}
+
 func (x *Chat) GetPinned() bool {
 	if x != nil {
 		return x.Pinned
@@ -17475,7 +17653,7 @@ type Mention struct {
 
 func (x *Mention) Reset() {
 	*x = Mention{}
-	mi := &file_wire_quorate_proto_msgTypes[180]
+	mi := &file_wire_quorate_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17487,7 +17665,7 @@ func (x *Mention) String() string {
 func (*Mention) ProtoMessage() {}
 
 func (x *Mention) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[180]
+	mi := &file_wire_quorate_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17500,7 +17678,7 @@ func (x *Mention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mention.ProtoReflect.Descriptor instead.
 func (*Mention) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{180}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *Mention) GetSeq() uint64 {
@@ -17524,11 +17702,11 @@ func (x *Mention) GetAll() bool {
 	return false
 }
 
-// Totals are the unread counts of all of a user's chats.
+// Totals are the unread counts of all of a user's chats, except the archived ones.
 type Totals struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Unread        uint64                 `protobuf:"varint,1,opt,name=unread,proto3" json:"unread,omitempty"`                                    // all unread messages, without those of threads and topics
-	Loud          uint64                 `protobuf:"varint,2,opt,name=loud,proto3" json:"loud,omitempty"`                                        // the unread messages outside quiet chats
+	Loud          uint64                 `protobuf:"varint,2,opt,name=loud,proto3" json:"loud,omitempty"`                                        // the unread messages of chats with NOTIFY_ALL
 	UnreadThreads uint64                 `protobuf:"varint,3,opt,name=unread_threads,json=unreadThreads,proto3" json:"unread_threads,omitempty"` // the sum of the chats' unread_threads
 	UnreadTopics  uint64                 `protobuf:"varint,4,opt,name=unread_topics,json=unreadTopics,proto3" json:"unread_topics,omitempty"`    // the sum of the chats' unread_topics
 	unknownFields protoimpl.UnknownFields
@@ -17537,7 +17715,7 @@ type Totals struct {
 
 func (x *Totals) Reset() {
 	*x = Totals{}
-	mi := &file_wire_quorate_proto_msgTypes[181]
+	mi := &file_wire_quorate_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17549,7 +17727,7 @@ func (x *Totals) String() string {
 func (*Totals) ProtoMessage() {}
 
 func (x *Totals) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[181]
+	mi := &file_wire_quorate_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17562,7 +17740,7 @@ func (x *Totals) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Totals.ProtoReflect.Descriptor instead.
 func (*Totals) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{181}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
 }
 
 func (x *Totals) GetUnread() uint64 {
@@ -17596,20 +17774,21 @@ func (x *Totals) GetUnreadTopics() uint64 {
 // ListChats pages through the user's chat list, with titles, last messages and unread counts.
 type ListChats struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	After         string                 `protobuf:"bytes,1,opt,name=after,proto3" json:"after,omitempty"`                                 // the "next" of the previous page; empty: the first page
-	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`                                // the page size, at most 100; 0: 20
-	Scope         Scope                  `protobuf:"varint,3,opt,name=scope,proto3,enum=quorate.v1.Scope" json:"scope,omitempty"`          // only direct chats, or only groups
-	Marks         uint64                 `protobuf:"varint,4,opt,name=marks,proto3" json:"marks,omitempty"`                                // only chats that have one of these mark bits
-	Folder        string                 `protobuf:"bytes,5,opt,name=folder,proto3" json:"folder,omitempty"`                               // only chats in this folder
-	WithDeleted   bool                   `protobuf:"varint,6,opt,name=with_deleted,json=withDeleted,proto3" json:"with_deleted,omitempty"` // include deleted chats, and direct chats without messages
-	Conversations []string               `protobuf:"bytes,7,rep,name=conversations,proto3" json:"conversations,omitempty"`                 // return the chats with these ids, up to 100, instead of a filtered page
+	After         string                 `protobuf:"bytes,1,opt,name=after,proto3" json:"after,omitempty"`                                     // the "next" of the previous page; empty: the first page
+	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`                                    // the page size, at most 100; 0: 20
+	Scope         Scope                  `protobuf:"varint,3,opt,name=scope,proto3,enum=quorate.v1.Scope" json:"scope,omitempty"`              // only direct chats, or only groups
+	Marks         uint64                 `protobuf:"varint,4,opt,name=marks,proto3" json:"marks,omitempty"`                                    // only chats that have one of these mark bits
+	Folder        string                 `protobuf:"bytes,5,opt,name=folder,proto3" json:"folder,omitempty"`                                   // only chats in this folder
+	WithDeleted   bool                   `protobuf:"varint,6,opt,name=with_deleted,json=withDeleted,proto3" json:"with_deleted,omitempty"`     // include deleted chats, and direct chats without messages
+	Conversations []string               `protobuf:"bytes,7,rep,name=conversations,proto3" json:"conversations,omitempty"`                     // return the chats with these ids, up to 100, instead of a filtered page
+	Archive       ArchiveFilter          `protobuf:"varint,10,opt,name=archive,proto3,enum=quorate.v1.ArchiveFilter" json:"archive,omitempty"` // leave out the archived chats, or list only those
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListChats) Reset() {
 	*x = ListChats{}
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17621,7 +17800,7 @@ func (x *ListChats) String() string {
 func (*ListChats) ProtoMessage() {}
 
 func (x *ListChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17634,7 +17813,7 @@ func (x *ListChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListChats.ProtoReflect.Descriptor instead.
 func (*ListChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *ListChats) GetAfter() string {
@@ -17686,6 +17865,13 @@ func (x *ListChats) GetConversations() []string {
 	return nil
 }
 
+func (x *ListChats) GetArchive() ArchiveFilter {
+	if x != nil {
+		return x.Archive
+	}
+	return ArchiveFilter_ARCHIVE_FILTER_UNSPECIFIED
+}
+
 // ChatPage is a page of a user's chat list.
 type ChatPage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -17698,7 +17884,7 @@ type ChatPage struct {
 
 func (x *ChatPage) Reset() {
 	*x = ChatPage{}
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17710,7 +17896,7 @@ func (x *ChatPage) String() string {
 func (*ChatPage) ProtoMessage() {}
 
 func (x *ChatPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17723,7 +17909,7 @@ func (x *ChatPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatPage.ProtoReflect.Descriptor instead.
 func (*ChatPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *ChatPage) GetChats() []*Chat {
@@ -17762,13 +17948,14 @@ type WatchChats struct {
 	// any change in a list of over 20,000 chats.
 	Resume        string            `protobuf:"bytes,3,opt,name=resume,proto3" json:"resume,omitempty"`
 	Peers         map[string]uint32 `protobuf:"bytes,4,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // with resume: the peer and peer_version of each direct chat that the client holds, up to 1,000
+	Archive       ArchiveFilter     `protobuf:"varint,10,opt,name=archive,proto3,enum=quorate.v1.ArchiveFilter" json:"archive,omitempty"`                                        // a chat that it leaves out is reported as gone. A cursor resumes only with the same filter
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *WatchChats) Reset() {
 	*x = WatchChats{}
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17780,7 +17967,7 @@ func (x *WatchChats) String() string {
 func (*WatchChats) ProtoMessage() {}
 
 func (x *WatchChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17793,7 +17980,7 @@ func (x *WatchChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchChats.ProtoReflect.Descriptor instead.
 func (*WatchChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *WatchChats) GetLimit() uint32 {
@@ -17824,6 +18011,13 @@ func (x *WatchChats) GetPeers() map[string]uint32 {
 	return nil
 }
 
+func (x *WatchChats) GetArchive() ArchiveFilter {
+	if x != nil {
+		return x.Archive
+	}
+	return ArchiveFilter_ARCHIVE_FILTER_UNSPECIFIED
+}
+
 // WatchMessages sends the session the new messages of all the user's chats, including the user's own. It replaces the
 // session's previous stream. The first event is sent even if it has no messages.
 //
@@ -17842,7 +18036,7 @@ type WatchMessages struct {
 
 func (x *WatchMessages) Reset() {
 	*x = WatchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17854,7 +18048,7 @@ func (x *WatchMessages) String() string {
 func (*WatchMessages) ProtoMessage() {}
 
 func (x *WatchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17867,7 +18061,7 @@ func (x *WatchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchMessages.ProtoReflect.Descriptor instead.
 func (*WatchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *WatchMessages) GetResume() string {
@@ -17906,7 +18100,7 @@ type NewMessages struct {
 
 func (x *NewMessages) Reset() {
 	*x = NewMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17918,7 +18112,7 @@ func (x *NewMessages) String() string {
 func (*NewMessages) ProtoMessage() {}
 
 func (x *NewMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17931,7 +18125,7 @@ func (x *NewMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMessages.ProtoReflect.Descriptor instead.
 func (*NewMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *NewMessages) GetMessages() []*Message {
@@ -17967,7 +18161,7 @@ func (x *NewMessages) GetStream() uint32 {
 type ChatsChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Chats         []*Chat                `protobuf:"bytes,1,rep,name=chats,proto3" json:"chats,omitempty"`
-	Gone          []string               `protobuf:"bytes,2,rep,name=gone,proto3" json:"gone,omitempty"` // left, destroyed or deleted
+	Gone          []string               `protobuf:"bytes,2,rep,name=gone,proto3" json:"gone,omitempty"` // left, destroyed, deleted, or left out by the watch's filter
 	Totals        *Totals                `protobuf:"bytes,3,opt,name=totals,proto3" json:"totals,omitempty"`
 	Reset_        bool                   `protobuf:"varint,4,opt,name=reset,proto3" json:"reset,omitempty"`  // forget all: the chats are the first page
 	Next          string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`     // with reset
@@ -17978,7 +18172,7 @@ type ChatsChanged struct {
 
 func (x *ChatsChanged) Reset() {
 	*x = ChatsChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17990,7 +18184,7 @@ func (x *ChatsChanged) String() string {
 func (*ChatsChanged) ProtoMessage() {}
 
 func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18003,7 +18197,7 @@ func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatsChanged.ProtoReflect.Descriptor instead.
 func (*ChatsChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *ChatsChanged) GetChats() []*Chat {
@@ -18062,7 +18256,7 @@ type SetChats struct {
 
 func (x *SetChats) Reset() {
 	*x = SetChats{}
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18074,7 +18268,7 @@ func (x *SetChats) String() string {
 func (*SetChats) ProtoMessage() {}
 
 func (x *SetChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18087,7 +18281,7 @@ func (x *SetChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetChats.ProtoReflect.Descriptor instead.
 func (*SetChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *SetChats) GetConversations() []string {
@@ -18130,13 +18324,17 @@ type SetNotify struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversations []string               `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"`           // the ids of 1 to 100 conversations
 	Notify        Notify                 `protobuf:"varint,2,opt,name=notify,proto3,enum=quorate.v1.Notify" json:"notify,omitempty"` // the new setting
+	// With NOTIFY_QUIET: when it ends, at most 366 days ahead; 0: never. The setting then returns to NOTIFY_MENTIONS if it was
+	// that before, in a topic without a setting of its own to the community's, and otherwise to NOTIFY_ALL. A time within
+	// the last day ends it at once. An earlier one is refused, since it is probably in seconds.
+	UntilMillis   int64 `protobuf:"varint,3,opt,name=until_millis,json=untilMillis,proto3" json:"until_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SetNotify) Reset() {
 	*x = SetNotify{}
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18148,7 +18346,7 @@ func (x *SetNotify) String() string {
 func (*SetNotify) ProtoMessage() {}
 
 func (x *SetNotify) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18161,7 +18359,7 @@ func (x *SetNotify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNotify.ProtoReflect.Descriptor instead.
 func (*SetNotify) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *SetNotify) GetConversations() []string {
@@ -18178,6 +18376,68 @@ func (x *SetNotify) GetNotify() Notify {
 	return Notify_NOTIFY_UNSPECIFIED
 }
 
+func (x *SetNotify) GetUntilMillis() int64 {
+	if x != nil {
+		return x.UntilMillis
+	}
+	return 0
+}
+
+// ArchiveChats moves chats into the user's archive, or out of it. An archived chat keeps its unread counts but leaves the
+// totals, and pushes at most what NOTIFY_MENTIONS does, also in its topics. New messages do not end that; deleting the chat
+// or leaving does.
+type ArchiveChats struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversations []string               `protobuf:"bytes,1,rep,name=conversations,proto3" json:"conversations,omitempty"` // the ids of 1 to 100 conversations
+	Unarchive     bool                   `protobuf:"varint,2,opt,name=unarchive,proto3" json:"unarchive,omitempty"`        // move them out of the archive
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ArchiveChats) Reset() {
+	*x = ArchiveChats{}
+	mi := &file_wire_quorate_proto_msgTypes[191]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ArchiveChats) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ArchiveChats) ProtoMessage() {}
+
+func (x *ArchiveChats) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[191]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ArchiveChats.ProtoReflect.Descriptor instead.
+func (*ArchiveChats) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
+}
+
+func (x *ArchiveChats) GetConversations() []string {
+	if x != nil {
+		return x.Conversations
+	}
+	return nil
+}
+
+func (x *ArchiveChats) GetUnarchive() bool {
+	if x != nil {
+		return x.Unarchive
+	}
+	return false
+}
+
 // HideMessages deletes up to 100 messages for the user alone, while they stay a member. A member can hide 1,000 in a
 // conversation. Subscriptions still get changes to them.
 type HideMessages struct {
@@ -18190,7 +18450,7 @@ type HideMessages struct {
 
 func (x *HideMessages) Reset() {
 	*x = HideMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18202,7 +18462,7 @@ func (x *HideMessages) String() string {
 func (*HideMessages) ProtoMessage() {}
 
 func (x *HideMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18215,7 +18475,7 @@ func (x *HideMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideMessages.ProtoReflect.Descriptor instead.
 func (*HideMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *HideMessages) GetConversation() string {
@@ -18242,7 +18502,7 @@ type Hidden struct {
 
 func (x *Hidden) Reset() {
 	*x = Hidden{}
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18254,7 +18514,7 @@ func (x *Hidden) String() string {
 func (*Hidden) ProtoMessage() {}
 
 func (x *Hidden) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18267,7 +18527,7 @@ func (x *Hidden) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hidden.ProtoReflect.Descriptor instead.
 func (*Hidden) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *Hidden) GetSeqs() []uint64 {
@@ -18281,14 +18541,14 @@ func (x *Hidden) GetSeqs() []uint64 {
 type ClearHistory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                // the conversation's id
-	DeleteChat    bool                   `protobuf:"varint,2,opt,name=delete_chat,json=deleteChat,proto3" json:"delete_chat,omitempty"` // also remove the chat from the user's list, until the next message
+	DeleteChat    bool                   `protobuf:"varint,2,opt,name=delete_chat,json=deleteChat,proto3" json:"delete_chat,omitempty"` // also remove the chat from the list until the next message, with its draft, pin and unread mark
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ClearHistory) Reset() {
 	*x = ClearHistory{}
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18300,7 +18560,7 @@ func (x *ClearHistory) String() string {
 func (*ClearHistory) ProtoMessage() {}
 
 func (x *ClearHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18313,7 +18573,7 @@ func (x *ClearHistory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClearHistory.ProtoReflect.Descriptor instead.
 func (*ClearHistory) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *ClearHistory) GetConversation() string {
@@ -18340,7 +18600,7 @@ type Cleared struct {
 
 func (x *Cleared) Reset() {
 	*x = Cleared{}
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18352,7 +18612,7 @@ func (x *Cleared) String() string {
 func (*Cleared) ProtoMessage() {}
 
 func (x *Cleared) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18365,7 +18625,7 @@ func (x *Cleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
 func (*Cleared) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *Cleared) GetUptoSeq() uint64 {
@@ -18390,7 +18650,7 @@ type MarkAllRead struct {
 
 func (x *MarkAllRead) Reset() {
 	*x = MarkAllRead{}
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18402,7 +18662,7 @@ func (x *MarkAllRead) String() string {
 func (*MarkAllRead) ProtoMessage() {}
 
 func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18415,7 +18675,7 @@ func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkAllRead.ProtoReflect.Descriptor instead.
 func (*MarkAllRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *MarkAllRead) GetScope() Scope {
@@ -18462,7 +18722,7 @@ type ChangeLabel struct {
 
 func (x *ChangeLabel) Reset() {
 	*x = ChangeLabel{}
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18474,7 +18734,7 @@ func (x *ChangeLabel) String() string {
 func (*ChangeLabel) ProtoMessage() {}
 
 func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18487,7 +18747,7 @@ func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeLabel.ProtoReflect.Descriptor instead.
 func (*ChangeLabel) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *ChangeLabel) GetShelf() Shelf {
@@ -18548,7 +18808,7 @@ type ListLabels struct {
 
 func (x *ListLabels) Reset() {
 	*x = ListLabels{}
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18560,7 +18820,7 @@ func (x *ListLabels) String() string {
 func (*ListLabels) ProtoMessage() {}
 
 func (x *ListLabels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18573,7 +18833,7 @@ func (x *ListLabels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLabels.ProtoReflect.Descriptor instead.
 func (*ListLabels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
 }
 
 // Labels is the names of a user's folders and lists.
@@ -18587,7 +18847,7 @@ type Labels struct {
 
 func (x *Labels) Reset() {
 	*x = Labels{}
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18599,7 +18859,7 @@ func (x *Labels) String() string {
 func (*Labels) ProtoMessage() {}
 
 func (x *Labels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18612,7 +18872,7 @@ func (x *Labels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Labels.ProtoReflect.Descriptor instead.
 func (*Labels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *Labels) GetFolders() []string {
@@ -18641,7 +18901,7 @@ type OwnChanged struct {
 
 func (x *OwnChanged) Reset() {
 	*x = OwnChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18653,7 +18913,7 @@ func (x *OwnChanged) String() string {
 func (*OwnChanged) ProtoMessage() {}
 
 func (x *OwnChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18666,7 +18926,7 @@ func (x *OwnChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnChanged.ProtoReflect.Descriptor instead.
 func (*OwnChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *OwnChanged) GetFolders() bool {
@@ -18708,7 +18968,7 @@ type SetProfile struct {
 
 func (x *SetProfile) Reset() {
 	*x = SetProfile{}
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18720,7 +18980,7 @@ func (x *SetProfile) String() string {
 func (*SetProfile) ProtoMessage() {}
 
 func (x *SetProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18733,7 +18993,7 @@ func (x *SetProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetProfile.ProtoReflect.Descriptor instead.
 func (*SetProfile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *SetProfile) GetUser() string {
@@ -18808,7 +19068,7 @@ type Profile struct {
 
 func (x *Profile) Reset() {
 	*x = Profile{}
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18820,7 +19080,7 @@ func (x *Profile) String() string {
 func (*Profile) ProtoMessage() {}
 
 func (x *Profile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18833,7 +19093,7 @@ func (x *Profile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Profile.ProtoReflect.Descriptor instead.
 func (*Profile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *Profile) GetName() string {
@@ -18898,7 +19158,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18910,7 +19170,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18923,7 +19183,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *Presence) GetOnline() Online {
@@ -18957,7 +19217,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18969,7 +19229,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18982,7 +19242,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *SetStatus) GetStatus() string {
@@ -19012,7 +19272,7 @@ type Contact struct {
 
 func (x *Contact) Reset() {
 	*x = Contact{}
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19024,7 +19284,7 @@ func (x *Contact) String() string {
 func (*Contact) ProtoMessage() {}
 
 func (x *Contact) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19037,7 +19297,7 @@ func (x *Contact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Contact.ProtoReflect.Descriptor instead.
 func (*Contact) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *Contact) GetUser() string {
@@ -19130,7 +19390,7 @@ type FriendRequest struct {
 
 func (x *FriendRequest) Reset() {
 	*x = FriendRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19142,7 +19402,7 @@ func (x *FriendRequest) String() string {
 func (*FriendRequest) ProtoMessage() {}
 
 func (x *FriendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19155,7 +19415,7 @@ func (x *FriendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FriendRequest.ProtoReflect.Descriptor instead.
 func (*FriendRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *FriendRequest) GetText() string {
@@ -19200,7 +19460,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19212,7 +19472,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19225,7 +19485,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *Person) GetUser() string {
@@ -19274,7 +19534,7 @@ type PeoplePage struct {
 
 func (x *PeoplePage) Reset() {
 	*x = PeoplePage{}
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19286,7 +19546,7 @@ func (x *PeoplePage) String() string {
 func (*PeoplePage) ProtoMessage() {}
 
 func (x *PeoplePage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19299,7 +19559,7 @@ func (x *PeoplePage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeoplePage.ProtoReflect.Descriptor instead.
 func (*PeoplePage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *PeoplePage) GetPeople() []*Person {
@@ -19326,7 +19586,7 @@ type GetPeople struct {
 
 func (x *GetPeople) Reset() {
 	*x = GetPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19338,7 +19598,7 @@ func (x *GetPeople) String() string {
 func (*GetPeople) ProtoMessage() {}
 
 func (x *GetPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19351,7 +19611,7 @@ func (x *GetPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPeople.ProtoReflect.Descriptor instead.
 func (*GetPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *GetPeople) GetUsers() []string {
@@ -19376,7 +19636,7 @@ type WatchPeople struct {
 
 func (x *WatchPeople) Reset() {
 	*x = WatchPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19388,7 +19648,7 @@ func (x *WatchPeople) String() string {
 func (*WatchPeople) ProtoMessage() {}
 
 func (x *WatchPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19401,7 +19661,7 @@ func (x *WatchPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchPeople.ProtoReflect.Descriptor instead.
 func (*WatchPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *WatchPeople) GetAdd() []string {
@@ -19451,7 +19711,7 @@ type OpenPair struct {
 
 func (x *OpenPair) Reset() {
 	*x = OpenPair{}
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19463,7 +19723,7 @@ func (x *OpenPair) String() string {
 func (*OpenPair) ProtoMessage() {}
 
 func (x *OpenPair) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19476,7 +19736,7 @@ func (x *OpenPair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPair.ProtoReflect.Descriptor instead.
 func (*OpenPair) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *OpenPair) GetUser() string {
@@ -19501,7 +19761,7 @@ type AddFriend struct {
 
 func (x *AddFriend) Reset() {
 	*x = AddFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19513,7 +19773,7 @@ func (x *AddFriend) String() string {
 func (*AddFriend) ProtoMessage() {}
 
 func (x *AddFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19526,7 +19786,7 @@ func (x *AddFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddFriend.ProtoReflect.Descriptor instead.
 func (*AddFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *AddFriend) GetUser() string {
@@ -19583,7 +19843,7 @@ type DecideFriend struct {
 
 func (x *DecideFriend) Reset() {
 	*x = DecideFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19595,7 +19855,7 @@ func (x *DecideFriend) String() string {
 func (*DecideFriend) ProtoMessage() {}
 
 func (x *DecideFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19608,7 +19868,7 @@ func (x *DecideFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideFriend.ProtoReflect.Descriptor instead.
 func (*DecideFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *DecideFriend) GetUser() string {
@@ -19643,7 +19903,7 @@ type RemoveFriends struct {
 
 func (x *RemoveFriends) Reset() {
 	*x = RemoveFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19655,7 +19915,7 @@ func (x *RemoveFriends) String() string {
 func (*RemoveFriends) ProtoMessage() {}
 
 func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19668,7 +19928,7 @@ func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveFriends.ProtoReflect.Descriptor instead.
 func (*RemoveFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
 }
 
 func (x *RemoveFriends) GetUsers() []string {
@@ -19699,7 +19959,7 @@ type BlockUsers struct {
 
 func (x *BlockUsers) Reset() {
 	*x = BlockUsers{}
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19711,7 +19971,7 @@ func (x *BlockUsers) String() string {
 func (*BlockUsers) ProtoMessage() {}
 
 func (x *BlockUsers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19724,7 +19984,7 @@ func (x *BlockUsers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockUsers.ProtoReflect.Descriptor instead.
 func (*BlockUsers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *BlockUsers) GetUsers() []string {
@@ -19754,7 +20014,7 @@ type SetFriend struct {
 
 func (x *SetFriend) Reset() {
 	*x = SetFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19766,7 +20026,7 @@ func (x *SetFriend) String() string {
 func (*SetFriend) ProtoMessage() {}
 
 func (x *SetFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19779,7 +20039,7 @@ func (x *SetFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetFriend.ProtoReflect.Descriptor instead.
 func (*SetFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *SetFriend) GetUser() string {
@@ -19823,7 +20083,7 @@ type ListContacts struct {
 
 func (x *ListContacts) Reset() {
 	*x = ListContacts{}
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19835,7 +20095,7 @@ func (x *ListContacts) String() string {
 func (*ListContacts) ProtoMessage() {}
 
 func (x *ListContacts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19848,7 +20108,7 @@ func (x *ListContacts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListContacts.ProtoReflect.Descriptor instead.
 func (*ListContacts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *ListContacts) GetRelation() Relation {
@@ -19906,7 +20166,7 @@ type SearchMessages struct {
 
 func (x *SearchMessages) Reset() {
 	*x = SearchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19918,7 +20178,7 @@ func (x *SearchMessages) String() string {
 func (*SearchMessages) ProtoMessage() {}
 
 func (x *SearchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19931,7 +20191,7 @@ func (x *SearchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMessages.ProtoReflect.Descriptor instead.
 func (*SearchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *SearchMessages) GetQuery() string {
@@ -20016,7 +20276,7 @@ type FoundMessages struct {
 
 func (x *FoundMessages) Reset() {
 	*x = FoundMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20028,7 +20288,7 @@ func (x *FoundMessages) String() string {
 func (*FoundMessages) ProtoMessage() {}
 
 func (x *FoundMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20041,7 +20301,7 @@ func (x *FoundMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMessages.ProtoReflect.Descriptor instead.
 func (*FoundMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *FoundMessages) GetMessages() []*Message {
@@ -20077,7 +20337,7 @@ type MatchCount struct {
 
 func (x *MatchCount) Reset() {
 	*x = MatchCount{}
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20089,7 +20349,7 @@ func (x *MatchCount) String() string {
 func (*MatchCount) ProtoMessage() {}
 
 func (x *MatchCount) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20102,7 +20362,7 @@ func (x *MatchCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCount.ProtoReflect.Descriptor instead.
 func (*MatchCount) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *MatchCount) GetConversation() string {
@@ -20140,7 +20400,7 @@ type SearchFriends struct {
 
 func (x *SearchFriends) Reset() {
 	*x = SearchFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20152,7 +20412,7 @@ func (x *SearchFriends) String() string {
 func (*SearchFriends) ProtoMessage() {}
 
 func (x *SearchFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20165,7 +20425,7 @@ func (x *SearchFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchFriends.ProtoReflect.Descriptor instead.
 func (*SearchFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *SearchFriends) GetQuery() string {
@@ -20217,7 +20477,7 @@ type SearchGroups struct {
 
 func (x *SearchGroups) Reset() {
 	*x = SearchGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20229,7 +20489,7 @@ func (x *SearchGroups) String() string {
 func (*SearchGroups) ProtoMessage() {}
 
 func (x *SearchGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20242,7 +20502,7 @@ func (x *SearchGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchGroups.ProtoReflect.Descriptor instead.
 func (*SearchGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *SearchGroups) GetQuery() string {
@@ -20291,7 +20551,7 @@ type FoundGroups struct {
 
 func (x *FoundGroups) Reset() {
 	*x = FoundGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20303,7 +20563,7 @@ func (x *FoundGroups) String() string {
 func (*FoundGroups) ProtoMessage() {}
 
 func (x *FoundGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20316,7 +20576,7 @@ func (x *FoundGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundGroups.ProtoReflect.Descriptor instead.
 func (*FoundGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *FoundGroups) GetConversations() []*Conversation {
@@ -20348,7 +20608,7 @@ type SearchMembers struct {
 
 func (x *SearchMembers) Reset() {
 	*x = SearchMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20360,7 +20620,7 @@ func (x *SearchMembers) String() string {
 func (*SearchMembers) ProtoMessage() {}
 
 func (x *SearchMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20373,7 +20633,7 @@ func (x *SearchMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMembers.ProtoReflect.Descriptor instead.
 func (*SearchMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *SearchMembers) GetQuery() string {
@@ -20429,7 +20689,7 @@ type FoundMembers struct {
 
 func (x *FoundMembers) Reset() {
 	*x = FoundMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20441,7 +20701,7 @@ func (x *FoundMembers) String() string {
 func (*FoundMembers) ProtoMessage() {}
 
 func (x *FoundMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20454,7 +20714,7 @@ func (x *FoundMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMembers.ProtoReflect.Descriptor instead.
 func (*FoundMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *FoundMembers) GetMembers() []*FoundMember {
@@ -20483,7 +20743,7 @@ type FoundMember struct {
 
 func (x *FoundMember) Reset() {
 	*x = FoundMember{}
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20495,7 +20755,7 @@ func (x *FoundMember) String() string {
 func (*FoundMember) ProtoMessage() {}
 
 func (x *FoundMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20508,7 +20768,7 @@ func (x *FoundMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMember.ProtoReflect.Descriptor instead.
 func (*FoundMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *FoundMember) GetConversation() string {
@@ -20545,7 +20805,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20557,7 +20817,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20570,7 +20830,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *KickUser) GetUser() string {
@@ -20608,7 +20868,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20620,7 +20880,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20633,7 +20893,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *Report) GetConversation() string {
@@ -20683,7 +20943,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20695,7 +20955,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20708,7 +20968,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *Call) GetId() string {
@@ -20786,7 +21046,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20798,7 +21058,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20811,7 +21071,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *Invitee) GetUser() string {
@@ -20857,7 +21117,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20869,7 +21129,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20882,7 +21142,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -20945,7 +21205,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20957,7 +21217,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20970,7 +21230,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *CallStarted) GetId() string {
@@ -21000,7 +21260,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21012,7 +21272,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21025,7 +21285,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -21061,7 +21321,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21073,7 +21333,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21086,7 +21346,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -21124,7 +21384,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21136,7 +21396,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21149,7 +21409,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -21186,7 +21446,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21198,7 +21458,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21211,7 +21471,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -21239,7 +21499,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21251,7 +21511,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21264,7 +21524,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -21284,7 +21544,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21296,7 +21556,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21309,7 +21569,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -21331,7 +21591,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21343,7 +21603,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21356,7 +21616,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -21386,7 +21646,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21398,7 +21658,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21411,7 +21671,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -21454,7 +21714,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21466,7 +21726,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21479,7 +21739,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -21514,7 +21774,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21526,7 +21786,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21539,7 +21799,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -21568,7 +21828,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21580,7 +21840,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21593,7 +21853,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -21613,7 +21873,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21625,7 +21885,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21638,7 +21898,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -21665,7 +21925,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21677,7 +21937,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21690,7 +21950,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *Device) GetName() string {
@@ -21765,7 +22025,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21777,7 +22037,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21790,7 +22050,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *SignOut) GetUser() string {
@@ -21824,7 +22084,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21836,7 +22096,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21849,7 +22109,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -21870,7 +22130,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21882,7 +22142,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21895,7 +22155,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{248}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -21930,7 +22190,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[247]
+	mi := &file_wire_quorate_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21942,7 +22202,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[247]
+	mi := &file_wire_quorate_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21955,7 +22215,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -22022,7 +22282,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04Will\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
 	"\x04body\x18\x02 \x01(\fR\x04body\x12!\n" +
-	"\fcontent_type\x18\x03 \x01(\tR\vcontentType\"\xbd\x03\n" +
+	"\fcontent_type\x18\x03 \x01(\tR\vcontentType\"\xef\x03\n" +
 	"\aWelcome\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\tR\x04node\x12\x12\n" +
@@ -22038,11 +22298,12 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x05chats\x18\v \x01(\bR\x05chats\x12\x16\n" +
 	"\x06device\x18\f \x01(\tR\x06device\x12\x14\n" +
 	"\x05login\x18\r \x01(\x03R\x05login\x12%\n" +
-	"\x0eexpires_millis\x18\x0e \x01(\x03R\rexpiresMillis\"F\n" +
+	"\x0eexpires_millis\x18\x0e \x01(\x03R\rexpiresMillis\x120\n" +
+	"\x14receipt_delay_millis\x18\x14 \x01(\rR\x12receiptDelayMillis\"F\n" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xd88\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xdf9\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -22125,7 +22386,9 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x0ewatch_messages\x18\xaa\x01 \x01(\v2\x19.quorate.v1.WatchMessagesH\x00R\rwatchMessages\x123\n" +
 	"\tset_chats\x18; \x01(\v2\x14.quorate.v1.SetChatsH\x00R\bsetChats\x126\n" +
 	"\n" +
-	"set_notify\x18< \x01(\v2\x15.quorate.v1.SetNotifyH\x00R\tsetNotify\x12?\n" +
+	"set_notify\x18< \x01(\v2\x15.quorate.v1.SetNotifyH\x00R\tsetNotify\x12@\n" +
+	"\rarchive_chats\x18\xd2\x01 \x01(\v2\x18.quorate.v1.ArchiveChatsH\x00R\farchiveChats\x12C\n" +
+	"\x0emark_delivered\x18\xd3\x01 \x01(\v2\x19.quorate.v1.MarkDeliveredH\x00R\rmarkDelivered\x12?\n" +
 	"\rhide_messages\x18= \x01(\v2\x18.quorate.v1.HideMessagesH\x00R\fhideMessages\x12?\n" +
 	"\rclear_history\x18> \x01(\v2\x18.quorate.v1.ClearHistoryH\x00R\fclearHistory\x12=\n" +
 	"\rmark_all_read\x18? \x01(\v2\x17.quorate.v1.MarkAllReadH\x00R\vmarkAllRead\x12<\n" +
@@ -22427,14 +22690,15 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x11disappear_seconds\x18Y \x01(\rR\x10disappearSeconds\x12\x1a\n" +
 	"\bplatform\x18\x13 \x01(\tR\bplatform\x12:\n" +
 	"\fpush_options\x18\x14 \x01(\v2\x17.quorate.v1.PushOptionsR\vpushOptions\x12\x1c\n" +
-	"\tstreaming\x18< \x01(\bR\tstreaming\"\x94\x01\n" +
+	"\tstreaming\x18< \x01(\bR\tstreaming\"\xaa\x01\n" +
 	"\vPushOptions\x12\x1a\n" +
 	"\bdisabled\x18\x01 \x01(\bR\bdisabled\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12 \n" +
 	"\vdescription\x18\x03 \x01(\tR\vdescription\x12\x12\n" +
 	"\x04data\x18\x04 \x01(\tR\x04data\x12\x1d\n" +
 	"\n" +
-	"keep_badge\x18\x05 \x01(\bR\tkeepBadge\"k\n" +
+	"keep_badge\x18\x05 \x01(\bR\tkeepBadge\x12\x14\n" +
+	"\x05sound\x18\x06 \x01(\tR\x05sound\"k\n" +
 	"\x04Sent\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
@@ -22648,7 +22912,12 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x19\n" +
 	"\bread_seq\x18\x02 \x01(\x04R\areadSeq\x12#\n" +
 	"\rdelivered_seq\x18\x03 \x01(\x04R\fdeliveredSeq\x12\x12\n" +
-	"\x04lazy\x18\x04 \x01(\bR\x04lazy\"F\n" +
+	"\x04lazy\x18\x04 \x01(\bR\x04lazy\"\x81\x01\n" +
+	"\rMarkDelivered\x127\n" +
+	"\x04seqs\x18\x01 \x03(\v2#.quorate.v1.MarkDelivered.SeqsEntryR\x04seqs\x1a7\n" +
+	"\tSeqsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"F\n" +
 	"\n" +
 	"GetCursors\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
@@ -23153,14 +23422,15 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\tTopicPage\x12)\n" +
 	"\x06topics\x18\x01 \x03(\v2\x11.quorate.v1.TopicR\x06topics\x12\x12\n" +
 	"\x04next\x18\x02 \x01(\tR\x04next\x12-\n" +
-	"\askipped\x18\x03 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"\xbf\x02\n" +
+	"\askipped\x18\x03 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"\xed\x02\n" +
 	"\x05Topic\x12<\n" +
 	"\fconversation\x18\x01 \x01(\v2\x18.quorate.v1.ConversationR\fconversation\x12'\n" +
 	"\x04last\x18\x02 \x01(\v2\x13.quorate.v1.MessageR\x04last\x12\x16\n" +
 	"\x06unread\x18\x03 \x01(\x04R\x06unread\x12\x1c\n" +
 	"\tmentioned\x18\x04 \x01(\bR\tmentioned\x12\x19\n" +
 	"\bread_seq\x18\x05 \x01(\x04R\areadSeq\x12*\n" +
-	"\x06notify\x18\x06 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12%\n" +
+	"\x06notify\x18\x06 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12,\n" +
+	"\x12quiet_until_millis\x18\x0f \x01(\x03R\x10quietUntilMillis\x12%\n" +
 	"\x0eunread_threads\x18\a \x01(\rR\runreadThreads\x12+\n" +
 	"\x11mentioned_threads\x18\b \x01(\rR\x10mentionedThreads\"U\n" +
 	"\fTopicChanged\x12\x14\n" +
@@ -23252,7 +23522,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\"+\n" +
 	"\x0fDisappearingSet\x12\x18\n" +
-	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xe3\x06\n" +
+	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xad\a\n" +
 	"\x04Chat\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12$\n" +
 	"\x04kind\x18\x02 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12*\n" +
@@ -23271,7 +23541,9 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\vlast_offset\x18\f \x01(\x04R\n" +
 	"lastOffset\x12#\n" +
 	"\ractive_millis\x18\r \x01(\x03R\factiveMillis\x12*\n" +
-	"\x06notify\x18\x0e \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12\x16\n" +
+	"\x06notify\x18\x0e \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12,\n" +
+	"\x12quiet_until_millis\x18\x1e \x01(\x03R\x10quietUntilMillis\x12\x1a\n" +
+	"\barchived\x18\x1f \x01(\bR\barchived\x12\x16\n" +
 	"\x06pinned\x18\x0f \x01(\bR\x06pinned\x12\x14\n" +
 	"\x05marks\x18\x10 \x01(\x04R\x05marks\x12\x14\n" +
 	"\x05draft\x18\x11 \x01(\tR\x05draft\x12!\n" +
@@ -23291,7 +23563,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06unread\x18\x01 \x01(\x04R\x06unread\x12\x12\n" +
 	"\x04loud\x18\x02 \x01(\x04R\x04loud\x12%\n" +
 	"\x0eunread_threads\x18\x03 \x01(\x04R\runreadThreads\x12#\n" +
-	"\runread_topics\x18\x04 \x01(\x04R\funreadTopics\"\xd7\x01\n" +
+	"\runread_topics\x18\x04 \x01(\x04R\funreadTopics\"\x8c\x02\n" +
 	"\tListChats\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\tR\x05after\x12\x14\n" +
 	"\x05limit\x18\x02 \x01(\rR\x05limit\x12'\n" +
@@ -23299,17 +23571,21 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x05marks\x18\x04 \x01(\x04R\x05marks\x12\x16\n" +
 	"\x06folder\x18\x05 \x01(\tR\x06folder\x12!\n" +
 	"\fwith_deleted\x18\x06 \x01(\bR\vwithDeleted\x12$\n" +
-	"\rconversations\x18\a \x03(\tR\rconversations\"r\n" +
+	"\rconversations\x18\a \x03(\tR\rconversations\x123\n" +
+	"\aarchive\x18\n" +
+	" \x01(\x0e2\x19.quorate.v1.ArchiveFilterR\aarchive\"r\n" +
 	"\bChatPage\x12&\n" +
 	"\x05chats\x18\x01 \x03(\v2\x10.quorate.v1.ChatR\x05chats\x12\x12\n" +
 	"\x04next\x18\x02 \x01(\tR\x04next\x12*\n" +
-	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\"\xc1\x01\n" +
+	"\x06totals\x18\x03 \x01(\v2\x12.quorate.v1.TotalsR\x06totals\"\xf6\x01\n" +
 	"\n" +
 	"WatchChats\x12\x14\n" +
 	"\x05limit\x18\x01 \x01(\rR\x05limit\x12\x12\n" +
 	"\x04stop\x18\x02 \x01(\bR\x04stop\x12\x16\n" +
 	"\x06resume\x18\x03 \x01(\tR\x06resume\x127\n" +
-	"\x05peers\x18\x04 \x03(\v2!.quorate.v1.WatchChats.PeersEntryR\x05peers\x1a8\n" +
+	"\x05peers\x18\x04 \x03(\v2!.quorate.v1.WatchChats.PeersEntryR\x05peers\x123\n" +
+	"\aarchive\x18\n" +
+	" \x01(\x0e2\x19.quorate.v1.ArchiveFilterR\aarchive\x1a8\n" +
 	"\n" +
 	"PeersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
@@ -23337,10 +23613,14 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06unmark\x18\x04 \x01(\x04R\x06unmark\x12\x19\n" +
 	"\x05draft\x18\x05 \x01(\tH\x01R\x05draft\x88\x01\x01B\t\n" +
 	"\a_pinnedB\b\n" +
-	"\x06_draft\"]\n" +
+	"\x06_draft\"\x80\x01\n" +
 	"\tSetNotify\x12$\n" +
 	"\rconversations\x18\x01 \x03(\tR\rconversations\x12*\n" +
-	"\x06notify\x18\x02 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\"D\n" +
+	"\x06notify\x18\x02 \x01(\x0e2\x12.quorate.v1.NotifyR\x06notify\x12!\n" +
+	"\funtil_millis\x18\x03 \x01(\x03R\vuntilMillis\"R\n" +
+	"\fArchiveChats\x12$\n" +
+	"\rconversations\x18\x01 \x03(\tR\rconversations\x12\x1c\n" +
+	"\tunarchive\x18\x02 \x01(\bR\tunarchive\"D\n" +
 	"\fHideMessages\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x10\n" +
 	"\x03ids\x18\x02 \x03(\tR\x03ids\"\x1c\n" +
@@ -23703,13 +23983,18 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x16STREAM_END_UNSPECIFIED\x10\x00\x12\x17\n" +
 	"\x13STREAM_END_FINISHED\x10\x01\x12\x16\n" +
 	"\x12STREAM_END_STOPPED\x10\x02\x12\x18\n" +
-	"\x14STREAM_END_TIMED_OUT\x10\x03*V\n" +
+	"\x14STREAM_END_TIMED_OUT\x10\x03*k\n" +
 	"\x06Notify\x12\x16\n" +
 	"\x12NOTIFY_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
 	"NOTIFY_ALL\x10\x01\x12\x10\n" +
 	"\fNOTIFY_QUIET\x10\x02\x12\x12\n" +
-	"\x0eNOTIFY_NOTHING\x10\x03*A\n" +
+	"\x0eNOTIFY_NOTHING\x10\x03\x12\x13\n" +
+	"\x0fNOTIFY_MENTIONS\x10\x04*d\n" +
+	"\rArchiveFilter\x12\x1e\n" +
+	"\x1aARCHIVE_FILTER_UNSPECIFIED\x10\x00\x12\x1a\n" +
+	"\x16ARCHIVE_FILTER_WITHOUT\x10\x01\x12\x17\n" +
+	"\x13ARCHIVE_FILTER_ONLY\x10\x02*A\n" +
 	"\x05Scope\x12\x15\n" +
 	"\x11SCOPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vSCOPE_PAIRS\x10\x01\x12\x10\n" +
@@ -23782,8 +24067,8 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 	return file_wire_quorate_proto_rawDescData
 }
 
-var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 20)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 264)
+var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 267)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -23795,682 +24080,691 @@ var file_wire_quorate_proto_goTypes = []any{
 	(TopicChange)(0),            // 7: quorate.v1.TopicChange
 	(StreamEnd)(0),              // 8: quorate.v1.StreamEnd
 	(Notify)(0),                 // 9: quorate.v1.Notify
-	(Scope)(0),                  // 10: quorate.v1.Scope
-	(Shelf)(0),                  // 11: quorate.v1.Shelf
-	(Befriend)(0),               // 12: quorate.v1.Befriend
-	(Audience)(0),               // 13: quorate.v1.Audience
-	(Online)(0),                 // 14: quorate.v1.Online
-	(Relation)(0),               // 15: quorate.v1.Relation
-	(MessageType)(0),            // 16: quorate.v1.MessageType
-	(SearchField)(0),            // 17: quorate.v1.SearchField
-	(CallState)(0),              // 18: quorate.v1.CallState
-	(EndReason)(0),              // 19: quorate.v1.EndReason
-	(*ClientFrame)(nil),         // 20: quorate.v1.ClientFrame
-	(*ServerFrame)(nil),         // 21: quorate.v1.ServerFrame
-	(*NodeList)(nil),            // 22: quorate.v1.NodeList
-	(*Ping)(nil),                // 23: quorate.v1.Ping
-	(*Pong)(nil),                // 24: quorate.v1.Pong
-	(*Goaway)(nil),              // 25: quorate.v1.Goaway
-	(*Error)(nil),               // 26: quorate.v1.Error
-	(*Hello)(nil),               // 27: quorate.v1.Hello
-	(*Will)(nil),                // 28: quorate.v1.Will
-	(*Welcome)(nil),             // 29: quorate.v1.Welcome
-	(*NodeInfo)(nil),            // 30: quorate.v1.NodeInfo
-	(*Request)(nil),             // 31: quorate.v1.Request
-	(*Response)(nil),            // 32: quorate.v1.Response
-	(*Done)(nil),                // 33: quorate.v1.Done
-	(*Skipped)(nil),             // 34: quorate.v1.Skipped
-	(*CreateConversation)(nil),  // 35: quorate.v1.CreateConversation
-	(*GetConversation)(nil),     // 36: quorate.v1.GetConversation
-	(*Conversation)(nil),        // 37: quorate.v1.Conversation
-	(*ListConversations)(nil),   // 38: quorate.v1.ListConversations
-	(*ConversationPage)(nil),    // 39: quorate.v1.ConversationPage
-	(*Membership)(nil),          // 40: quorate.v1.Membership
-	(*UpdateConversation)(nil),  // 41: quorate.v1.UpdateConversation
-	(*DestroyConversation)(nil), // 42: quorate.v1.DestroyConversation
-	(*AddMembers)(nil),          // 43: quorate.v1.AddMembers
-	(*RemoveMembers)(nil),       // 44: quorate.v1.RemoveMembers
-	(*ListMembers)(nil),         // 45: quorate.v1.ListMembers
-	(*MemberPage)(nil),          // 46: quorate.v1.MemberPage
-	(*Member)(nil),              // 47: quorate.v1.Member
-	(*SetRole)(nil),             // 48: quorate.v1.SetRole
-	(*Mute)(nil),                // 49: quorate.v1.Mute
-	(*BlockConversation)(nil),   // 50: quorate.v1.BlockConversation
-	(*SetQuiet)(nil),            // 51: quorate.v1.SetQuiet
-	(*SetDevice)(nil),           // 52: quorate.v1.SetDevice
-	(*RemoveDevice)(nil),        // 53: quorate.v1.RemoveDevice
-	(*SendMessage)(nil),         // 54: quorate.v1.SendMessage
-	(*PushOptions)(nil),         // 55: quorate.v1.PushOptions
-	(*Sent)(nil),                // 56: quorate.v1.Sent
-	(*EditMessage)(nil),         // 57: quorate.v1.EditMessage
-	(*RecallMessage)(nil),       // 58: quorate.v1.RecallMessage
-	(*History)(nil),             // 59: quorate.v1.History
-	(*MessagePage)(nil),         // 60: quorate.v1.MessagePage
-	(*Message)(nil),             // 61: quorate.v1.Message
-	(*LogRef)(nil),              // 62: quorate.v1.LogRef
-	(*ReadLog)(nil),             // 63: quorate.v1.ReadLog
-	(*LogBatch)(nil),            // 64: quorate.v1.LogBatch
-	(*LogEntry)(nil),            // 65: quorate.v1.LogEntry
-	(*Trimmed)(nil),             // 66: quorate.v1.Trimmed
-	(*Rewritten)(nil),           // 67: quorate.v1.Rewritten
-	(*MembersChanged)(nil),      // 68: quorate.v1.MembersChanged
-	(*RoleChanged)(nil),         // 69: quorate.v1.RoleChanged
-	(*MutesChanged)(nil),        // 70: quorate.v1.MutesChanged
-	(*Destroyed)(nil),           // 71: quorate.v1.Destroyed
-	(*Joined)(nil),              // 72: quorate.v1.Joined
-	(*Left)(nil),                // 73: quorate.v1.Left
-	(*TagTaken)(nil),            // 74: quorate.v1.TagTaken
-	(*Kicked)(nil),              // 75: quorate.v1.Kicked
-	(*Blocked)(nil),             // 76: quorate.v1.Blocked
-	(*Events)(nil),              // 77: quorate.v1.Events
-	(*CursorMoved)(nil),         // 78: quorate.v1.CursorMoved
-	(*MoveCursor)(nil),          // 79: quorate.v1.MoveCursor
-	(*GetCursors)(nil),          // 80: quorate.v1.GetCursors
-	(*Cursors)(nil),             // 81: quorate.v1.Cursors
-	(*Cursor)(nil),              // 82: quorate.v1.Cursor
-	(*GetUnread)(nil),           // 83: quorate.v1.GetUnread
-	(*Unreads)(nil),             // 84: quorate.v1.Unreads
-	(*Unread)(nil),              // 85: quorate.v1.Unread
-	(*Subscribe)(nil),           // 86: quorate.v1.Subscribe
-	(*Position)(nil),            // 87: quorate.v1.Position
-	(*Subscribed)(nil),          // 88: quorate.v1.Subscribed
-	(*SubscribedLog)(nil),       // 89: quorate.v1.SubscribedLog
-	(*Unsubscribe)(nil),         // 90: quorate.v1.Unsubscribe
-	(*EnterRoom)(nil),           // 91: quorate.v1.EnterRoom
-	(*LeaveRoom)(nil),           // 92: quorate.v1.LeaveRoom
-	(*ConfigureRoom)(nil),       // 93: quorate.v1.ConfigureRoom
-	(*GetRoom)(nil),             // 94: quorate.v1.GetRoom
-	(*RoomState)(nil),           // 95: quorate.v1.RoomState
-	(*Attribute)(nil),           // 96: quorate.v1.Attribute
-	(*SetAttributes)(nil),       // 97: quorate.v1.SetAttributes
-	(*AttributesChanged)(nil),   // 98: quorate.v1.AttributesChanged
-	(*ChangeCounters)(nil),      // 99: quorate.v1.ChangeCounters
-	(*Counters)(nil),            // 100: quorate.v1.Counters
-	(*ListViewers)(nil),         // 101: quorate.v1.ListViewers
-	(*Viewer)(nil),              // 102: quorate.v1.Viewer
-	(*ViewerPage)(nil),          // 103: quorate.v1.ViewerPage
-	(*MarkViewers)(nil),         // 104: quorate.v1.MarkViewers
-	(*CloseSession)(nil),        // 105: quorate.v1.CloseSession
-	(*Permissions)(nil),         // 106: quorate.v1.Permissions
-	(*Policy)(nil),              // 107: quorate.v1.Policy
-	(*GetConversations)(nil),    // 108: quorate.v1.GetConversations
-	(*ConversationList)(nil),    // 109: quorate.v1.ConversationList
-	(*SetPolicy)(nil),           // 110: quorate.v1.SetPolicy
-	(*RequestJoin)(nil),         // 111: quorate.v1.RequestJoin
-	(*Asked)(nil),               // 112: quorate.v1.Asked
-	(*DecideJoin)(nil),          // 113: quorate.v1.DecideJoin
-	(*ListJoinRequests)(nil),    // 114: quorate.v1.ListJoinRequests
-	(*JoinRequestPage)(nil),     // 115: quorate.v1.JoinRequestPage
-	(*JoinRequest)(nil),         // 116: quorate.v1.JoinRequest
-	(*MarkRequestsRead)(nil),    // 117: quorate.v1.MarkRequestsRead
-	(*Ban)(nil),                 // 118: quorate.v1.Ban
-	(*BansChanged)(nil),         // 119: quorate.v1.BansChanged
-	(*ListBans)(nil),            // 120: quorate.v1.ListBans
-	(*BanPage)(nil),             // 121: quorate.v1.BanPage
-	(*Banned)(nil),              // 122: quorate.v1.Banned
-	(*SetMember)(nil),           // 123: quorate.v1.SetMember
-	(*GetMembers)(nil),          // 124: quorate.v1.GetMembers
-	(*Element)(nil),             // 125: quorate.v1.Element
-	(*Media)(nil),               // 126: quorate.v1.Media
-	(*BeginUpload)(nil),         // 127: quorate.v1.BeginUpload
-	(*Upload)(nil),              // 128: quorate.v1.Upload
-	(*FinishUpload)(nil),        // 129: quorate.v1.FinishUpload
-	(*GetFileLinks)(nil),        // 130: quorate.v1.GetFileLinks
-	(*FileLinks)(nil),           // 131: quorate.v1.FileLinks
-	(*FileLink)(nil),            // 132: quorate.v1.FileLink
-	(*FileVariant)(nil),         // 133: quorate.v1.FileVariant
-	(*Merged)(nil),              // 134: quorate.v1.Merged
-	(*PrepareForward)(nil),      // 135: quorate.v1.PrepareForward
-	(*ForwardSource)(nil),       // 136: quorate.v1.ForwardSource
-	(*PreparedForward)(nil),     // 137: quorate.v1.PreparedForward
-	(*GetMerged)(nil),           // 138: quorate.v1.GetMerged
-	(*Location)(nil),            // 139: quorate.v1.Location
-	(*Custom)(nil),              // 140: quorate.v1.Custom
-	(*Reply)(nil),               // 141: quorate.v1.Reply
-	(*Sender)(nil),              // 142: quorate.v1.Sender
-	(*GetMessages)(nil),         // 143: quorate.v1.GetMessages
-	(*React)(nil),               // 144: quorate.v1.React
-	(*Reaction)(nil),            // 145: quorate.v1.Reaction
-	(*Reacted)(nil),             // 146: quorate.v1.Reacted
-	(*ListReactors)(nil),        // 147: quorate.v1.ListReactors
-	(*UserPage)(nil),            // 148: quorate.v1.UserPage
-	(*SetExtensions)(nil),       // 149: quorate.v1.SetExtensions
-	(*Extension)(nil),           // 150: quorate.v1.Extension
-	(*Extensions)(nil),          // 151: quorate.v1.Extensions
-	(*GetExtensions)(nil),       // 152: quorate.v1.GetExtensions
-	(*SendReceipts)(nil),        // 153: quorate.v1.SendReceipts
-	(*GetReceipts)(nil),         // 154: quorate.v1.GetReceipts
-	(*Receipts)(nil),            // 155: quorate.v1.Receipts
-	(*Receipt)(nil),             // 156: quorate.v1.Receipt
-	(*ListReaders)(nil),         // 157: quorate.v1.ListReaders
-	(*PinMessage)(nil),          // 158: quorate.v1.PinMessage
-	(*Pinned)(nil),              // 159: quorate.v1.Pinned
-	(*ListPinned)(nil),          // 160: quorate.v1.ListPinned
-	(*ThreadSummary)(nil),       // 161: quorate.v1.ThreadSummary
-	(*ThreadChanged)(nil),       // 162: quorate.v1.ThreadChanged
-	(*ThreadCursor)(nil),        // 163: quorate.v1.ThreadCursor
-	(*ListThreads)(nil),         // 164: quorate.v1.ListThreads
-	(*ListFollowedThreads)(nil), // 165: quorate.v1.ListFollowedThreads
-	(*ThreadPage)(nil),          // 166: quorate.v1.ThreadPage
-	(*Thread)(nil),              // 167: quorate.v1.Thread
-	(*ListMentions)(nil),        // 168: quorate.v1.ListMentions
-	(*MentionPage)(nil),         // 169: quorate.v1.MentionPage
-	(*FollowThread)(nil),        // 170: quorate.v1.FollowThread
-	(*MarkThreadRead)(nil),      // 171: quorate.v1.MarkThreadRead
-	(*ListThreadFollowers)(nil), // 172: quorate.v1.ListThreadFollowers
-	(*CreateTopic)(nil),         // 173: quorate.v1.CreateTopic
-	(*DeleteTopics)(nil),        // 174: quorate.v1.DeleteTopics
-	(*ListTopics)(nil),          // 175: quorate.v1.ListTopics
-	(*TopicPage)(nil),           // 176: quorate.v1.TopicPage
-	(*Topic)(nil),               // 177: quorate.v1.Topic
-	(*TopicChanged)(nil),        // 178: quorate.v1.TopicChanged
-	(*AppendMessage)(nil),       // 179: quorate.v1.AppendMessage
-	(*Appended)(nil),            // 180: quorate.v1.Appended
-	(*StopMessage)(nil),         // 181: quorate.v1.StopMessage
-	(*GetStream)(nil),           // 182: quorate.v1.GetStream
-	(*StreamState)(nil),         // 183: quorate.v1.StreamState
-	(*Piece)(nil),               // 184: quorate.v1.Piece
-	(*Poll)(nil),                // 185: quorate.v1.Poll
-	(*PollResults)(nil),         // 186: quorate.v1.PollResults
-	(*PollChanged)(nil),         // 187: quorate.v1.PollChanged
-	(*Vote)(nil),                // 188: quorate.v1.Vote
-	(*ClosePoll)(nil),           // 189: quorate.v1.ClosePoll
-	(*ListVoters)(nil),          // 190: quorate.v1.ListVoters
-	(*ScheduleMessage)(nil),     // 191: quorate.v1.ScheduleMessage
-	(*Scheduled)(nil),           // 192: quorate.v1.Scheduled
-	(*CancelScheduled)(nil),     // 193: quorate.v1.CancelScheduled
-	(*ListScheduled)(nil),       // 194: quorate.v1.ListScheduled
-	(*ScheduledPage)(nil),       // 195: quorate.v1.ScheduledPage
-	(*ScheduleChanged)(nil),     // 196: quorate.v1.ScheduleChanged
-	(*SetDisappearing)(nil),     // 197: quorate.v1.SetDisappearing
-	(*DisappearingSet)(nil),     // 198: quorate.v1.DisappearingSet
-	(*Chat)(nil),                // 199: quorate.v1.Chat
-	(*Mention)(nil),             // 200: quorate.v1.Mention
-	(*Totals)(nil),              // 201: quorate.v1.Totals
-	(*ListChats)(nil),           // 202: quorate.v1.ListChats
-	(*ChatPage)(nil),            // 203: quorate.v1.ChatPage
-	(*WatchChats)(nil),          // 204: quorate.v1.WatchChats
-	(*WatchMessages)(nil),       // 205: quorate.v1.WatchMessages
-	(*NewMessages)(nil),         // 206: quorate.v1.NewMessages
-	(*ChatsChanged)(nil),        // 207: quorate.v1.ChatsChanged
-	(*SetChats)(nil),            // 208: quorate.v1.SetChats
-	(*SetNotify)(nil),           // 209: quorate.v1.SetNotify
-	(*HideMessages)(nil),        // 210: quorate.v1.HideMessages
-	(*Hidden)(nil),              // 211: quorate.v1.Hidden
-	(*ClearHistory)(nil),        // 212: quorate.v1.ClearHistory
-	(*Cleared)(nil),             // 213: quorate.v1.Cleared
-	(*MarkAllRead)(nil),         // 214: quorate.v1.MarkAllRead
-	(*ChangeLabel)(nil),         // 215: quorate.v1.ChangeLabel
-	(*ListLabels)(nil),          // 216: quorate.v1.ListLabels
-	(*Labels)(nil),              // 217: quorate.v1.Labels
-	(*OwnChanged)(nil),          // 218: quorate.v1.OwnChanged
-	(*SetProfile)(nil),          // 219: quorate.v1.SetProfile
-	(*Profile)(nil),             // 220: quorate.v1.Profile
-	(*Presence)(nil),            // 221: quorate.v1.Presence
-	(*SetStatus)(nil),           // 222: quorate.v1.SetStatus
-	(*Contact)(nil),             // 223: quorate.v1.Contact
-	(*FriendRequest)(nil),       // 224: quorate.v1.FriendRequest
-	(*Person)(nil),              // 225: quorate.v1.Person
-	(*PeoplePage)(nil),          // 226: quorate.v1.PeoplePage
-	(*GetPeople)(nil),           // 227: quorate.v1.GetPeople
-	(*WatchPeople)(nil),         // 228: quorate.v1.WatchPeople
-	(*OpenPair)(nil),            // 229: quorate.v1.OpenPair
-	(*AddFriend)(nil),           // 230: quorate.v1.AddFriend
-	(*DecideFriend)(nil),        // 231: quorate.v1.DecideFriend
-	(*RemoveFriends)(nil),       // 232: quorate.v1.RemoveFriends
-	(*BlockUsers)(nil),          // 233: quorate.v1.BlockUsers
-	(*SetFriend)(nil),           // 234: quorate.v1.SetFriend
-	(*ListContacts)(nil),        // 235: quorate.v1.ListContacts
-	(*SearchMessages)(nil),      // 236: quorate.v1.SearchMessages
-	(*FoundMessages)(nil),       // 237: quorate.v1.FoundMessages
-	(*MatchCount)(nil),          // 238: quorate.v1.MatchCount
-	(*SearchFriends)(nil),       // 239: quorate.v1.SearchFriends
-	(*SearchGroups)(nil),        // 240: quorate.v1.SearchGroups
-	(*FoundGroups)(nil),         // 241: quorate.v1.FoundGroups
-	(*SearchMembers)(nil),       // 242: quorate.v1.SearchMembers
-	(*FoundMembers)(nil),        // 243: quorate.v1.FoundMembers
-	(*FoundMember)(nil),         // 244: quorate.v1.FoundMember
-	(*KickUser)(nil),            // 245: quorate.v1.KickUser
-	(*Report)(nil),              // 246: quorate.v1.Report
-	(*Call)(nil),                // 247: quorate.v1.Call
-	(*Invitee)(nil),             // 248: quorate.v1.Invitee
-	(*StartCall)(nil),           // 249: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 250: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 251: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 252: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 253: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 254: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 255: quorate.v1.ListCalls
-	(*CallList)(nil),            // 256: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 257: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 258: quorate.v1.CallToken
-	(*CallStep)(nil),            // 259: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 260: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 261: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 262: quorate.v1.DeviceList
-	(*Device)(nil),              // 263: quorate.v1.Device
-	(*SignOut)(nil),             // 264: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 265: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 266: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 267: quorate.v1.SetForeground
-	nil,                         // 268: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 269: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 270: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 271: quorate.v1.Member.PropertiesEntry
-	nil,                         // 272: quorate.v1.RoomState.CountersEntry
-	nil,                         // 273: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 274: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 275: quorate.v1.Counters.ValuesEntry
-	nil,                         // 276: quorate.v1.Policy.RolesEntry
-	nil,                         // 277: quorate.v1.SetMember.SetEntry
-	nil,                         // 278: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 279: quorate.v1.WatchChats.PeersEntry
-	nil,                         // 280: quorate.v1.SetProfile.SetEntry
-	nil,                         // 281: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 282: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 283: quorate.v1.SetFriend.SetEntry
+	(ArchiveFilter)(0),          // 10: quorate.v1.ArchiveFilter
+	(Scope)(0),                  // 11: quorate.v1.Scope
+	(Shelf)(0),                  // 12: quorate.v1.Shelf
+	(Befriend)(0),               // 13: quorate.v1.Befriend
+	(Audience)(0),               // 14: quorate.v1.Audience
+	(Online)(0),                 // 15: quorate.v1.Online
+	(Relation)(0),               // 16: quorate.v1.Relation
+	(MessageType)(0),            // 17: quorate.v1.MessageType
+	(SearchField)(0),            // 18: quorate.v1.SearchField
+	(CallState)(0),              // 19: quorate.v1.CallState
+	(EndReason)(0),              // 20: quorate.v1.EndReason
+	(*ClientFrame)(nil),         // 21: quorate.v1.ClientFrame
+	(*ServerFrame)(nil),         // 22: quorate.v1.ServerFrame
+	(*NodeList)(nil),            // 23: quorate.v1.NodeList
+	(*Ping)(nil),                // 24: quorate.v1.Ping
+	(*Pong)(nil),                // 25: quorate.v1.Pong
+	(*Goaway)(nil),              // 26: quorate.v1.Goaway
+	(*Error)(nil),               // 27: quorate.v1.Error
+	(*Hello)(nil),               // 28: quorate.v1.Hello
+	(*Will)(nil),                // 29: quorate.v1.Will
+	(*Welcome)(nil),             // 30: quorate.v1.Welcome
+	(*NodeInfo)(nil),            // 31: quorate.v1.NodeInfo
+	(*Request)(nil),             // 32: quorate.v1.Request
+	(*Response)(nil),            // 33: quorate.v1.Response
+	(*Done)(nil),                // 34: quorate.v1.Done
+	(*Skipped)(nil),             // 35: quorate.v1.Skipped
+	(*CreateConversation)(nil),  // 36: quorate.v1.CreateConversation
+	(*GetConversation)(nil),     // 37: quorate.v1.GetConversation
+	(*Conversation)(nil),        // 38: quorate.v1.Conversation
+	(*ListConversations)(nil),   // 39: quorate.v1.ListConversations
+	(*ConversationPage)(nil),    // 40: quorate.v1.ConversationPage
+	(*Membership)(nil),          // 41: quorate.v1.Membership
+	(*UpdateConversation)(nil),  // 42: quorate.v1.UpdateConversation
+	(*DestroyConversation)(nil), // 43: quorate.v1.DestroyConversation
+	(*AddMembers)(nil),          // 44: quorate.v1.AddMembers
+	(*RemoveMembers)(nil),       // 45: quorate.v1.RemoveMembers
+	(*ListMembers)(nil),         // 46: quorate.v1.ListMembers
+	(*MemberPage)(nil),          // 47: quorate.v1.MemberPage
+	(*Member)(nil),              // 48: quorate.v1.Member
+	(*SetRole)(nil),             // 49: quorate.v1.SetRole
+	(*Mute)(nil),                // 50: quorate.v1.Mute
+	(*BlockConversation)(nil),   // 51: quorate.v1.BlockConversation
+	(*SetQuiet)(nil),            // 52: quorate.v1.SetQuiet
+	(*SetDevice)(nil),           // 53: quorate.v1.SetDevice
+	(*RemoveDevice)(nil),        // 54: quorate.v1.RemoveDevice
+	(*SendMessage)(nil),         // 55: quorate.v1.SendMessage
+	(*PushOptions)(nil),         // 56: quorate.v1.PushOptions
+	(*Sent)(nil),                // 57: quorate.v1.Sent
+	(*EditMessage)(nil),         // 58: quorate.v1.EditMessage
+	(*RecallMessage)(nil),       // 59: quorate.v1.RecallMessage
+	(*History)(nil),             // 60: quorate.v1.History
+	(*MessagePage)(nil),         // 61: quorate.v1.MessagePage
+	(*Message)(nil),             // 62: quorate.v1.Message
+	(*LogRef)(nil),              // 63: quorate.v1.LogRef
+	(*ReadLog)(nil),             // 64: quorate.v1.ReadLog
+	(*LogBatch)(nil),            // 65: quorate.v1.LogBatch
+	(*LogEntry)(nil),            // 66: quorate.v1.LogEntry
+	(*Trimmed)(nil),             // 67: quorate.v1.Trimmed
+	(*Rewritten)(nil),           // 68: quorate.v1.Rewritten
+	(*MembersChanged)(nil),      // 69: quorate.v1.MembersChanged
+	(*RoleChanged)(nil),         // 70: quorate.v1.RoleChanged
+	(*MutesChanged)(nil),        // 71: quorate.v1.MutesChanged
+	(*Destroyed)(nil),           // 72: quorate.v1.Destroyed
+	(*Joined)(nil),              // 73: quorate.v1.Joined
+	(*Left)(nil),                // 74: quorate.v1.Left
+	(*TagTaken)(nil),            // 75: quorate.v1.TagTaken
+	(*Kicked)(nil),              // 76: quorate.v1.Kicked
+	(*Blocked)(nil),             // 77: quorate.v1.Blocked
+	(*Events)(nil),              // 78: quorate.v1.Events
+	(*CursorMoved)(nil),         // 79: quorate.v1.CursorMoved
+	(*MoveCursor)(nil),          // 80: quorate.v1.MoveCursor
+	(*MarkDelivered)(nil),       // 81: quorate.v1.MarkDelivered
+	(*GetCursors)(nil),          // 82: quorate.v1.GetCursors
+	(*Cursors)(nil),             // 83: quorate.v1.Cursors
+	(*Cursor)(nil),              // 84: quorate.v1.Cursor
+	(*GetUnread)(nil),           // 85: quorate.v1.GetUnread
+	(*Unreads)(nil),             // 86: quorate.v1.Unreads
+	(*Unread)(nil),              // 87: quorate.v1.Unread
+	(*Subscribe)(nil),           // 88: quorate.v1.Subscribe
+	(*Position)(nil),            // 89: quorate.v1.Position
+	(*Subscribed)(nil),          // 90: quorate.v1.Subscribed
+	(*SubscribedLog)(nil),       // 91: quorate.v1.SubscribedLog
+	(*Unsubscribe)(nil),         // 92: quorate.v1.Unsubscribe
+	(*EnterRoom)(nil),           // 93: quorate.v1.EnterRoom
+	(*LeaveRoom)(nil),           // 94: quorate.v1.LeaveRoom
+	(*ConfigureRoom)(nil),       // 95: quorate.v1.ConfigureRoom
+	(*GetRoom)(nil),             // 96: quorate.v1.GetRoom
+	(*RoomState)(nil),           // 97: quorate.v1.RoomState
+	(*Attribute)(nil),           // 98: quorate.v1.Attribute
+	(*SetAttributes)(nil),       // 99: quorate.v1.SetAttributes
+	(*AttributesChanged)(nil),   // 100: quorate.v1.AttributesChanged
+	(*ChangeCounters)(nil),      // 101: quorate.v1.ChangeCounters
+	(*Counters)(nil),            // 102: quorate.v1.Counters
+	(*ListViewers)(nil),         // 103: quorate.v1.ListViewers
+	(*Viewer)(nil),              // 104: quorate.v1.Viewer
+	(*ViewerPage)(nil),          // 105: quorate.v1.ViewerPage
+	(*MarkViewers)(nil),         // 106: quorate.v1.MarkViewers
+	(*CloseSession)(nil),        // 107: quorate.v1.CloseSession
+	(*Permissions)(nil),         // 108: quorate.v1.Permissions
+	(*Policy)(nil),              // 109: quorate.v1.Policy
+	(*GetConversations)(nil),    // 110: quorate.v1.GetConversations
+	(*ConversationList)(nil),    // 111: quorate.v1.ConversationList
+	(*SetPolicy)(nil),           // 112: quorate.v1.SetPolicy
+	(*RequestJoin)(nil),         // 113: quorate.v1.RequestJoin
+	(*Asked)(nil),               // 114: quorate.v1.Asked
+	(*DecideJoin)(nil),          // 115: quorate.v1.DecideJoin
+	(*ListJoinRequests)(nil),    // 116: quorate.v1.ListJoinRequests
+	(*JoinRequestPage)(nil),     // 117: quorate.v1.JoinRequestPage
+	(*JoinRequest)(nil),         // 118: quorate.v1.JoinRequest
+	(*MarkRequestsRead)(nil),    // 119: quorate.v1.MarkRequestsRead
+	(*Ban)(nil),                 // 120: quorate.v1.Ban
+	(*BansChanged)(nil),         // 121: quorate.v1.BansChanged
+	(*ListBans)(nil),            // 122: quorate.v1.ListBans
+	(*BanPage)(nil),             // 123: quorate.v1.BanPage
+	(*Banned)(nil),              // 124: quorate.v1.Banned
+	(*SetMember)(nil),           // 125: quorate.v1.SetMember
+	(*GetMembers)(nil),          // 126: quorate.v1.GetMembers
+	(*Element)(nil),             // 127: quorate.v1.Element
+	(*Media)(nil),               // 128: quorate.v1.Media
+	(*BeginUpload)(nil),         // 129: quorate.v1.BeginUpload
+	(*Upload)(nil),              // 130: quorate.v1.Upload
+	(*FinishUpload)(nil),        // 131: quorate.v1.FinishUpload
+	(*GetFileLinks)(nil),        // 132: quorate.v1.GetFileLinks
+	(*FileLinks)(nil),           // 133: quorate.v1.FileLinks
+	(*FileLink)(nil),            // 134: quorate.v1.FileLink
+	(*FileVariant)(nil),         // 135: quorate.v1.FileVariant
+	(*Merged)(nil),              // 136: quorate.v1.Merged
+	(*PrepareForward)(nil),      // 137: quorate.v1.PrepareForward
+	(*ForwardSource)(nil),       // 138: quorate.v1.ForwardSource
+	(*PreparedForward)(nil),     // 139: quorate.v1.PreparedForward
+	(*GetMerged)(nil),           // 140: quorate.v1.GetMerged
+	(*Location)(nil),            // 141: quorate.v1.Location
+	(*Custom)(nil),              // 142: quorate.v1.Custom
+	(*Reply)(nil),               // 143: quorate.v1.Reply
+	(*Sender)(nil),              // 144: quorate.v1.Sender
+	(*GetMessages)(nil),         // 145: quorate.v1.GetMessages
+	(*React)(nil),               // 146: quorate.v1.React
+	(*Reaction)(nil),            // 147: quorate.v1.Reaction
+	(*Reacted)(nil),             // 148: quorate.v1.Reacted
+	(*ListReactors)(nil),        // 149: quorate.v1.ListReactors
+	(*UserPage)(nil),            // 150: quorate.v1.UserPage
+	(*SetExtensions)(nil),       // 151: quorate.v1.SetExtensions
+	(*Extension)(nil),           // 152: quorate.v1.Extension
+	(*Extensions)(nil),          // 153: quorate.v1.Extensions
+	(*GetExtensions)(nil),       // 154: quorate.v1.GetExtensions
+	(*SendReceipts)(nil),        // 155: quorate.v1.SendReceipts
+	(*GetReceipts)(nil),         // 156: quorate.v1.GetReceipts
+	(*Receipts)(nil),            // 157: quorate.v1.Receipts
+	(*Receipt)(nil),             // 158: quorate.v1.Receipt
+	(*ListReaders)(nil),         // 159: quorate.v1.ListReaders
+	(*PinMessage)(nil),          // 160: quorate.v1.PinMessage
+	(*Pinned)(nil),              // 161: quorate.v1.Pinned
+	(*ListPinned)(nil),          // 162: quorate.v1.ListPinned
+	(*ThreadSummary)(nil),       // 163: quorate.v1.ThreadSummary
+	(*ThreadChanged)(nil),       // 164: quorate.v1.ThreadChanged
+	(*ThreadCursor)(nil),        // 165: quorate.v1.ThreadCursor
+	(*ListThreads)(nil),         // 166: quorate.v1.ListThreads
+	(*ListFollowedThreads)(nil), // 167: quorate.v1.ListFollowedThreads
+	(*ThreadPage)(nil),          // 168: quorate.v1.ThreadPage
+	(*Thread)(nil),              // 169: quorate.v1.Thread
+	(*ListMentions)(nil),        // 170: quorate.v1.ListMentions
+	(*MentionPage)(nil),         // 171: quorate.v1.MentionPage
+	(*FollowThread)(nil),        // 172: quorate.v1.FollowThread
+	(*MarkThreadRead)(nil),      // 173: quorate.v1.MarkThreadRead
+	(*ListThreadFollowers)(nil), // 174: quorate.v1.ListThreadFollowers
+	(*CreateTopic)(nil),         // 175: quorate.v1.CreateTopic
+	(*DeleteTopics)(nil),        // 176: quorate.v1.DeleteTopics
+	(*ListTopics)(nil),          // 177: quorate.v1.ListTopics
+	(*TopicPage)(nil),           // 178: quorate.v1.TopicPage
+	(*Topic)(nil),               // 179: quorate.v1.Topic
+	(*TopicChanged)(nil),        // 180: quorate.v1.TopicChanged
+	(*AppendMessage)(nil),       // 181: quorate.v1.AppendMessage
+	(*Appended)(nil),            // 182: quorate.v1.Appended
+	(*StopMessage)(nil),         // 183: quorate.v1.StopMessage
+	(*GetStream)(nil),           // 184: quorate.v1.GetStream
+	(*StreamState)(nil),         // 185: quorate.v1.StreamState
+	(*Piece)(nil),               // 186: quorate.v1.Piece
+	(*Poll)(nil),                // 187: quorate.v1.Poll
+	(*PollResults)(nil),         // 188: quorate.v1.PollResults
+	(*PollChanged)(nil),         // 189: quorate.v1.PollChanged
+	(*Vote)(nil),                // 190: quorate.v1.Vote
+	(*ClosePoll)(nil),           // 191: quorate.v1.ClosePoll
+	(*ListVoters)(nil),          // 192: quorate.v1.ListVoters
+	(*ScheduleMessage)(nil),     // 193: quorate.v1.ScheduleMessage
+	(*Scheduled)(nil),           // 194: quorate.v1.Scheduled
+	(*CancelScheduled)(nil),     // 195: quorate.v1.CancelScheduled
+	(*ListScheduled)(nil),       // 196: quorate.v1.ListScheduled
+	(*ScheduledPage)(nil),       // 197: quorate.v1.ScheduledPage
+	(*ScheduleChanged)(nil),     // 198: quorate.v1.ScheduleChanged
+	(*SetDisappearing)(nil),     // 199: quorate.v1.SetDisappearing
+	(*DisappearingSet)(nil),     // 200: quorate.v1.DisappearingSet
+	(*Chat)(nil),                // 201: quorate.v1.Chat
+	(*Mention)(nil),             // 202: quorate.v1.Mention
+	(*Totals)(nil),              // 203: quorate.v1.Totals
+	(*ListChats)(nil),           // 204: quorate.v1.ListChats
+	(*ChatPage)(nil),            // 205: quorate.v1.ChatPage
+	(*WatchChats)(nil),          // 206: quorate.v1.WatchChats
+	(*WatchMessages)(nil),       // 207: quorate.v1.WatchMessages
+	(*NewMessages)(nil),         // 208: quorate.v1.NewMessages
+	(*ChatsChanged)(nil),        // 209: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 210: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 211: quorate.v1.SetNotify
+	(*ArchiveChats)(nil),        // 212: quorate.v1.ArchiveChats
+	(*HideMessages)(nil),        // 213: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 214: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 215: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 216: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 217: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 218: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 219: quorate.v1.ListLabels
+	(*Labels)(nil),              // 220: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 221: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 222: quorate.v1.SetProfile
+	(*Profile)(nil),             // 223: quorate.v1.Profile
+	(*Presence)(nil),            // 224: quorate.v1.Presence
+	(*SetStatus)(nil),           // 225: quorate.v1.SetStatus
+	(*Contact)(nil),             // 226: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 227: quorate.v1.FriendRequest
+	(*Person)(nil),              // 228: quorate.v1.Person
+	(*PeoplePage)(nil),          // 229: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 230: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 231: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 232: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 233: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 234: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 235: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 236: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 237: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 238: quorate.v1.ListContacts
+	(*SearchMessages)(nil),      // 239: quorate.v1.SearchMessages
+	(*FoundMessages)(nil),       // 240: quorate.v1.FoundMessages
+	(*MatchCount)(nil),          // 241: quorate.v1.MatchCount
+	(*SearchFriends)(nil),       // 242: quorate.v1.SearchFriends
+	(*SearchGroups)(nil),        // 243: quorate.v1.SearchGroups
+	(*FoundGroups)(nil),         // 244: quorate.v1.FoundGroups
+	(*SearchMembers)(nil),       // 245: quorate.v1.SearchMembers
+	(*FoundMembers)(nil),        // 246: quorate.v1.FoundMembers
+	(*FoundMember)(nil),         // 247: quorate.v1.FoundMember
+	(*KickUser)(nil),            // 248: quorate.v1.KickUser
+	(*Report)(nil),              // 249: quorate.v1.Report
+	(*Call)(nil),                // 250: quorate.v1.Call
+	(*Invitee)(nil),             // 251: quorate.v1.Invitee
+	(*StartCall)(nil),           // 252: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 253: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 254: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 255: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 256: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 257: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 258: quorate.v1.ListCalls
+	(*CallList)(nil),            // 259: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 260: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 261: quorate.v1.CallToken
+	(*CallStep)(nil),            // 262: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 263: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 264: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 265: quorate.v1.DeviceList
+	(*Device)(nil),              // 266: quorate.v1.Device
+	(*SignOut)(nil),             // 267: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 268: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 269: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 270: quorate.v1.SetForeground
+	nil,                         // 271: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 272: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 273: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 274: quorate.v1.Member.PropertiesEntry
+	nil,                         // 275: quorate.v1.MarkDelivered.SeqsEntry
+	nil,                         // 276: quorate.v1.RoomState.CountersEntry
+	nil,                         // 277: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 278: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 279: quorate.v1.Counters.ValuesEntry
+	nil,                         // 280: quorate.v1.Policy.RolesEntry
+	nil,                         // 281: quorate.v1.SetMember.SetEntry
+	nil,                         // 282: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 283: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 284: quorate.v1.SetProfile.SetEntry
+	nil,                         // 285: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 286: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 287: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
-	27,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
-	31,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
-	23,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
-	24,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
-	29,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
-	32,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
-	77,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
-	23,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
-	24,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
-	25,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
-	26,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
-	22,  // 11: quorate.v1.ServerFrame.nodes:type_name -> quorate.v1.NodeList
-	30,  // 12: quorate.v1.NodeList.nodes:type_name -> quorate.v1.NodeInfo
-	30,  // 13: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
-	19,  // 14: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
-	28,  // 15: quorate.v1.Hello.will:type_name -> quorate.v1.Will
-	30,  // 16: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
-	35,  // 17: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
-	36,  // 18: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
-	38,  // 19: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
-	41,  // 20: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
-	42,  // 21: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
-	43,  // 22: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
-	44,  // 23: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
-	45,  // 24: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
-	48,  // 25: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
-	54,  // 26: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
-	57,  // 27: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
-	58,  // 28: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
-	59,  // 29: quorate.v1.Request.history:type_name -> quorate.v1.History
-	63,  // 30: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
-	79,  // 31: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
-	80,  // 32: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
-	83,  // 33: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
-	86,  // 34: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
-	90,  // 35: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
-	50,  // 36: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
-	91,  // 37: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
-	92,  // 38: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
-	49,  // 39: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
-	105, // 40: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
-	52,  // 41: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
-	53,  // 42: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
-	51,  // 43: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
-	108, // 44: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
-	110, // 45: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
-	111, // 46: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
-	113, // 47: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
-	114, // 48: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
-	117, // 49: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
-	118, // 50: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
-	120, // 51: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
-	123, // 52: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
-	124, // 53: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
-	143, // 54: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
-	144, // 55: quorate.v1.Request.react:type_name -> quorate.v1.React
-	147, // 56: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
-	149, // 57: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
-	152, // 58: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
-	153, // 59: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
-	154, // 60: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
-	157, // 61: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
-	158, // 62: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
-	160, // 63: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
-	188, // 64: quorate.v1.Request.vote:type_name -> quorate.v1.Vote
-	189, // 65: quorate.v1.Request.close_poll:type_name -> quorate.v1.ClosePoll
-	190, // 66: quorate.v1.Request.list_voters:type_name -> quorate.v1.ListVoters
-	191, // 67: quorate.v1.Request.schedule_message:type_name -> quorate.v1.ScheduleMessage
-	193, // 68: quorate.v1.Request.cancel_scheduled:type_name -> quorate.v1.CancelScheduled
-	194, // 69: quorate.v1.Request.list_scheduled:type_name -> quorate.v1.ListScheduled
-	197, // 70: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
-	202, // 71: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
-	204, // 72: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	205, // 73: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
-	208, // 74: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	209, // 75: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	210, // 76: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	212, // 77: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	214, // 78: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	215, // 79: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	216, // 80: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	219, // 81: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	227, // 82: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	228, // 83: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	222, // 84: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	229, // 85: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	230, // 86: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	231, // 87: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	232, // 88: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	233, // 89: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	234, // 90: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	235, // 91: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	245, // 92: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	246, // 93: quorate.v1.Request.report:type_name -> quorate.v1.Report
-	249, // 94: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	251, // 95: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	252, // 96: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	253, // 97: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	254, // 98: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	255, // 99: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	257, // 100: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
-	164, // 101: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	170, // 102: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	171, // 103: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	172, // 104: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	173, // 105: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	174, // 106: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	175, // 107: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	165, // 108: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
-	168, // 109: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
-	93,  // 110: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	94,  // 111: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	97,  // 112: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	99,  // 113: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	101, // 114: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	104, // 115: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	135, // 116: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	138, // 117: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	236, // 118: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	239, // 119: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	240, // 120: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	242, // 121: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	261, // 122: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	264, // 123: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	265, // 124: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	267, // 125: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	127, // 126: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	129, // 127: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	130, // 128: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	179, // 129: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	181, // 130: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	182, // 131: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	26,  // 132: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	33,  // 133: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	37,  // 134: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	39,  // 135: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	46,  // 136: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	56,  // 137: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	180, // 138: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	183, // 139: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	60,  // 140: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	64,  // 141: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	81,  // 142: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	84,  // 143: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	88,  // 144: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	109, // 145: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	112, // 146: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	115, // 147: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	121, // 148: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	148, // 149: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	151, // 150: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	155, // 151: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	192, // 152: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	195, // 153: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	203, // 154: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	217, // 155: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	226, // 156: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	250, // 157: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	247, // 158: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	256, // 159: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	258, // 160: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	166, // 161: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	176, // 162: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	169, // 163: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
-	95,  // 164: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	100, // 165: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	103, // 166: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	137, // 167: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	237, // 168: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	241, // 169: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	243, // 170: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	262, // 171: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	266, // 172: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	128, // 173: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	125, // 174: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	131, // 175: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	34,  // 176: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	26,  // 177: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 178: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	268, // 179: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 180: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 181: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	107, // 182: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 183: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	269, // 184: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 185: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	107, // 186: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	34,  // 187: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	40,  // 188: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	270, // 189: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 190: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	47,  // 191: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 192: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	271, // 193: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 194: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	125, // 195: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 196: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	185, // 197: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	55,  // 198: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	125, // 199: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	61,  // 200: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	125, // 201: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	141, // 202: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	161, // 203: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 204: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	185, // 205: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	186, // 206: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	142, // 207: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	247, // 208: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	145, // 209: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 210: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	62,  // 211: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	62,  // 212: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	65,  // 213: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	61,  // 214: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	61,  // 215: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	61,  // 216: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	68,  // 217: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	68,  // 218: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	69,  // 219: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	37,  // 220: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	37,  // 221: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	71,  // 222: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	70,  // 223: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	70,  // 224: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	119, // 225: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	119, // 226: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	33,  // 227: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	68,  // 228: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	146, // 229: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	151, // 230: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	159, // 231: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	259, // 232: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	162, // 233: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	163, // 234: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	178, // 235: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	98,  // 236: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	100, // 237: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	187, // 238: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	187, // 239: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	198, // 240: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	192, // 241: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	211, // 242: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	213, // 243: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	66,  // 244: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	67,  // 245: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	72,  // 246: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	73,  // 247: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	74,  // 248: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	75,  // 249: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	76,  // 250: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	116, // 251: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	116, // 252: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	223, // 253: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	33,  // 254: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	260, // 255: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	196, // 256: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	218, // 257: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 258: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	19,  // 259: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	64,  // 260: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	78,  // 261: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	61,  // 262: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	156, // 263: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	207, // 264: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	225, // 265: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	206, // 266: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
-	184, // 267: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	82,  // 268: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	85,  // 269: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	26,  // 270: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	87,  // 271: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	62,  // 272: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	89,  // 273: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	62,  // 274: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	26,  // 275: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	62,  // 276: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 277: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	96,  // 278: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	272, // 279: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 280: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	96,  // 281: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	96,  // 282: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	273, // 283: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	274, // 284: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	275, // 285: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	102, // 286: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 287: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 288: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 289: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 290: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 291: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 292: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 293: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 294: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 295: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 296: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 297: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 298: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 299: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 300: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 301: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 302: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 303: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	276, // 304: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	37,  // 305: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	34,  // 306: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	107, // 307: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	116, // 308: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	122, // 309: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	277, // 310: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	126, // 311: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	126, // 312: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	126, // 313: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	126, // 314: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	139, // 315: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	140, // 316: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	134, // 317: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	132, // 318: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	34,  // 319: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	133, // 320: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	133, // 321: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	133, // 322: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	136, // 323: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	125, // 324: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 325: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	150, // 326: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	150, // 327: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	156, // 328: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	161, // 329: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	167, // 330: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	61,  // 331: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	61,  // 332: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
-	278, // 333: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	177, // 334: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	34,  // 335: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	37,  // 336: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	61,  // 337: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 338: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 339: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	61,  // 340: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	186, // 341: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	54,  // 342: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	61,  // 343: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	26,  // 344: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	192, // 345: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 346: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 347: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	61,  // 348: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	200, // 349: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 350: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	10,  // 351: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	199, // 352: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	201, // 353: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	279, // 354: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
-	61,  // 355: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
-	199, // 356: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	201, // 357: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 358: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	10,  // 359: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	11,  // 360: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	280, // 361: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	12,  // 362: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 363: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	281, // 364: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	12,  // 365: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	13,  // 366: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	14,  // 367: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	224, // 368: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	224, // 369: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	282, // 370: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	220, // 371: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	221, // 372: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	223, // 373: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	225, // 374: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	283, // 375: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	15,  // 376: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	16,  // 377: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	61,  // 378: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	238, // 379: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	61,  // 380: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	17,  // 381: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	17,  // 382: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	37,  // 383: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	17,  // 384: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	244, // 385: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	47,  // 386: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	225, // 387: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	248, // 388: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	18,  // 389: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	55,  // 390: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	247, // 391: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	18,  // 392: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	263, // 393: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	106, // 394: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	395, // [395:395] is the sub-list for method output_type
-	395, // [395:395] is the sub-list for method input_type
-	395, // [395:395] is the sub-list for extension type_name
-	395, // [395:395] is the sub-list for extension extendee
-	0,   // [0:395] is the sub-list for field type_name
+	28,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
+	32,  // 1: quorate.v1.ClientFrame.request:type_name -> quorate.v1.Request
+	24,  // 2: quorate.v1.ClientFrame.ping:type_name -> quorate.v1.Ping
+	25,  // 3: quorate.v1.ClientFrame.pong:type_name -> quorate.v1.Pong
+	30,  // 4: quorate.v1.ServerFrame.welcome:type_name -> quorate.v1.Welcome
+	33,  // 5: quorate.v1.ServerFrame.response:type_name -> quorate.v1.Response
+	78,  // 6: quorate.v1.ServerFrame.events:type_name -> quorate.v1.Events
+	24,  // 7: quorate.v1.ServerFrame.ping:type_name -> quorate.v1.Ping
+	25,  // 8: quorate.v1.ServerFrame.pong:type_name -> quorate.v1.Pong
+	26,  // 9: quorate.v1.ServerFrame.goaway:type_name -> quorate.v1.Goaway
+	27,  // 10: quorate.v1.ServerFrame.closing:type_name -> quorate.v1.Error
+	23,  // 11: quorate.v1.ServerFrame.nodes:type_name -> quorate.v1.NodeList
+	31,  // 12: quorate.v1.NodeList.nodes:type_name -> quorate.v1.NodeInfo
+	31,  // 13: quorate.v1.Goaway.to:type_name -> quorate.v1.NodeInfo
+	20,  // 14: quorate.v1.Error.ended:type_name -> quorate.v1.EndReason
+	29,  // 15: quorate.v1.Hello.will:type_name -> quorate.v1.Will
+	31,  // 16: quorate.v1.Welcome.nodes:type_name -> quorate.v1.NodeInfo
+	36,  // 17: quorate.v1.Request.create_conversation:type_name -> quorate.v1.CreateConversation
+	37,  // 18: quorate.v1.Request.get_conversation:type_name -> quorate.v1.GetConversation
+	39,  // 19: quorate.v1.Request.list_conversations:type_name -> quorate.v1.ListConversations
+	42,  // 20: quorate.v1.Request.update_conversation:type_name -> quorate.v1.UpdateConversation
+	43,  // 21: quorate.v1.Request.destroy_conversation:type_name -> quorate.v1.DestroyConversation
+	44,  // 22: quorate.v1.Request.add_members:type_name -> quorate.v1.AddMembers
+	45,  // 23: quorate.v1.Request.remove_members:type_name -> quorate.v1.RemoveMembers
+	46,  // 24: quorate.v1.Request.list_members:type_name -> quorate.v1.ListMembers
+	49,  // 25: quorate.v1.Request.set_role:type_name -> quorate.v1.SetRole
+	55,  // 26: quorate.v1.Request.send_message:type_name -> quorate.v1.SendMessage
+	58,  // 27: quorate.v1.Request.edit_message:type_name -> quorate.v1.EditMessage
+	59,  // 28: quorate.v1.Request.recall_message:type_name -> quorate.v1.RecallMessage
+	60,  // 29: quorate.v1.Request.history:type_name -> quorate.v1.History
+	64,  // 30: quorate.v1.Request.read_log:type_name -> quorate.v1.ReadLog
+	80,  // 31: quorate.v1.Request.move_cursor:type_name -> quorate.v1.MoveCursor
+	82,  // 32: quorate.v1.Request.get_cursors:type_name -> quorate.v1.GetCursors
+	85,  // 33: quorate.v1.Request.get_unread:type_name -> quorate.v1.GetUnread
+	88,  // 34: quorate.v1.Request.subscribe:type_name -> quorate.v1.Subscribe
+	92,  // 35: quorate.v1.Request.unsubscribe:type_name -> quorate.v1.Unsubscribe
+	51,  // 36: quorate.v1.Request.block_conversation:type_name -> quorate.v1.BlockConversation
+	93,  // 37: quorate.v1.Request.enter_room:type_name -> quorate.v1.EnterRoom
+	94,  // 38: quorate.v1.Request.leave_room:type_name -> quorate.v1.LeaveRoom
+	50,  // 39: quorate.v1.Request.mute:type_name -> quorate.v1.Mute
+	107, // 40: quorate.v1.Request.close_session:type_name -> quorate.v1.CloseSession
+	53,  // 41: quorate.v1.Request.set_device:type_name -> quorate.v1.SetDevice
+	54,  // 42: quorate.v1.Request.remove_device:type_name -> quorate.v1.RemoveDevice
+	52,  // 43: quorate.v1.Request.set_quiet:type_name -> quorate.v1.SetQuiet
+	110, // 44: quorate.v1.Request.get_conversations:type_name -> quorate.v1.GetConversations
+	112, // 45: quorate.v1.Request.set_policy:type_name -> quorate.v1.SetPolicy
+	113, // 46: quorate.v1.Request.request_join:type_name -> quorate.v1.RequestJoin
+	115, // 47: quorate.v1.Request.decide_join:type_name -> quorate.v1.DecideJoin
+	116, // 48: quorate.v1.Request.list_join_requests:type_name -> quorate.v1.ListJoinRequests
+	119, // 49: quorate.v1.Request.mark_requests_read:type_name -> quorate.v1.MarkRequestsRead
+	120, // 50: quorate.v1.Request.ban:type_name -> quorate.v1.Ban
+	122, // 51: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
+	125, // 52: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
+	126, // 53: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
+	145, // 54: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
+	146, // 55: quorate.v1.Request.react:type_name -> quorate.v1.React
+	149, // 56: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
+	151, // 57: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
+	154, // 58: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
+	155, // 59: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
+	156, // 60: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
+	159, // 61: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
+	160, // 62: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
+	162, // 63: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
+	190, // 64: quorate.v1.Request.vote:type_name -> quorate.v1.Vote
+	191, // 65: quorate.v1.Request.close_poll:type_name -> quorate.v1.ClosePoll
+	192, // 66: quorate.v1.Request.list_voters:type_name -> quorate.v1.ListVoters
+	193, // 67: quorate.v1.Request.schedule_message:type_name -> quorate.v1.ScheduleMessage
+	195, // 68: quorate.v1.Request.cancel_scheduled:type_name -> quorate.v1.CancelScheduled
+	196, // 69: quorate.v1.Request.list_scheduled:type_name -> quorate.v1.ListScheduled
+	199, // 70: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
+	204, // 71: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	206, // 72: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	207, // 73: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
+	210, // 74: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	211, // 75: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	212, // 76: quorate.v1.Request.archive_chats:type_name -> quorate.v1.ArchiveChats
+	81,  // 77: quorate.v1.Request.mark_delivered:type_name -> quorate.v1.MarkDelivered
+	213, // 78: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	215, // 79: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	217, // 80: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	218, // 81: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	219, // 82: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	222, // 83: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	230, // 84: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	231, // 85: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	225, // 86: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	232, // 87: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	233, // 88: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	234, // 89: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	235, // 90: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	236, // 91: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	237, // 92: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	238, // 93: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	248, // 94: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	249, // 95: quorate.v1.Request.report:type_name -> quorate.v1.Report
+	252, // 96: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	254, // 97: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	255, // 98: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	256, // 99: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	257, // 100: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	258, // 101: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	260, // 102: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	166, // 103: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
+	172, // 104: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	173, // 105: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	174, // 106: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	175, // 107: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	176, // 108: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	177, // 109: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	167, // 110: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
+	170, // 111: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
+	95,  // 112: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	96,  // 113: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	99,  // 114: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	101, // 115: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	103, // 116: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	106, // 117: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	137, // 118: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	140, // 119: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	239, // 120: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	242, // 121: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	243, // 122: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	245, // 123: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	264, // 124: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	267, // 125: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	268, // 126: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	270, // 127: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	129, // 128: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	131, // 129: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	132, // 130: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	181, // 131: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	183, // 132: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	184, // 133: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	27,  // 134: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	34,  // 135: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	38,  // 136: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	40,  // 137: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	47,  // 138: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	57,  // 139: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	182, // 140: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	185, // 141: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	61,  // 142: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	65,  // 143: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	83,  // 144: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	86,  // 145: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	90,  // 146: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	111, // 147: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	114, // 148: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	117, // 149: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	123, // 150: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	150, // 151: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	153, // 152: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	157, // 153: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	194, // 154: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	197, // 155: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	205, // 156: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	220, // 157: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	229, // 158: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	253, // 159: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	250, // 160: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	259, // 161: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	261, // 162: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	168, // 163: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	178, // 164: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	171, // 165: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
+	97,  // 166: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	102, // 167: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	105, // 168: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	139, // 169: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	240, // 170: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	244, // 171: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	246, // 172: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	265, // 173: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	269, // 174: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	130, // 175: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	127, // 176: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	133, // 177: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	35,  // 178: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	27,  // 179: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 180: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	271, // 181: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 182: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 183: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	109, // 184: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 185: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	272, // 186: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 187: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	109, // 188: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	35,  // 189: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	41,  // 190: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	273, // 191: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 192: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	48,  // 193: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 194: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	274, // 195: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 196: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	127, // 197: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 198: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	187, // 199: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	56,  // 200: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	127, // 201: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	62,  // 202: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	127, // 203: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	143, // 204: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	163, // 205: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 206: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	187, // 207: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	188, // 208: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	144, // 209: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	250, // 210: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	147, // 211: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 212: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	63,  // 213: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	63,  // 214: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	66,  // 215: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	62,  // 216: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	62,  // 217: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	62,  // 218: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	69,  // 219: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	69,  // 220: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	70,  // 221: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	38,  // 222: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	38,  // 223: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	72,  // 224: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	71,  // 225: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	71,  // 226: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	121, // 227: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	121, // 228: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	34,  // 229: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	69,  // 230: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	148, // 231: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	153, // 232: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	161, // 233: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	262, // 234: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	164, // 235: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	165, // 236: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	180, // 237: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	100, // 238: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	102, // 239: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	189, // 240: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	189, // 241: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	200, // 242: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	194, // 243: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	214, // 244: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	216, // 245: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	67,  // 246: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	68,  // 247: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	73,  // 248: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	74,  // 249: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	75,  // 250: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	76,  // 251: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	77,  // 252: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	118, // 253: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	118, // 254: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	226, // 255: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	34,  // 256: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	263, // 257: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	198, // 258: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	221, // 259: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 260: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	20,  // 261: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	65,  // 262: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	79,  // 263: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	62,  // 264: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	158, // 265: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	209, // 266: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	228, // 267: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	208, // 268: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	186, // 269: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	275, // 270: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
+	84,  // 271: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	87,  // 272: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	27,  // 273: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	89,  // 274: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	63,  // 275: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	91,  // 276: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	63,  // 277: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	27,  // 278: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	63,  // 279: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 280: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	98,  // 281: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	276, // 282: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 283: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	98,  // 284: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	98,  // 285: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	277, // 286: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	278, // 287: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	279, // 288: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	104, // 289: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 290: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 291: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 292: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 293: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 294: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 295: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 296: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 297: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 298: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 299: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 300: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 301: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 302: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 303: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 304: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 305: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 306: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	280, // 307: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	38,  // 308: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	35,  // 309: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	109, // 310: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	118, // 311: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	124, // 312: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	281, // 313: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	128, // 314: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	128, // 315: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	128, // 316: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	128, // 317: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	141, // 318: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	142, // 319: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	136, // 320: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	134, // 321: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	35,  // 322: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	135, // 323: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	135, // 324: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	135, // 325: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	138, // 326: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	127, // 327: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 328: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	152, // 329: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	152, // 330: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	158, // 331: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	163, // 332: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	169, // 333: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	62,  // 334: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	62,  // 335: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
+	282, // 336: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	179, // 337: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	35,  // 338: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	38,  // 339: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	62,  // 340: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 341: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 342: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	62,  // 343: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	188, // 344: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	55,  // 345: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	62,  // 346: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	27,  // 347: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	194, // 348: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 349: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 350: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	62,  // 351: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	202, // 352: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 353: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	11,  // 354: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	10,  // 355: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
+	201, // 356: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	203, // 357: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	283, // 358: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	10,  // 359: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
+	62,  // 360: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	201, // 361: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	203, // 362: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 363: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	11,  // 364: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	12,  // 365: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	284, // 366: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	13,  // 367: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 368: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	285, // 369: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	13,  // 370: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 371: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	15,  // 372: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	227, // 373: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	227, // 374: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	286, // 375: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	223, // 376: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	224, // 377: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	226, // 378: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	228, // 379: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	287, // 380: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	16,  // 381: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	17,  // 382: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	62,  // 383: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	241, // 384: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	62,  // 385: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	18,  // 386: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	18,  // 387: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	38,  // 388: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	18,  // 389: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	247, // 390: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	48,  // 391: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	228, // 392: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	251, // 393: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	19,  // 394: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	56,  // 395: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	250, // 396: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	19,  // 397: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	266, // 398: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	108, // 399: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	400, // [400:400] is the sub-list for method output_type
+	400, // [400:400] is the sub-list for method input_type
+	400, // [400:400] is the sub-list for extension type_name
+	400, // [400:400] is the sub-list for extension extendee
+	0,   // [0:400] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -24554,6 +24848,8 @@ func file_wire_quorate_proto_init() {
 		(*Request_WatchMessages)(nil),
 		(*Request_SetChats)(nil),
 		(*Request_SetNotify)(nil),
+		(*Request_ArchiveChats)(nil),
+		(*Request_MarkDelivered)(nil),
 		(*Request_HideMessages)(nil),
 		(*Request_ClearHistory)(nil),
 		(*Request_MarkAllRead)(nil),
@@ -24705,11 +25001,11 @@ func file_wire_quorate_proto_init() {
 		(*LogEntry_ScheduleChanged)(nil),
 		(*LogEntry_OwnChanged)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[73].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[76].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[87].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[103].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[105].OneofWrappers = []any{
+	file_wire_quorate_proto_msgTypes[74].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[77].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[88].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[104].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[106].OneofWrappers = []any{
 		(*Element_Text)(nil),
 		(*Element_Image)(nil),
 		(*Element_Audio)(nil),
@@ -24719,21 +25015,21 @@ func file_wire_quorate_proto_init() {
 		(*Element_Custom)(nil),
 		(*Element_Merged)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[130].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[159].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[131].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[160].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[163].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[188].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[199].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[208].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[214].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[161].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[164].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[189].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[201].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[210].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[216].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
-			NumEnums:      20,
-			NumMessages:   264,
+			NumEnums:      21,
+			NumMessages:   267,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -62,7 +62,7 @@ func (c *circle) add(i int, e *history.Event) {
 	switch {
 	case e.Outcome == history.Unknown && i > c.final && e.At >= c.h.Events[c.final].At:
 		c.report("A14", []int{i}, "%s has no answer to %s though all faults are over (%s)", e.Client, e.Op, e.Error)
-	case e.Outcome == history.Refused && (e.Op == history.OpLook || e.Error == wire.CodeInvalid.String()): // chatters ask nothing invalid
+	case e.Outcome == history.Refused && (e.Op == history.OpLook || e.Error == wire.CodeInvalid.String() && e.Chat().Value != history.Timed): // only a wrong clock makes chatters ask something invalid
 		c.report("A14", []int{i}, "%s is refused %s %s (%s)", e.Client, e.Op, e.Chat().Key, e.Error)
 	case e.Op == history.OpLook && e.Outcome == history.OK && e.Strong:
 		c.views[e.Chat().User] = i
@@ -72,6 +72,18 @@ func (c *circle) add(i int, e *history.Event) {
 		if s.key == history.KeyPin || s.key == history.KeyTitle {
 			s.user = ""
 		}
+		c.sets[s] = append(c.sets[s], i)
+	}
+	c.addDeletion(i, e)
+}
+
+// addDeletion takes the deletion of a chat as a write of the settings that it empties.
+func (c *circle) addDeletion(i int, e *history.Event) {
+	if e.Chat().Key != history.KeyDeleted || e.Outcome == history.Refused {
+		return
+	}
+	for _, key := range []string{history.KeyPinned, history.KeyDraft, history.KeyArchived} {
+		s := setting{key: key, user: e.Chat().User, in: e.Chat().Conversation}
 		c.sets[s] = append(c.sets[s], i)
 	}
 }
@@ -99,11 +111,16 @@ func (c *circle) holds(id string, s setting, value string, wiped bool) {
 		return
 	}
 	for _, i := range writes {
-		if e := &c.h.Events[i]; e.Chat().Value == value && !overwritten(e) {
+		if e := &c.h.Events[i]; leaves(e.Chat().Value, value) && !overwritten(e) {
 			return
 		}
 	}
 	c.report(id, slices.Clone(writes), "%+v is %q at the end, which no last write has made it", s, value)
+}
+
+// leaves reports whether a write can leave a value at the end. A timed mute has ended by then.
+func leaves(written, value string) bool {
+	return written == value || written == history.Timed && (value == "" || value == history.Mentions)
 }
 
 // transcript is a conversation of chatters at the end.

@@ -55,12 +55,16 @@ func list(c *circle, event int, user wire.UserID, got *history.List) {
 			continue
 		}
 		want, listed := t.row(&s, &t.Seats[at])
-		if unread += want.Unread; want.Notify == "" {
-			loud += want.Unread
+		if want.Archived == "" {
+			if unread += want.Unread; want.Notify == "" {
+				loud += want.Unread
+			}
 		}
+		c.holds("A20", setting{key: history.KeyArchived, user: user, in: t.Conversation}, want.Archived, s.memberships > 1)
 		c.holds("A20", setting{key: history.KeyNotify, user: user, in: t.Conversation}, want.Notify, s.memberships > 1)
 		switch at := slices.IndexFunc(rest, func(row history.Row) bool { return row.Conversation == t.Conversation }); {
-		case !listed:
+		case !listed && (at < 0 || rest[at].Draft == ""):
+			c.holds("A20", setting{key: history.KeyDraft, user: user, in: t.Conversation}, "", s.memberships > 1)
 		case at < 0:
 			c.report("A20", []int{event}, "the list of %s lacks %+v", user, want)
 		default:
@@ -94,6 +98,7 @@ func row(c *circle, event int, s *outlook, got, want *history.Row) {
 func (t *transcript) row(s *outlook, seat *history.Seat) (history.Row, bool) {
 	r := history.Row{Conversation: t.Conversation, Active: seat.Joined}
 	r.Name, r.Notify, r.Read = t.Name, seat.Notify, max(seat.Read, s.joined, s.cleared, seat.Ignored)
+	r.Archived = seat.Archived
 	listed := !seat.Dismissed
 	for i := range t.Posts {
 		p := &t.Posts[i]

@@ -32,7 +32,9 @@ const (
 	KeyStar      = "star"      // the same
 	KeyFolder    = "folder"    // the same
 	KeyDraft     = "draft"     // of a user's chat
-	KeyNotify    = "notify"    // of a user's chat: Quiet, Ignored or empty
+	KeyNotify    = "notify"    // of a user's chat: Quiet, Timed, Mentions, Ignored or empty
+	KeyArchived  = "archived"  // of a user's chat: On or empty
+	KeyDeleted   = "deleted"   // of OpHide: the chat is deleted, which empties KeyPinned, KeyDraft and KeyArchived
 	KeyNickname  = "nickname"  // of a member of a group
 	KeyTitle     = "title"     // of Other, a member of a group
 	KeyList      = "list"      // of a user's friend Other: On or empty
@@ -43,11 +45,13 @@ const (
 
 // The values of keys that have few.
 const (
-	On      = "on"
-	Quiet   = "quiet"
-	Ignored = "ignored"
-	Friends = "friends"
-	Nobody  = "nobody"
+	On       = "on"
+	Quiet    = "quiet"
+	Timed    = "timed" // quiet for a few seconds
+	Mentions = "mentions"
+	Ignored  = "ignored"
+	Friends  = "friends"
+	Nobody   = "nobody"
 )
 
 // The deeds of OpRelate.
@@ -144,6 +148,7 @@ type Shown struct {
 	Unread   uint64   `json:"unread,omitempty"`
 	Mentions int      `json:"mentions,omitempty"` // at most MaxMentions
 	Notify   string   `json:"notify,omitempty"`
+	Archived string   `json:"archived,omitempty"`
 }
 
 // MaxMentions is how many unread mentions a row has.
@@ -219,6 +224,7 @@ type Seat struct {
 	Joined    int64       `json:"joined"` // milliseconds, of the cluster
 	Read      wire.Seq    `json:"read,omitempty"`
 	Notify    string      `json:"notify,omitempty"`
+	Archived  string      `json:"archived,omitempty"`
 	Nickname  string      `json:"nickname,omitempty"`
 	Title     string      `json:"title,omitempty"`
 	Ignored   wire.Seq    `json:"ignored,omitempty"`   // the last message when they began or ceased to ignore it

@@ -129,7 +129,12 @@ func (r Replica) readSeats(t *history.Transcript) error {
 			seat.Notify = history.Quiet
 		}
 		if m.More != nil {
-			seat.Title = m.More.Title
+			if seat.Title = m.More.Title; m.More.Archived {
+				seat.Archived = history.On
+			}
+			if m.More.Muting == (state.Muting{MentionsOnly: true}) {
+				seat.Notify = history.Mentions
+			}
 			if seat.Ignored, seat.Dismissed = m.More.IgnoredSeq, m.More.Dismissed; m.More.Ignores {
 				seat.Notify = history.Ignored
 			}

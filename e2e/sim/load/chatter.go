@@ -94,6 +94,7 @@ func (h *chatter) signIn(ctx context.Context) bool {
 	e := history.Event{Op: history.OpChatter, At: crew.rec.Now(), Client: h.name, Outcome: history.Unknown, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-in"}}}
 	q, err := crew.world.Dial(ctx, h.rng.IntN(crew.world.Nodes()), func(o *client.Options) {
 		o.User, o.Device, o.Handlers.Chats = h.user, h.name, h.list.Apply
+		o.ManualDelivery = false
 		o.Handlers.Person = func(p client.Person) {
 			h.mu.Lock()
 			defer h.mu.Unlock()
@@ -246,7 +247,7 @@ func onOff(on bool) string {
 }
 
 func notifyOf(n client.Notify) string {
-	return map[client.Notify]string{client.NotifyQuiet: history.Quiet, client.NotifyNothing: history.Ignored}[n]
+	return map[client.Notify]string{client.NotifyQuiet: history.Quiet, client.NotifyMentions: history.Mentions, client.NotifyNothing: history.Ignored}[n]
 }
 
 func audienceOf(a client.Audience) string {
@@ -260,7 +261,7 @@ func listOf(chats []client.Chat, totals client.Totals) history.List {
 		row := history.Row{
 			Conversation: c.ID, Active: millisOf(c.Active), Drafted: millisOf(c.Drafted), Draft: c.Draft,
 			Pinned: onOff(c.Pinned), Star: onOff(c.Marks&client.MarkStar != 0), Folder: onOff(len(c.Folders) > 0),
-			Shown: history.Shown{Read: c.Read, Unread: c.Unread, Mentions: len(c.Mentions), Notify: notifyOf(c.Notify)},
+			Shown: history.Shown{Read: c.Read, Unread: c.Unread, Mentions: len(c.Mentions), Notify: notifyOf(c.Notify), Archived: onOff(c.Archived)},
 		}
 		if c.Peer == "" {
 			row.Name = c.Title

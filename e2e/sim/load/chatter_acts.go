@@ -2,6 +2,7 @@ package load
 
 import (
 	"context"
+	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/e2e/sim/history"
@@ -182,8 +183,9 @@ func (h *chatter) tally(ctx context.Context, p post, last bool) {
 func hide(ctx context.Context, h *chatter) {
 	in := h.chat(false)
 	if p, ok := h.post(func(p post) bool { return p.in == in }); ok {
-		h.change(ctx, history.OpHide, p.about("", ""), func(ctx context.Context) error {
-			switch h.rng.IntN(4) {
+		how := h.rng.IntN(4)
+		h.change(ctx, history.OpHide, p.about(map[int]string{1: history.KeyDeleted}[how], ""), func(ctx context.Context) error {
+			switch how {
 			case 0:
 				return h.q.Chats().Clear(ctx, in)
 			case 1:
@@ -230,7 +232,7 @@ func arrange(ctx context.Context, h *chatter) {
 	change := func(key, value string, to client.ChatChange) {
 		set(key, value, func(ctx context.Context) ([]client.Refusal, error) { return chats.Set(ctx, to, in) })
 	}
-	switch h.rng.IntN(7) {
+	switch h.rng.IntN(9) {
 	case 0:
 		change(history.KeyPinned, onOff(on), client.ChatChange{Pinned: &on})
 	case 1:
@@ -248,8 +250,14 @@ func arrange(ctx context.Context, h *chatter) {
 		})
 	case 4:
 		h.try(ctx, "more", func(ctx context.Context) error { return errorOf(h.list.More(ctx, chats)) })
+	case 5:
+		set(history.KeyArchived, onOff(on), func(ctx context.Context) ([]client.Refusal, error) { return chats.SetArchived(ctx, on, in) })
+	case 6:
+		set(history.KeyNotify, history.Timed, func(ctx context.Context) ([]client.Refusal, error) {
+			return chats.MuteUntil(ctx, time.Now().Add(2*time.Second), in)
+		})
 	default:
-		how := oneOf(h.rng, client.NotifyAll, client.NotifyAll, client.NotifyQuiet, client.NotifyNothing)
+		how := oneOf(h.rng, client.NotifyAll, client.NotifyAll, client.NotifyMentions, client.NotifyQuiet, client.NotifyNothing)
 		set(history.KeyNotify, notifyOf(how), func(ctx context.Context) ([]client.Refusal, error) { return chats.SetNotify(ctx, how, in) })
 	}
 }

@@ -40,6 +40,8 @@ type Batcher struct {
 	members map[memberKey]position
 	devices map[deviceKey]wire.Seq
 	spawned bool // a goroutine from spawn will flush again
+
+	receipts receipts
 }
 
 type memberKey struct {
@@ -154,14 +156,18 @@ func (c *Batcher) run(ctx context.Context) {
 	defer ticks.Stop()
 	var proposing sync.WaitGroup
 	defer proposing.Wait()
-	for {
+	for tick := 1; ; tick++ {
 		select {
 		case <-ticks.C:
 			if !c.flush(ctx, &proposing) && c.spawn != nil {
 				return
 			}
+			if tick%receiptTicks == 0 {
+				c.flushReceipts(ctx, &proposing)
+			}
 		case <-ctx.Done():
 			c.flush(ctx, &proposing)
+			c.flushReceipts(ctx, &proposing)
 			return
 		}
 	}
@@ -189,18 +195,22 @@ func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) bool {
 		byApp[k.app] = append(byApp[k.app], move)
 	}
 	for app, moves := range byApp {
-		proposing.Go(func() { c.move(ctx, app, moves) })
+		proposing.Go(func() {
+			c.move(ctx, app, moves, func(ctx context.Context, group state.MoveCursors) (kernel.Result, error) {
+				return c.propose(ctx, kernel.Header{App: app}, &group)
+			})
+		})
 	}
 	return true
 }
 
 // move proposes lazy moves to all their shards at once, and waits. A split loses none of them. If a
 // shard stays unavailable, its cursors stay behind until the clients' next moves.
-func (c *Batcher) move(ctx context.Context, app wire.AppID, moves []state.CursorMove) {
+func (c *Batcher) move(ctx context.Context, app wire.AppID, moves []state.CursorMove, send func(context.Context, state.MoveCursors) (kernel.Result, error)) {
 	grouping := query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: len(moves)}
 	root := func(m state.CursorMove) string { return string(m.Conversation) }
 	_ = query.EachOf(ctx, grouping, moves, root, func(ctx context.Context, group []state.CursorMove) error {
-		_, err := query.Moved(c.propose(ctx, kernel.Header{App: app}, &state.MoveCursors{Moves: group}))
+		_, err := query.Moved(send(ctx, state.MoveCursors{Moves: group}))
 		return err
 	})
 }

@@ -53,3 +53,20 @@ func markAllReadFields(req *pb.Request) uint32 {
 	}
 	return 8
 }
+
+// notifyFields is the FieldLevel of set_notify.
+func notifyFields(req *pb.Request) uint32 {
+	if r := req.GetSetNotify(); r.GetNotify() == pb.Notify_NOTIFY_MENTIONS || r.GetUntilMillis() != 0 {
+		return 22
+	}
+	return 8
+}
+
+// archiveFields is the FieldLevel of list_chats and watch_chats. Leaving the archive out needs no level:
+// until there is one, a node that ignores the filter is right too.
+func archiveFields(req *pb.Request) uint32 {
+	if only := pb.ArchiveFilter_ARCHIVE_FILTER_ONLY; req.GetListChats().GetArchive() == only || req.GetWatchChats().GetArchive() == only {
+		return 22
+	}
+	return 8
+}

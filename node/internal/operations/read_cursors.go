@@ -1,6 +1,9 @@
 package operations
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -36,6 +39,28 @@ func moveCursor(c *call) {
 		return
 	}
 	c.submit(change)
+}
+
+// markDelivered queues the caller's delivery receipts, and names the conversations that keep none.
+func markDelivered(c *call) {
+	seqs := c.req.GetMarkDelivered().GetSeqs()
+	ids := protocol.IDs[wire.ConversationID](&c.Checker, "conversation", slices.Sorted(maps.Keys(seqs)), 1)
+	if c.Err != nil {
+		c.fail(c.Err)
+		return
+	}
+	resp := done()
+	for _, id := range ids {
+		kept, err := c.Cursors.AddReceipt(c.caller.App, id, c.caller.User, wire.Seq(seqs[string(id)]))
+		if err != nil {
+			c.fail(&wire.Error{Code: wire.CodeLimit, Op: c.Op, Text: "too many receipts wait: send them again later", Err: err})
+			return
+		}
+		if d := resp.GetDone(); !kept {
+			d.Skipped = append(d.Skipped, &pb.Skipped{Subject: string(id), Error: refusalError(c.Op, kernel.Forbidden, "the conversation keeps no delivery receipts")})
+		}
+	}
+	c.respond(resp)
 }
 
 func getCursors(c *call) query {

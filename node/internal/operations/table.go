@@ -101,7 +101,7 @@ var table = []*Operation{
 	{Name: "history", Label: "message.history", Response: "messages", Level: 1, FieldLevel: historyFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: history},
 	{Name: "get_messages", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getMessages},
 	{Name: "hide_messages", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: hideMessages},
-	{Name: "clear_history", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: clearHistory},
+	{Name: "clear_history", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: clearHistory, Handle: handleClearHistory},
 
 	// Streaming messages. The send has paid for the message, so appends are paced and not refused.
 	{
@@ -116,7 +116,7 @@ var table = []*Operation{
 	{Name: "close_poll", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: closePoll},
 	{Name: "list_voters", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listVoters},
 	{
-		Name: "schedule_message", Response: "scheduled", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSchedule, rewriteSchedule}, Rate: Sends,
+		Name: "schedule_message", Response: "scheduled", Level: 13, FieldLevel: soundFields, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSchedule, rewriteSchedule}, Rate: Sends,
 		Prepare: prepareSchedule, Command: scheduleMessage, Result: scheduledMessage,
 	},
 	{Name: "cancel_scheduled", Level: 13, Callers: Anyone, Rate: Writes, Command: cancelScheduled},
@@ -164,6 +164,7 @@ var table = []*Operation{
 	{Name: "unsubscribe", Level: 1, Callers: Anyone, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, ClientInternal: true, Handle: unsubscribe},
 	{Name: "read_log", Label: "log.read", Response: "log", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: readLog},
 	{Name: "move_cursor", Label: "cursor.move", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Order: Unordered, Handle: moveCursor},
+	{Name: "mark_delivered", Level: 22, Callers: UsersOnly, Rate: Housekeeping, Order: Unordered, Handle: markDelivered},
 	{Name: "get_cursors", Label: "cursor.list", Response: "cursors", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getCursors},
 	{
 		Name: "get_unread", Label: "message.unread", Response: "unreads", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
@@ -171,12 +172,13 @@ var table = []*Operation{
 	},
 
 	// The chat list.
-	{Name: "list_chats", Response: "chats", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
-	{Name: "watch_chats", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Order: "chats", Handle: watch},
+	{Name: "list_chats", Response: "chats", Level: 8, FieldLevel: archiveFields, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
+	{Name: "watch_chats", Level: 8, FieldLevel: archiveFields, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Order: "chats", Handle: watch},
 	{Name: "watch_messages", Level: 17, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, ClientInternal: true, Handle: watch},
 	{Name: "set_chats", Level: 8, Callers: UsersOnly, Rate: Writes, Command: setChats},
 	{Name: "set_quiet", Label: "member.set_quiet", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: setQuiet},
-	{Name: "set_notify", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.SetNotify)},
+	{Name: "set_notify", Level: 8, FieldLevel: notifyFields, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.SetNotify)},
+	{Name: "archive_chats", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.ArchiveChats)},
 	{Name: "mark_all_read", Level: 8, FieldLevel: markAllReadFields, Callers: UsersOnly, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.MarkAllRead)},
 	{Name: "change_label", Level: 8, Callers: UsersOnly, Rate: Writes, Command: changeLabel},
 	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListLabels)},
@@ -195,7 +197,7 @@ var table = []*Operation{
 
 	// Calls.
 	{
-		Name: "start_call", Response: "call_started", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Names: names("data"), Rate: Sends,
+		Name: "start_call", Response: "call_started", Level: 13, FieldLevel: soundFields, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Names: names("data"), Rate: Sends,
 		Command: startCall, Result: startedCall, Handle: handleStartCall,
 	},
 	{Name: "accept_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Names: names("data"), Rate: Writes, Command: acceptCall},

@@ -70,13 +70,9 @@ func listTopics(c *call) query {
 
 func listedTopic(t *state.Topic) (_ *pb.Topic, cursor string) {
 	g := &t.Glance
-	out := &pb.Topic{Conversation: conversation(&t.Conversation), Unread: g.Unread, Mentioned: len(g.Mentions) > 0, ReadSeq: uint64(g.Read), Notify: pb.Notify_NOTIFY_ALL}
+	out := &pb.Topic{Conversation: conversation(&t.Conversation), Unread: g.Unread, Mentioned: len(g.Mentions) > 0, ReadSeq: uint64(g.Read)}
 	out.UnreadThreads, out.MentionedThreads = uint32(g.Nested.Threads), uint32(g.Nested.MentionedThreads)
-	if g.Ignored {
-		out.Notify = pb.Notify_NOTIFY_NOTHING
-	} else if g.Quiet {
-		out.Notify = pb.Notify_NOTIFY_QUIET
-	}
+	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g)
 	if g.Last != nil {
 		out.Last = protocol.Message(g.Last)
 	}

@@ -51,6 +51,16 @@ func Idempotent(req *pb.Request) bool {
 	return req.GetSendReceipts() != nil
 }
 
+// FollowUpHeader is [Header] for a command that changes the caller's own rows, although the client has
+// numbered it among those of a conversation.
+func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.Header {
+	h := Header(&c, req)
+	if h.Token.N != 0 {
+		h.Token = idempotencyKey(&c, "follow-up", fmt.Sprintf("%x %d %s", c.Instance, h.Token.N, id))
+	}
+	return h
+}
+
 // ForeignHeader is [Header] for a command that changes something else than the
 // caller's own rows, although the client has numbered it among those.
 func ForeignHeader(c Caller, req *pb.Request) kernel.Header {

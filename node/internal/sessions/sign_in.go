@@ -52,8 +52,16 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	return session.Grant{Identity: id, Face: user.face, NextEntry: user.nextEntry, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
 		Session: name, Node: string(at), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(at, id.App),
 		ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
-		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id),
+		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id), ReceiptDelayMillis: receiptDelayMillis(id.User),
 	}}, nil
+}
+
+// receiptDelayMillis is how long a client gathers delivery receipts. A message that is read meanwhile needs none.
+func receiptDelayMillis(user wire.UserID) uint32 {
+	if user == "" {
+		return 0
+	}
+	return 1000
 }
 
 // signInUser does the part of a sign-in that needs the user's shard, when it has its turn.

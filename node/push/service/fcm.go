@@ -127,7 +127,7 @@ func (f *fcm) message(n *Notice, to Token) (map[string]any, *Answer) {
 	if !n.Silent && !n.Call { // Android wakes an app in the background only for a message without a notification
 		message["notification"] = map[string]any{"title": n.Title, "body": n.Text}
 		shown := map[string]any{}
-		setTexts(shown, map[string]string{"channel_id": cmp.Or(n.Channel, f.channel), "tag": n.ID, "sound": n.Sound})
+		setTexts(shown, map[string]string{"channel_id": cmp.Or(n.Channel, f.channel), "tag": n.ID, "sound": cmp.Or(n.androidSound(), n.Sound)})
 		if n.Badge != nil {
 			shown["notification_count"] = *n.Badge
 		}

@@ -128,6 +128,7 @@ func (s *harmony) message(n *Notice) (message map[string]any, kind string) {
 		"category": cmp.Or(s.Category, "IM"), "notifyId": number(n), "clickAction": click,
 		"title": cut(title, huaweiTitle, characters), "body": cut(body, huaweiText, characters),
 	}
+	setTexts(notification, map[string]string{"sound": n.SoundFile})
 	if n.Badge != nil {
 		notification["badge"] = map[string]any{"setNum": min(max(*n.Badge, 0), 99)}
 	} else if n.More {

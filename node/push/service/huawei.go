@@ -96,6 +96,9 @@ func (s *huawei) notification(n *Notice) map[string]any {
 		"importance": "NORMAL", "notify_id": number(n), "click_action": map[string]any{"type": 3},
 	}
 	setTexts(notification, map[string]string{"group": n.Group, "channel_id": n.Channel})
+	if sound := n.androidSound(); sound != "" {
+		notification["sound"], notification["default_sound"] = "/raw/"+sound, false
+	}
 	if s.ClickHost != "" {
 		notification["click_action"] = map[string]any{"type": 1, "intent": clickIntent(s.ClickHost, n)}
 	}

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"encoding/json"
+	"strings"
 	"time"
 )
 
@@ -33,6 +34,8 @@ type Notice struct {
 	Call   bool // an incoming call: where the service can wake the app, the app shows it
 	Urgent bool // a withdrawal that must wake the device, because it ends a ring
 
+	// SoundFile is Sound if that is known to name a file in the app on every platform. Makers' services get only this.
+	SoundFile string
 	// Channel is one of the app's on Android, in place of that of the credentials.
 	Channel string
 	// Withdraws has the ids of notices that this one, which is silent, takes back. It is for the services
@@ -45,6 +48,12 @@ type Notice struct {
 	Data  map[string]json.RawMessage // the app's own keys
 	Own   map[string]json.RawMessage // in the words of this service; they win
 	Until time.Time                  // not worth delivering later; zero: as long as the service keeps it
+}
+
+// androidSound returns the name of SoundFile among the raw resources of an Android app.
+func (n *Notice) androidSound() string {
+	name, _, _ := strings.Cut(n.SoundFile, ".")
+	return name
 }
 
 // Withdraws tells whether a kind of service takes notices back, or wakes the app so that it can. Browsers

@@ -128,6 +128,9 @@ func (s *xiaomi) show(form url.Values, n *Notice) {
 	if channel := cmp.Or(n.Channel, s.Channel); channel != "" {
 		form.Set("extra.channel_id", channel)
 	}
+	if sound := n.androidSound(); sound != "" {
+		form.Set("extra.sound_uri", "android.resource://"+s.Package+"/raw/"+sound)
+	}
 	if s.Template == "" {
 		return
 	}

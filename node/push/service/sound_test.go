@@ -1,0 +1,34 @@
+package service
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+)
+
+// Each maker gets the sound of one message in its own form, and none gets that of a template.
+func TestMakersPlaySoundFile(t *testing.T) {
+	for want, shown := range map[string]func(*Notice) any{
+		`"sound":"/raw/bell"`: func(n *Notice) any { return (&huawei{}).notification(n) },
+		`"sound":"bell.wav"`: func(n *Notice) any {
+			h := &harmony{}
+			h.wall = time.Now
+			message, _ := h.message(n)
+			return message
+		},
+		`"extra.sound_uri":["android.resource://com.example/raw/bell"]`: func(n *Notice) any {
+			x, form := &xiaomi{}, map[string][]string{}
+			x.Package = "com.example"
+			x.show(form, n)
+			return form
+		},
+	} {
+		if b, _ := json.Marshal(shown(&Notice{Text: "Tea?", Sound: "bell.wav", SoundFile: "bell.wav"})); !strings.Contains(string(b), want) {
+			t.Errorf("%s lacks %s", b, want)
+		}
+		if b, _ := json.Marshal(shown(&Notice{Text: "Tea?", Sound: "bell.caf"})); strings.Contains(string(b), "bell") {
+			t.Errorf("%s has the template's sound", b)
+		}
+	}
+}
